@@ -8173,10 +8173,6 @@
         <source>Distinct values</source>
         <translation>Verschiedene Werte</translation>
     </message>
-    <message id="option.diverging">
-        <source>Diverging</source>
-        <translation>Divergierend</translation>
-    </message>
     <message id="option.doesNotContain">
         <source>does not contain</source>
         <translation>enthält nicht</translation>
@@ -9050,10 +9046,6 @@
     <message id="option.segments">
         <source>Segments</source>
         <translation>Segmente</translation>
-    </message>
-    <message id="option.sequential">
-        <source>Sequential</source>
-        <translation>Sequenziell</translation>
     </message>
     <message id="option.seriesMapping">
         <source>Series mapping</source>
@@ -13212,6 +13204,942 @@
         <source>Frame index</source>
         <translation>Frame-Index</translation>
     </message>
+    <message id="palette.panelsFailed">
+        <source>Panels could not be searched.</source>
+        <translation>Panels konnten nicht durchsucht werden.</translation>
+    </message>
+    <message id="palette.panels">
+        <source>Panels</source>
+        <translation>Panels</translation>
+    </message>
+    <message id="browse.panelTitles">
+        <source>Panel titles</source>
+        <translation>Panel-Titel</translation>
+    </message>
+    <message id="optionHelp.title">
+        <source>Can contain variables, such as $host.</source>
+        <translation>Darf Variablen wie $host enthalten.</translation>
+    </message>
+    <message id="optionHelp.description">
+        <source>Markdown, shown behind the icon beside the title.</source>
+        <translation>Markdown, sichtbar über das Symbol neben dem Titel.</translation>
+    </message>
+    <message id="optionHelp.transparent">
+        <source>Removes the panel&apos;s background and border.</source>
+        <translation>Entfernt Hintergrund und Rahmen des Panels.</translation>
+    </message>
+    <message id="optionHelp.links">
+        <source>Type $ in a URL to list its variables.</source>
+        <translation>Ein $ in der URL listet die Variablen auf.</translation>
+    </message>
+    <message id="optionHelp.repeat">
+        <source>Shows one copy for each selected value.</source>
+        <translation>Zeigt eine Kopie je gewähltem Wert.</translation>
+    </message>
+    <message id="optionHelp.repeatDirection">
+        <source>Copies stand side by side, or below each other.</source>
+        <translation>Kopien stehen neben- oder untereinander.</translation>
+    </message>
+    <message id="optionHelp.maxPerRow">
+        <source>Further copies start a new line.</source>
+        <translation>Weitere Kopien beginnen eine neue Zeile.</translation>
+    </message>
+    <message id="optionHelp.unit">
+        <source>What the numbers measure. Large ones get a prefix such as k.</source>
+        <translation>Was die Zahlen messen. Große erhalten ein Präfix wie k.</translation>
+    </message>
+    <message id="optionHelp.min">
+        <source>Start of the scale. If empty, it follows the data.</source>
+        <translation>Anfang der Skala. Leer folgt er den Daten.</translation>
+    </message>
+    <message id="optionHelp.max">
+        <source>End of the scale. If empty, it follows the data.</source>
+        <translation>Ende der Skala. Leer folgt es den Daten.</translation>
+    </message>
+    <message id="optionHelp.decimals">
+        <source>If empty, larger numbers get fewer.</source>
+        <translation>Leer erhalten größere Zahlen weniger Stellen.</translation>
+    </message>
+    <message id="optionHelp.noValue">
+        <source>Shown where a value is missing.</source>
+        <translation>Erscheint, wo ein Wert fehlt.</translation>
+    </message>
+    <message id="optionHelp.displayName">
+        <source>Replaces the name of a series or column.</source>
+        <translation>Ersetzt den Namen einer Reihe oder Spalte.</translation>
+    </message>
+    <message id="optionHelp.colourScheme">
+        <source>Colours follow either the series or its values.</source>
+        <translation>Farben folgen der Reihe oder ihren Werten.</translation>
+    </message>
+    <message id="optionHelp.colorFixedColor">
+        <source>The colour from which any shades are made.</source>
+        <translation>Die Farbe, aus der Abstufungen entstehen.</translation>
+    </message>
+    <message id="optionHelp.colorGradientColorTo">
+        <source>The other end of the gradient.</source>
+        <translation>Das andere Ende des Verlaufs.</translation>
+    </message>
+    <message id="optionHelp.thresholds">
+        <source>A value takes the colour of the highest step that it reaches.</source>
+        <translation>Ein Wert erhält die Farbe der höchsten erreichten Stufe.</translation>
+    </message>
+    <message id="optionHelp.thresholdsMode">
+        <source>Percentages refer to the range from Min to Max.</source>
+        <translation>Prozente beziehen sich auf den Bereich von Min bis Max.</translation>
+    </message>
+    <message id="optionHelp.mappings">
+        <source>Replaces values with a text or colour. The first match applies.</source>
+        <translation>Ersetzt Werte durch Text oder Farbe. Der erste Treffer gilt.</translation>
+    </message>
+    <message id="optionHelp.fittedSize">
+        <source>In pixels. If empty, it is chosen to fit.</source>
+        <translation>In Pixeln. Leer wird passend gewählt.</translation>
+    </message>
+    <message id="optionHelp.hideFromViz">
+        <source>To hide only some fields, set this in an override.</source>
+        <translation>Für einzelne Felder in einer Überschreibung setzen.</translation>
+    </message>
+    <message id="optionHelp.orientation">
+        <source>Horizontal puts the items below each other.</source>
+        <translation>Waagerecht stellt die Einträge untereinander.</translation>
+    </message>
+    <message id="optionHelp.placement">
+        <source>In a narrow panel, the legend may move to the bottom.</source>
+        <translation>In schmalen Panels kann die Legende nach unten rücken.</translation>
+    </message>
+    <message id="optionHelp.legendWidth">
+        <source>Pixels, or a share of the panel such as 30%.</source>
+        <translation>Pixel oder ein Anteil am Panel wie 30%.</translation>
+    </message>
+    <message id="optionHelp.legendMode">
+        <source>A table can be sorted by its columns.</source>
+        <translation>Eine Tabelle lässt sich nach Spalten sortieren.</translation>
+    </message>
+    <message id="optionHelp.legendLimit">
+        <source>A button reveals the entries beyond this number.</source>
+        <translation>Weitere Einträge zeigt eine Schaltfläche.</translation>
+    </message>
+    <message id="optionHelp.overflow">
+        <source>What happens to a name that does not fit.</source>
+        <translation>Was mit einem zu langen Namen geschieht.</translation>
+    </message>
+    <message id="optionHelp.showLegend">
+        <source>Explains the colours.</source>
+        <translation>Erklärt die Farben.</translation>
+    </message>
+    <message id="optionHelp.sortBy">
+        <source>The first order. Viewers can choose another.</source>
+        <translation>Die anfängliche Reihenfolge. Betrachter können sie ändern.</translation>
+    </message>
+    <message id="optionHelp.sortDesc">
+        <source>Puts the largest first.</source>
+        <translation>Stellt das Größte an den Anfang.</translation>
+    </message>
+    <message id="optionHelp.calcs">
+        <source>Figures beside each name.</source>
+        <translation>Kennzahlen neben jedem Namen.</translation>
+    </message>
+    <message id="optionHelp.tooltipMode">
+        <source>What appears under the pointer.</source>
+        <translation>Was unter dem Zeiger erscheint.</translation>
+    </message>
+    <message id="optionHelp.sort">
+        <source>Sorts by value, or keeps the order of the data.</source>
+        <translation>Sortiert nach Wert oder behält die Reihenfolge der Daten.</translation>
+    </message>
+    <message id="optionHelp.hideZeros">
+        <source>Applies when the tooltip lists all series.</source>
+        <translation>Gilt, wenn der Tooltip alle Reihen zeigt.</translation>
+    </message>
+    <message id="optionHelp.maxHeight">
+        <source>In pixels. Further lines are left out.</source>
+        <translation>In Pixeln. Weitere Zeilen entfallen.</translation>
+    </message>
+    <message id="optionHelp.linesWidth">
+        <source>0 hides the annotations&apos; lines and regions in this panel.</source>
+        <translation>0 verbirgt Linien und Bereiche der Anmerkungen in diesem Panel.</translation>
+    </message>
+    <message id="optionHelp.hoverProximity">
+        <source>How many pixels the pointer may be from a line.</source>
+        <translation>Wie viele Pixel der Zeiger von einer Linie entfernt sein darf.</translation>
+    </message>
+    <message id="optionHelp.lineWidth">
+        <source>In pixels. 0 draws no line or outline.</source>
+        <translation>In Pixeln. 0 zeichnet weder Linie noch Umriss.</translation>
+    </message>
+    <message id="optionHelp.lineStyleFill">
+        <source>Tells lines apart without colour.</source>
+        <translation>Unterscheidet Linien ohne Farbe.</translation>
+    </message>
+    <message id="optionHelp.lineStyleDash">
+        <source>Lengths of a dash and of a gap, in pixels.</source>
+        <translation>Länge von Strich und Lücke in Pixeln.</translation>
+    </message>
+    <message id="optionHelp.fillOpacity">
+        <source>From 0 for no fill to 100 for a solid one.</source>
+        <translation>Von 0 ohne Füllung bis 100 für deckend.</translation>
+    </message>
+    <message id="optionHelp.gradientMode">
+        <source>How the fill changes with the height.</source>
+        <translation>Wie sich die Füllung mit der Höhe ändert.</translation>
+    </message>
+    <message id="optionHelp.showValue">
+        <source>Writes values into the chart. They need enough room.</source>
+        <translation>Schreibt Werte ins Diagramm. Sie brauchen genug Platz.</translation>
+    </message>
+    <message id="optionHelp.drawStyle">
+        <source>How the values are drawn.</source>
+        <translation>Wie die Werte gezeichnet werden.</translation>
+    </message>
+    <message id="optionHelp.lineInterpolation">
+        <source>How a line runs from one point to the next.</source>
+        <translation>Wie eine Linie von Punkt zu Punkt verläuft.</translation>
+    </message>
+    <message id="optionHelp.showPoints">
+        <source>Auto draws them while they are far enough apart.</source>
+        <translation>Automatisch zeichnet sie bei genug Abstand.</translation>
+    </message>
+    <message id="optionHelp.pointSize">
+        <source>The diameter in pixels.</source>
+        <translation>Der Durchmesser in Pixeln.</translation>
+    </message>
+    <message id="optionHelp.pointSizeMin">
+        <source>In pixels, for points that a field sizes.</source>
+        <translation>In Pixeln, wenn ein Feld die Größe bestimmt.</translation>
+    </message>
+    <message id="optionHelp.pointShape">
+        <source>Tells series apart without colour.</source>
+        <translation>Unterscheidet Reihen ohne Farbe.</translation>
+    </message>
+    <message id="optionHelp.axisPlacement">
+        <source>Auto puts the first axis at the left, and others at the right.</source>
+        <translation>Automatisch steht die erste Achse links, weitere rechts.</translation>
+    </message>
+    <message id="optionHelp.axisLabel">
+        <source>Written along the axis.</source>
+        <translation>Steht entlang der Achse.</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionType">
+        <source>A logarithm suits values of very different size.</source>
+        <translation>Ein Logarithmus passt zu sehr verschieden großen Werten.</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionLog">
+        <source>The factor from one step to the next.</source>
+        <translation>Der Faktor von einer Stufe zur nächsten.</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionLinearThreshold">
+        <source>Closer to zero than this, the scale is linear.</source>
+        <translation>Näher an null ist die Skala linear.</translation>
+    </message>
+    <message id="optionHelp.axisGridShow">
+        <source>By default, only the first axis has them.</source>
+        <translation>Standardmäßig hat sie nur die erste Achse.</translation>
+    </message>
+    <message id="optionHelp.axisCenteredZero">
+        <source>The axis reaches equally far in both directions.</source>
+        <translation>Die Achse reicht in beide Richtungen gleich weit.</translation>
+    </message>
+    <message id="optionHelp.axisBorderShow">
+        <source>Draws a line along the axis.</source>
+        <translation>Zeichnet eine Linie entlang der Achse.</translation>
+    </message>
+    <message id="optionHelp.axisColorMode">
+        <source>An axis can take the colour of its first series.</source>
+        <translation>Eine Achse kann die Farbe ihrer ersten Reihe annehmen.</translation>
+    </message>
+    <message id="optionHelp.stacking">
+        <source>Adds each series on top of the previous ones.</source>
+        <translation>Setzt jede Reihe auf die vorigen.</translation>
+    </message>
+    <message id="optionHelp.stackingGroup">
+        <source>Series with the same group share a stack.</source>
+        <translation>Reihen derselben Gruppe bilden einen Stapel.</translation>
+    </message>
+    <message id="optionHelp.transform">
+        <source>Changes the drawing, but not the legend&apos;s figures.</source>
+        <translation>Ändert die Zeichnung, nicht die Zahlen der Legende.</translation>
+    </message>
+    <message id="optionHelp.fillBelowTo">
+        <source>Fills the band between this series and another.</source>
+        <translation>Füllt das Band zwischen dieser und einer anderen Reihe.</translation>
+    </message>
+    <message id="optionHelp.thresholdsStyleMode">
+        <source>Marks the steps in the chart.</source>
+        <translation>Markiert die Stufen im Diagramm.</translation>
+    </message>
+    <message id="optionHelp.bucketCount">
+        <source>Roughly this many, unless a size is set.</source>
+        <translation>Ungefähr so viele, wenn keine Größe gesetzt ist.</translation>
+    </message>
+    <message id="optionHelp.bucketSize">
+        <source>The range of values in each bucket.</source>
+        <translation>Der Wertebereich jeder Klasse.</translation>
+    </message>
+    <message id="optionHelp.bucketOffset">
+        <source>Moves the bounds of all buckets.</source>
+        <translation>Verschiebt die Grenzen aller Klassen.</translation>
+    </message>
+    <message id="optionHelp.combine">
+        <source>Counts all series together.</source>
+        <translation>Zählt alle Reihen zusammen.</translation>
+    </message>
+    <message id="optionHelp.xField">
+        <source>If empty, the first suitable field is used.</source>
+        <translation>Leer gilt das erste geeignete Feld.</translation>
+    </message>
+    <message id="optionHelp.xTickLabelMaxLength">
+        <source>Longer labels are cut to this many characters.</source>
+        <translation>Längere Beschriftungen werden auf so viele Zeichen gekürzt.</translation>
+    </message>
+    <message id="optionHelp.barRadius">
+        <source>Rounds the corners, as a share of the bar&apos;s width.</source>
+        <translation>Rundet die Ecken, als Anteil der Balkenbreite.</translation>
+    </message>
+    <message id="optionHelp.fullHighlight">
+        <source>The tooltip also appears beyond the end of a bar.</source>
+        <translation>Der Tooltip erscheint auch jenseits des Balkenendes.</translation>
+    </message>
+    <message id="optionHelp.mapping">
+        <source>Auto draws every numeric field against x.</source>
+        <translation>Automatisch zeichnet jedes Zahlenfeld über x.</translation>
+    </message>
+    <message id="optionHelp.series">
+        <source>The fields that place, size and colour the points.</source>
+        <translation>Die Felder für Ort, Größe und Farbe der Punkte.</translation>
+    </message>
+    <message id="optionHelp.candleMode">
+        <source>Prices, the traded volume, or both.</source>
+        <translation>Preise, das Handelsvolumen oder beides.</translation>
+    </message>
+    <message id="optionHelp.candleStyle">
+        <source>Bars mark the opening and closing price with ticks.</source>
+        <translation>Balken markieren Eröffnung und Schluss mit Strichen.</translation>
+    </message>
+    <message id="optionHelp.colorStrategy">
+        <source>The price with which the closing price is compared.</source>
+        <translation>Der Preis, mit dem der Schlusskurs verglichen wird.</translation>
+    </message>
+    <message id="optionHelp.colorsUp">
+        <source>Applies to candles and their volume.</source>
+        <translation>Gilt für Kerzen und ihr Volumen.</translation>
+    </message>
+    <message id="optionHelp.fieldsName">
+        <source>If empty, the field is found by its usual name.</source>
+        <translation>Leer wird das Feld am üblichen Namen erkannt.</translation>
+    </message>
+    <message id="optionHelp.includeAllFields">
+        <source>Adds them as time series, such as a moving average.</source>
+        <translation>Ergänzt sie als Zeitreihen, etwa einen gleitenden Mittelwert.</translation>
+    </message>
+    <message id="optionHelp.bucketMode">
+        <source>Whether you give the size of a bucket, or their number.</source>
+        <translation>Ob die Größe einer Klasse oder ihre Anzahl angegeben wird.</translation>
+    </message>
+    <message id="optionHelp.bucketValue">
+        <source>If empty, a round size is chosen.</source>
+        <translation>Leer wird eine runde Größe gewählt.</translation>
+    </message>
+    <message id="optionHelp.calculate">
+        <source>Leave this off if each series is already a bucket.</source>
+        <translation>Ausgeschaltet lassen, wenn jede Reihe schon eine Klasse ist.</translation>
+    </message>
+    <message id="optionHelp.rowsFrameLayout">
+        <source>Auto takes the label le for an upper bound.</source>
+        <translation>Automatisch gilt das Label le als Obergrenze.</translation>
+    </message>
+    <message id="optionHelp.yAxisReverse">
+        <source>Puts the lowest bucket at the top.</source>
+        <translation>Stellt die niedrigste Klasse nach oben.</translation>
+    </message>
+    <message id="optionHelp.heatmapMode">
+        <source>Several colours, or one that fades.</source>
+        <translation>Mehrere Farben oder eine, die verblasst.</translation>
+    </message>
+    <message id="optionHelp.scheme">
+        <source>Some schemes run backwards in one theme, to keep their contrast.</source>
+        <translation>Manche Schemata laufen für den Kontrast in einem Design rückwärts.</translation>
+    </message>
+    <message id="optionHelp.reverse">
+        <source>Swaps the colours of low and high values.</source>
+        <translation>Vertauscht die Farben niedriger und hoher Werte.</translation>
+    </message>
+    <message id="optionHelp.steps">
+        <source>The number of distinct shades.</source>
+        <translation>Die Zahl der Abstufungen.</translation>
+    </message>
+    <message id="optionHelp.scale">
+        <source>An exponent below 1 makes small values easier to see.</source>
+        <translation>Ein Exponent unter 1 macht kleine Werte sichtbarer.</translation>
+    </message>
+    <message id="optionHelp.filterValuesLe">
+        <source>Leaves these cells empty, including the limit itself.</source>
+        <translation>Lässt diese Zellen leer, auch beim Grenzwert selbst.</translation>
+    </message>
+    <message id="optionHelp.cellGap">
+        <source>In pixels. Very small cells have none.</source>
+        <translation>In Pixeln. Sehr kleine Zellen haben keinen.</translation>
+    </message>
+    <message id="optionHelp.exemplarsColor">
+        <source>For queries that ask for exemplars.</source>
+        <translation>Für Abfragen, die Exemplare anfordern.</translation>
+    </message>
+    <message id="optionHelp.rowsFrameValue">
+        <source>What the tooltip calls the number in a cell.</source>
+        <translation>Wie der Tooltip die Zahl einer Zelle nennt.</translation>
+    </message>
+    <message id="optionHelp.yHistogram">
+        <source>Draws all buckets of the time under the pointer.</source>
+        <translation>Zeichnet alle Klassen der Zeit unter dem Zeiger.</translation>
+    </message>
+    <message id="optionHelp.showColorScale">
+        <source>Marks the cell&apos;s value among all colours.</source>
+        <translation>Markiert den Wert der Zelle unter allen Farben.</translation>
+    </message>
+    <message id="optionHelp.perPage">
+        <source>If empty, all rows are shown. Images always show all.</source>
+        <translation>Leer erscheinen alle Zeilen. Bilder zeigen immer alle.</translation>
+    </message>
+    <message id="optionHelp.mergeValues">
+        <source>Joins consecutive points with the same state.</source>
+        <translation>Verbindet aufeinanderfolgende Punkte gleichen Zustands.</translation>
+    </message>
+    <message id="optionHelp.alignValue">
+        <source>Where a text stands in its box.</source>
+        <translation>Wo ein Text in seinem Kasten steht.</translation>
+    </message>
+    <message id="optionHelp.showEveryRow">
+        <source>Otherwise each field is reduced to one value.</source>
+        <translation>Sonst wird jedes Feld zu einem Wert zusammengefasst.</translation>
+    </message>
+    <message id="optionHelp.calculation">
+        <source>Reduces the rows of a field to one value.</source>
+        <translation>Fasst die Zeilen eines Felds zu einem Wert zusammen.</translation>
+    </message>
+    <message id="optionHelp.limit">
+        <source>At most this many are shown.</source>
+        <translation>Höchstens so viele werden gezeigt.</translation>
+    </message>
+    <message id="optionHelp.fields">
+        <source>If empty, all numeric fields are used.</source>
+        <translation>Leer gelten alle Zahlenfelder.</translation>
+    </message>
+    <message id="optionHelp.textMode">
+        <source>Auto adds names when there are several values.</source>
+        <translation>Automatisch ergänzt Namen bei mehreren Werten.</translation>
+    </message>
+    <message id="optionHelp.sizing">
+        <source>Manual sizes apply to a horizontal or vertical orientation.</source>
+        <translation>Manuelle Größen gelten bei waagerechter oder senkrechter Ausrichtung.</translation>
+    </message>
+    <message id="optionHelp.minVizWidth">
+        <source>In pixels. The panel scrolls if it lacks room.</source>
+        <translation>In Pixeln. Fehlt Platz, lässt sich das Panel rollen.</translation>
+    </message>
+    <message id="optionHelp.maxVizHeight">
+        <source>In pixels, for horizontal bars.</source>
+        <translation>In Pixeln, für waagerechte Balken.</translation>
+    </message>
+    <message id="optionHelp.shape">
+        <source>An arc is open at the bottom. A circle starts at the top.</source>
+        <translation>Ein Bogen ist unten offen. Ein Kreis beginnt oben.</translation>
+    </message>
+    <message id="optionHelp.share">
+        <source>As a share of the most that fits.</source>
+        <translation>Als Anteil dessen, was höchstens passt.</translation>
+    </message>
+    <message id="optionHelp.segmentCount">
+        <source>Splits the bar into parts that light up whole.</source>
+        <translation>Teilt den Balken in Stücke, die ganz aufleuchten.</translation>
+    </message>
+    <message id="optionHelp.barShape">
+        <source>Only a bar with one segment can be rounded.</source>
+        <translation>Nur ein Balken aus einem Segment kann rund enden.</translation>
+    </message>
+    <message id="optionHelp.endpointMarker">
+        <source>Marks the value on the bar.</source>
+        <translation>Markiert den Wert auf dem Balken.</translation>
+    </message>
+    <message id="optionHelp.neutral">
+        <source>The bar starts here instead of at Min.</source>
+        <translation>Der Balken beginnt hier statt bei Min.</translation>
+    </message>
+    <message id="optionHelp.sparkline">
+        <source>Draws the series below its value, if it has times.</source>
+        <translation>Zeichnet die Reihe unter ihren Wert, wenn sie Zeiten hat.</translation>
+    </message>
+    <message id="optionHelp.showThresholdLabels">
+        <source>Writes the steps&apos; values around the gauge.</source>
+        <translation>Schreibt die Werte der Stufen um die Anzeige.</translation>
+    </message>
+    <message id="optionHelp.showThresholdMarkers">
+        <source>Draws the steps&apos; colours as an outer band.</source>
+        <translation>Zeichnet die Farben der Stufen als äußeres Band.</translation>
+    </message>
+    <message id="optionHelp.effectsGradient">
+        <source>Blends the colours along the bar.</source>
+        <translation>Lässt die Farben entlang des Balkens ineinanderlaufen.</translation>
+    </message>
+    <message id="optionHelp.effectsBarGlow">
+        <source>Adds a soft light in the value&apos;s colour.</source>
+        <translation>Ergänzt ein weiches Licht in der Farbe des Werts.</translation>
+    </message>
+    <message id="optionHelp.wideLayout">
+        <source>Puts the name beside the value where there is room.</source>
+        <translation>Stellt den Namen neben den Wert, wo Platz ist.</translation>
+    </message>
+    <message id="optionHelp.colorMode">
+        <source>Which part takes the value&apos;s colour.</source>
+        <translation>Welcher Teil die Farbe des Werts erhält.</translation>
+    </message>
+    <message id="optionHelp.showPercentChange">
+        <source>Compares the last value with the first.</source>
+        <translation>Vergleicht den letzten Wert mit dem ersten.</translation>
+    </message>
+    <message id="optionHelp.percentChangeColorMode">
+        <source>Choose whether more is better or worse.</source>
+        <translation>Legt fest, ob mehr besser oder schlechter ist.</translation>
+    </message>
+    <message id="optionHelp.barStyle">
+        <source>How a bar is filled.</source>
+        <translation>Wie ein Balken gefüllt wird.</translation>
+    </message>
+    <message id="optionHelp.valueMode">
+        <source>How the number beside a bar is shown.</source>
+        <translation>Wie die Zahl neben einem Balken erscheint.</translation>
+    </message>
+    <message id="optionHelp.namePlacement">
+        <source>Vertical bars have their names below them.</source>
+        <translation>Senkrechte Balken haben ihre Namen unten.</translation>
+    </message>
+    <message id="optionHelp.showUnfilled">
+        <source>Shades the rest of a bar, up to Max.</source>
+        <translation>Tönt den Rest eines Balkens bis Max.</translation>
+    </message>
+    <message id="optionHelp.pieType">
+        <source>A donut has a hole in the middle.</source>
+        <translation>Ein Ring hat ein Loch in der Mitte.</translation>
+    </message>
+    <message id="optionHelp.displayLabels">
+        <source>Written on the slices that are large enough.</source>
+        <translation>Stehen auf den Stücken, die groß genug sind.</translation>
+    </message>
+    <message id="optionHelp.hideValue">
+        <source>Gives the whole cell to the sparkline.</source>
+        <translation>Überlässt der Verlaufslinie die ganze Zelle.</translation>
+    </message>
+    <message id="optionHelp.spanNulls">
+        <source>Draws the line over missing values.</source>
+        <translation>Zieht die Linie über fehlende Werte.</translation>
+    </message>
+    <message id="optionHelp.applyToRow">
+        <source>Cells without a background of their own take this one.</source>
+        <translation>Zellen ohne eigenen Hintergrund übernehmen diesen.</translation>
+    </message>
+    <message id="optionHelp.dynamicHeight">
+        <source>Long text continues on further lines.</source>
+        <translation>Langer Text läuft in weiteren Zeilen weiter.</translation>
+    </message>
+    <message id="optionHelp.alt">
+        <source>For screen readers, and if the image does not load.</source>
+        <translation>Für Screenreader und falls das Bild nicht lädt.</translation>
+    </message>
+    <message id="optionHelp.imageTitle">
+        <source>Appears when the pointer rests on the cell.</source>
+        <translation>Erscheint, wenn der Zeiger auf der Zelle ruht.</translation>
+    </message>
+    <message id="optionHelp.showHeader">
+        <source>Viewers need it to sort and filter.</source>
+        <translation>Betrachter brauchen sie zum Sortieren und Filtern.</translation>
+    </message>
+    <message id="optionHelp.enablePagination">
+        <source>Shows 100 rows at a time.</source>
+        <translation>Zeigt jeweils 100 Zeilen.</translation>
+    </message>
+    <message id="optionHelp.cellHeight">
+        <source>Rows with wrapped text can be taller.</source>
+        <translation>Zeilen mit umbrochenem Text können höher sein.</translation>
+    </message>
+    <message id="optionHelp.frozenColumnsLeft">
+        <source>This many stay in view while the table scrolls sideways.</source>
+        <translation>So viele bleiben beim seitlichen Rollen sichtbar.</translation>
+    </message>
+    <message id="optionHelp.frameIndex">
+        <source>Which of several results is shown first, counted from 0.</source>
+        <translation>Welches von mehreren Ergebnissen zuerst erscheint, ab 0 gezählt.</translation>
+    </message>
+    <message id="optionHelp.footerShow">
+        <source>One calculation below all columns.</source>
+        <translation>Eine Berechnung unter allen Spalten.</translation>
+    </message>
+    <message id="optionHelp.cellOptionsType">
+        <source>To change a single column, use an override.</source>
+        <translation>Eine einzelne Spalte ändert eine Überschreibung.</translation>
+    </message>
+    <message id="optionHelp.filterable">
+        <source>Lets viewers narrow the rows down by their values.</source>
+        <translation>Lässt Betrachter die Zeilen nach Werten eingrenzen.</translation>
+    </message>
+    <message id="optionHelp.viewId">
+        <source>The part of the world that is shown first.</source>
+        <translation>Der Teil der Welt, der zuerst erscheint.</translation>
+    </message>
+    <message id="optionHelp.viewLat">
+        <source>Of the map&apos;s centre, in degrees.</source>
+        <translation>Der Kartenmitte, in Grad.</translation>
+    </message>
+    <message id="optionHelp.viewZoom">
+        <source>Each step doubles the scale.</source>
+        <translation>Jede Stufe verdoppelt den Maßstab.</translation>
+    </message>
+    <message id="optionHelp.controlsShowZoom">
+        <source>Shows + and − on the map.</source>
+        <translation>Zeigt + und − auf der Karte.</translation>
+    </message>
+    <message id="optionHelp.layers">
+        <source>Later ones are drawn over earlier ones.</source>
+        <translation>Spätere werden über frühere gezeichnet.</translation>
+    </message>
+    <message id="optionHelp.layoutAlgorithm">
+        <source>Layers follow the edges. A grid ignores them.</source>
+        <translation>Ebenen folgen den Kanten. Ein Raster beachtet sie nicht.</translation>
+    </message>
+    <message id="optionHelp.nodesMainStatUnit">
+        <source>For the field mainstat.</source>
+        <translation>Für das Feld mainstat.</translation>
+    </message>
+    <message id="optionHelp.nodesSecondaryStatUnit">
+        <source>For the field secondarystat.</source>
+        <translation>Für das Feld secondarystat.</translation>
+    </message>
+    <message id="optionHelp.nodesArcs">
+        <source>Each field colours a share of a node&apos;s ring.</source>
+        <translation>Jedes Feld färbt einen Anteil am Ring eines Knotens.</translation>
+    </message>
+    <message id="optionHelp.contentMode">
+        <source>Scripts and frames are always removed.</source>
+        <translation>Skripte und Frames werden immer entfernt.</translation>
+    </message>
+    <message id="optionHelp.content">
+        <source>Variables are replaced with their values.</source>
+        <translation>Variablen werden durch ihre Werte ersetzt.</translation>
+    </message>
+    <message id="optionHelp.showStarred">
+        <source>Each viewer sees their own.</source>
+        <translation>Jeder Betrachter sieht die eigenen.</translation>
+    </message>
+    <message id="optionHelp.showSearch">
+        <source>Lists dashboards by name, tags or folder.</source>
+        <translation>Listet Dashboards nach Name, Tags oder Ordner.</translation>
+    </message>
+    <message id="optionHelp.query">
+        <source>A part of the title.</source>
+        <translation>Ein Teil des Titels.</translation>
+    </message>
+    <message id="optionHelp.tags">
+        <source>Only entries that match are listed.</source>
+        <translation>Nur passende Einträge werden gelistet.</translation>
+    </message>
+    <message id="optionHelp.folderUID">
+        <source>You find it in the folder&apos;s URL.</source>
+        <translation>Sie steht in der URL des Ordners.</translation>
+    </message>
+    <message id="optionHelp.showHeadings">
+        <source>Names each part of the list.</source>
+        <translation>Benennt jeden Teil der Liste.</translation>
+    </message>
+    <message id="optionHelp.keepTime">
+        <source>The links pass the current choice on.</source>
+        <translation>Die Links geben die aktuelle Auswahl weiter.</translation>
+    </message>
+    <message id="optionHelp.viewMode">
+        <source>The alerts, or only their number.</source>
+        <translation>Die Alarme oder nur ihre Anzahl.</translation>
+    </message>
+    <message id="optionHelp.sortOrder">
+        <source>Which entries stand at the top.</source>
+        <translation>Welche Einträge oben stehen.</translation>
+    </message>
+    <message id="optionHelp.groupMode">
+        <source>Alerts that agree in this are listed together.</source>
+        <translation>Alarme, die darin übereinstimmen, stehen zusammen.</translation>
+    </message>
+    <message id="optionHelp.dashboardAlerts">
+        <source>Leaves out what is not linked to this dashboard.</source>
+        <translation>Lässt weg, was nicht mit diesem Dashboard verknüpft ist.</translation>
+    </message>
+    <message id="optionHelp.onlyInTimeRange">
+        <source>Otherwise the newest of all time are listed.</source>
+        <translation>Sonst erscheinen die neuesten überhaupt.</translation>
+    </message>
+    <message id="optionHelp.showTime">
+        <source>Shown in front of each line.</source>
+        <translation>Erscheint vor jeder Zeile.</translation>
+    </message>
+    <message id="optionHelp.prettifyLogMessage">
+        <source>Gives each field of a JSON line a line of its own.</source>
+        <translation>Gibt jedem Feld einer JSON-Zeile eine eigene Zeile.</translation>
+    </message>
+    <message id="optionHelp.syntaxHighlighting">
+        <source>Colours keys, quoted text and quantities.</source>
+        <translation>Färbt Schlüssel, zitierten Text und Größenangaben.</translation>
+    </message>
+    <message id="optionHelp.fontSize">
+        <source>12 or 14 pixels.</source>
+        <translation>12 oder 14 Pixel.</translation>
+    </message>
+    <message id="optionHelp.enableLogDetails">
+        <source>A click on a line shows its fields and links.</source>
+        <translation>Ein Klick auf eine Zeile zeigt ihre Felder und Links.</translation>
+    </message>
+    <message id="optionHelp.detailsMode">
+        <source>Below the line, or beside the list.</source>
+        <translation>Unter der Zeile oder neben der Liste.</translation>
+    </message>
+    <message id="optionHelp.showControls">
+        <source>Buttons that filter by level, and jump to either end.</source>
+        <translation>Schaltflächen, die nach Stufe filtern und an die Enden springen.</translation>
+    </message>
+    <message id="optionHelp.allowDownload">
+        <source>Saves the listed lines as a text file.</source>
+        <translation>Speichert die gelisteten Zeilen als Textdatei.</translation>
+    </message>
+    <message id="option.bucketBound">
+        <source>Series name is</source>
+        <translation>Name der Reihe ist</translation>
+    </message>
+    <message id="option.upperBound">
+        <source>Upper bound</source>
+        <translation>Obergrenze</translation>
+    </message>
+    <message id="option.lowerBound">
+        <source>Lower bound</source>
+        <translation>Untergrenze</translation>
+    </message>
+    <message id="option.reverseAxis">
+        <source>Reverse axis</source>
+        <translation>Achse umkehren</translation>
+    </message>
+    <message id="option.valueName">
+        <source>Value name</source>
+        <translation>Name des Werts</translation>
+    </message>
+    <message id="option.showHistogram">
+        <source>Show histogram</source>
+        <translation>Histogramm zeigen</translation>
+    </message>
+    <message id="option.showColourScale">
+        <source>Show colour scale</source>
+        <translation>Farbskala zeigen</translation>
+    </message>
+    <message id="option.perPage">
+        <source>Rows per page</source>
+        <translation>Zeilen pro Seite</translation>
+    </message>
+    <message id="option.shape">
+        <source>Shape</source>
+        <translation>Form</translation>
+    </message>
+    <message id="option.arc">
+        <source>Arc</source>
+        <translation>Bogen</translation>
+    </message>
+    <message id="option.barThickness">
+        <source>Bar thickness</source>
+        <translation>Balkendicke</translation>
+    </message>
+    <message id="option.segmentSpacing">
+        <source>Segment spacing</source>
+        <translation>Segmentabstand</translation>
+    </message>
+    <message id="option.barEnds">
+        <source>Bar ends</source>
+        <translation>Balkenenden</translation>
+    </message>
+    <message id="option.flat">
+        <source>Flat</source>
+        <translation>Gerade</translation>
+    </message>
+    <message id="option.rounded">
+        <source>Rounded</source>
+        <translation>Rund</translation>
+    </message>
+    <message id="option.endMarker">
+        <source>End marker</source>
+        <translation>Endmarkierung</translation>
+    </message>
+    <message id="option.point">
+        <source>Point</source>
+        <translation>Punkt</translation>
+    </message>
+    <message id="option.glow">
+        <source>Glow</source>
+        <translation>Leuchten</translation>
+    </message>
+    <message id="option.neutral">
+        <source>Neutral value</source>
+        <translation>Neutraler Wert</translation>
+    </message>
+    <message id="option.barGlow">
+        <source>Bar glow</source>
+        <translation>Leuchtender Balken</translation>
+    </message>
+    <message id="option.centreGlow">
+        <source>Centre glow</source>
+        <translation>Leuchtende Mitte</translation>
+    </message>
+    <message id="option.wideLayout">
+        <source>Wide layout</source>
+        <translation>Breite Anordnung</translation>
+    </message>
+    <message id="option.changeColour">
+        <source>Colour of change</source>
+        <translation>Farbe der Änderung</translation>
+    </message>
+    <message id="option.riseIsGreen">
+        <source>A rise is green</source>
+        <translation>Anstieg ist grün</translation>
+    </message>
+    <message id="option.riseIsRed">
+        <source>A rise is red</source>
+        <translation>Anstieg ist rot</translation>
+    </message>
+    <message id="option.sameAsValue">
+        <source>Same as value</source>
+        <translation>Wie der Wert</translation>
+    </message>
+    <message id="option.changeSize">
+        <source>Size of change</source>
+        <translation>Größe der Änderung</translation>
+    </message>
+    <message id="option.dynamicHeight">
+        <source>Dynamic height</source>
+        <translation>Dynamische Höhe</translation>
+    </message>
+    <message id="option.imageAlt">
+        <source>Alternative text</source>
+        <translation>Alternativtext</translation>
+    </message>
+    <message id="option.imageTitle">
+        <source>Hover text</source>
+        <translation>Text beim Zeigen</translation>
+    </message>
+    <message id="option.maxRowHeight">
+        <source>Height limit</source>
+        <translation>Höhenbegrenzung</translation>
+    </message>
+    <message id="option.frozenColumns">
+        <source>Frozen columns</source>
+        <translation>Fixierte Spalten</translation>
+    </message>
+    <message id="option.tooltipField">
+        <source>Tooltip from field</source>
+        <translation>Tooltip aus Feld</translation>
+    </message>
+    <message id="option.hoverProximity">
+        <source>Hover proximity</source>
+        <translation>Abstand des Zeigers</translation>
+    </message>
+    <message id="option.indentJson">
+        <source>Indent JSON</source>
+        <translation>JSON einrücken</translation>
+    </message>
+    <message id="option.showLevel">
+        <source>Show level</source>
+        <translation>Stufe zeigen</translation>
+    </message>
+    <message id="option.highlighting">
+        <source>Highlighting</source>
+        <translation>Hervorhebung</translation>
+    </message>
+    <message id="option.logDetails">
+        <source>Line details</source>
+        <translation>Details der Zeile</translation>
+    </message>
+    <message id="option.detailsPlacement">
+        <source>Place of details</source>
+        <translation>Ort der Details</translation>
+    </message>
+    <message id="option.showControls">
+        <source>Show controls</source>
+        <translation>Bedienelemente zeigen</translation>
+    </message>
+    <message id="option.allowDownload">
+        <source>Download button</source>
+        <translation>Schaltfläche zum Herunterladen</translation>
+    </message>
+    <message id="option.legendLimit">
+        <source>Legend limit</source>
+        <translation>Legendenlimit</translation>
+    </message>
+    <message id="option.longNames">
+        <source>Long names</source>
+        <translation>Lange Namen</translation>
+    </message>
+    <message id="option.shorten">
+        <source>Shorten</source>
+        <translation>Kürzen</translation>
+    </message>
+    <message id="option.wrap">
+        <source>Wrap</source>
+        <translation>Umbrechen</translation>
+    </message>
+    <message id="option.maxWidth">
+        <source>Max width</source>
+        <translation>Maximale Breite</translation>
+    </message>
+    <message id="option.annotationStyle">
+        <source>Annotation style</source>
+        <translation>Stil der Anmerkungen</translation>
+    </message>
+    <message id="option.annotationLines">
+        <source>Thickness of lines</source>
+        <translation>Dicke der Linien</translation>
+    </message>
+    <message id="option.annotationRegions">
+        <source>Opacity of regions</source>
+        <translation>Deckkraft der Bereiche</translation>
+    </message>
+    <message id="query.hasBuckets">
+        <source>This metric looks like the buckets of a histogram.</source>
+        <translation>Diese Metrik sieht nach den Klassen eines Histogramms aus.</translation>
+    </message>
+    <message id="query.showQuantile">
+        <source>Show the 95th percentile</source>
+        <translation>95. Perzentil zeigen</translation>
+    </message>
+    <message id="query.isCounter">
+        <source>This metric looks like a counter.</source>
+        <translation>Diese Metrik sieht nach einem Zähler aus.</translation>
+    </message>
+    <message id="query.showRate">
+        <source>Show its rate</source>
+        <translation>Rate zeigen</translation>
+    </message>
+    <message id="legend.showAll">
+        <source>Show all %1</source>
+        <translation>Alle %1 zeigen</translation>
+    </message>
+    <message id="logs.first">
+        <source>First line</source>
+        <translation>Erste Zeile</translation>
+    </message>
+    <message id="logs.last">
+        <source>Last line</source>
+        <translation>Letzte Zeile</translation>
+    </message>
+    <message id="logs.download">
+        <source>Download</source>
+        <translation>Herunterladen</translation>
+    </message>
+    <message id="explore.otherZone">
+        <source>The panel uses the time zone %1, and Explore %2. Dates in the query and daily steps can differ.</source>
+        <translation>Das Panel verwendet die Zeitzone %1, Explore dagegen %2. Daten in der Abfrage und Tagesschritte können abweichen.</translation>
+    </message>
+    <message id="option.colourCode">
+        <source>Colour code</source>
+        <translation>Farbcode</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -14762,6 +15690,10 @@
 </context>
 <context>
     <name>Canvas</name>
+    <message>
+        <source>%1 of %2 columns</source>
+        <translation>%1 von %2 Spalten</translation>
+    </message>
     <message>
         <source>%1 more</source>
         <translation>%1 weitere</translation>
@@ -28793,11 +29725,6 @@ Browser: %3</translation>
         <translation>Die Schwellenwerte sind Prozentwerte, aber Min oder Max ist nicht gesetzt. Die Regel verwendet ihre jetzigen Werte.</translation>
     </message>
     <message>
-        <source>A query of the panel failed, so the overrides of its series are left out.</source>
-        <comment>ruleProposal.queryFailed</comment>
-        <translation>Eine Abfrage des Panels ist fehlgeschlagen, daher entfallen die Überschreibungen ihrer Reihen.</translation>
-    </message>
-    <message>
         <source>Query %1 is not checked, because its series can differ from those of query %2. Create another rule for it.</source>
         <comment>ruleProposal.queryUnchecked</comment>
         <translation>Abfrage %1 wird nicht geprüft, weil ihre Reihen von denen der Abfrage %2 abweichen können. Erstellen Sie dafür eine weitere Regel.</translation>
@@ -28811,6 +29738,66 @@ Browser: %3</translation>
         <source>A rule does not have the calculation &quot;%1&quot;. It checks the last value instead.</source>
         <comment>ruleProposal.reducer</comment>
         <translation>Eine Regel hat die Berechnung „%1“ nicht. Sie prüft stattdessen den letzten Wert.</translation>
+    </message>
+    <message>
+        <source>The threshold of %1 applies to every series of query %2, also to those that appear later.</source>
+        <comment>ruleProposal.borrowedThreshold</comment>
+        <translation>Der Schwellenwert von %1 gilt für jede Reihe der Abfrage %2, auch für später hinzukommende.</translation>
+    </message>
+    <message>
+        <source>Value mappings set colours in the panel, but the rule follows only the thresholds. Check its condition.</source>
+        <comment>ruleProposal.mappings</comment>
+        <translation>Wertzuordnungen setzen Farben im Panel, aber die Regel folgt nur den Schwellenwerten. Prüfen Sie ihre Bedingung.</translation>
+    </message>
+    <message>
+        <source>A series is checked only while every query has a value for it. If one can be empty, create a rule for each query.</source>
+        <comment>ruleProposal.needsAllValues</comment>
+        <translation>Eine Reihe wird nur geprüft, solange jede Abfrage einen Wert für sie hat. Kann eine leer sein, erstellen Sie für jede Abfrage eine Regel.</translation>
+    </message>
+    <message>
+        <source>The override for %1 covers only the series that it matches now: %2.</source>
+        <comment>ruleProposal.overrideOfToday</comment>
+        <translation>Die Überschreibung für %1 gilt nur für die Reihen, auf die sie jetzt passt: %2.</translation>
+    </message>
+    <message>
+        <source>The panel reduces rows in their order, but a rule checks each row, or sorts by time. Calculate the value in the query.</source>
+        <comment>ruleProposal.rows</comment>
+        <translation>Das Panel fasst Zeilen in ihrer Reihenfolge zusammen, aber eine Regel prüft jede Zeile oder sortiert nach Zeit. Berechnen Sie den Wert in der Abfrage.</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s thresholds depend on its transformations, so the rule has none of them.</source>
+        <comment>ruleProposal.transformedThresholds</comment>
+        <translation>Die Schwellenwerte des Panels hängen von seinen Transformationen ab, daher hat die Regel keinen davon.</translation>
+    </message>
+    <message>
+        <source>The rows are reduced to one slice. For a slice per row, switch on the value option that shows all rows.</source>
+        <comment>panels.oneSlice</comment>
+        <translation>Die Zeilen werden zu einem Stück zusammengefasst. Für ein Stück je Zeile schalten Sie die Wertoption ein, die alle Zeilen zeigt.</translation>
+    </message>
+    <message>
+        <source>Series that are red at any value, such as %1, give the rule no threshold.</source>
+        <comment>ruleProposal.alwaysRed</comment>
+        <translation>Reihen, die bei jedem Wert rot sind, etwa %1, geben der Regel keinen Schwellenwert.</translation>
+    </message>
+    <message>
+        <source>The panel shows only some fields. The rule also checks series that appear later.</source>
+        <comment>ruleProposal.chosenFields</comment>
+        <translation>Das Panel zeigt nur einige Felder. Die Regel prüft auch Reihen, die später hinzukommen.</translation>
+    </message>
+    <message>
+        <source>The panel stacks or transforms its series when it draws them. The rule checks the values of the query.</source>
+        <comment>ruleProposal.drawnValues</comment>
+        <translation>Das Panel stapelt oder transformiert seine Reihen beim Zeichnen. Die Regel prüft die Werte der Abfrage.</translation>
+    </message>
+    <message>
+        <source>Query %1 has several numeric fields with the same labels. A rule needs a query with only one of them.</source>
+        <comment>ruleProposal.equalLabels</comment>
+        <translation>Abfrage %1 hat mehrere Zahlenfelder mit denselben Labels. Eine Regel braucht eine Abfrage mit nur einem davon.</translation>
+    </message>
+    <message>
+        <source>A query of the panel failed, so the rule can lack overrides, the choice of fields and the right percentages.</source>
+        <comment>ruleProposal.queryFailed</comment>
+        <translation>Eine Abfrage des Panels ist fehlgeschlagen, daher können der Regel Überschreibungen, die Auswahl der Felder und die richtigen Prozentwerte fehlen.</translation>
     </message>
 </context>
 <context>

@@ -8116,10 +8116,6 @@
         <source>Distinct values</source>
         <translation>去重计数</translation>
     </message>
-    <message id="option.diverging">
-        <source>Diverging</source>
-        <translation>发散色</translation>
-    </message>
     <message id="option.doesNotContain">
         <source>does not contain</source>
         <translation>不包含</translation>
@@ -8993,10 +8989,6 @@
     <message id="option.segments">
         <source>Segments</source>
         <translation>分段</translation>
-    </message>
-    <message id="option.sequential">
-        <source>Sequential</source>
-        <translation>连续色</translation>
     </message>
     <message id="option.seriesMapping">
         <source>Series mapping</source>
@@ -13151,6 +13143,942 @@
         <source>Frame index</source>
         <translation>数据帧索引</translation>
     </message>
+    <message id="palette.panelsFailed">
+        <source>Panels could not be searched.</source>
+        <translation>无法搜索面板。</translation>
+    </message>
+    <message id="palette.panels">
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message id="browse.panelTitles">
+        <source>Panel titles</source>
+        <translation>面板标题</translation>
+    </message>
+    <message id="optionHelp.title">
+        <source>Can contain variables, such as $host.</source>
+        <translation>可以包含变量，例如 $host。</translation>
+    </message>
+    <message id="optionHelp.description">
+        <source>Markdown, shown behind the icon beside the title.</source>
+        <translation>Markdown 文本，通过标题旁的图标查看。</translation>
+    </message>
+    <message id="optionHelp.transparent">
+        <source>Removes the panel&apos;s background and border.</source>
+        <translation>去掉面板的背景和边框。</translation>
+    </message>
+    <message id="optionHelp.links">
+        <source>Type $ in a URL to list its variables.</source>
+        <translation>在 URL 中输入 $ 可列出变量。</translation>
+    </message>
+    <message id="optionHelp.repeat">
+        <source>Shows one copy for each selected value.</source>
+        <translation>为每个选中的值显示一个副本。</translation>
+    </message>
+    <message id="optionHelp.repeatDirection">
+        <source>Copies stand side by side, or below each other.</source>
+        <translation>副本横向或纵向排列。</translation>
+    </message>
+    <message id="optionHelp.maxPerRow">
+        <source>Further copies start a new line.</source>
+        <translation>超出的副本另起一行。</translation>
+    </message>
+    <message id="optionHelp.unit">
+        <source>What the numbers measure. Large ones get a prefix such as k.</source>
+        <translation>数值的度量单位，较大的数会加上 k 等前缀。</translation>
+    </message>
+    <message id="optionHelp.min">
+        <source>Start of the scale. If empty, it follows the data.</source>
+        <translation>刻度的起点，留空则随数据变化。</translation>
+    </message>
+    <message id="optionHelp.max">
+        <source>End of the scale. If empty, it follows the data.</source>
+        <translation>刻度的终点，留空则随数据变化。</translation>
+    </message>
+    <message id="optionHelp.decimals">
+        <source>If empty, larger numbers get fewer.</source>
+        <translation>留空时，数值越大小数位越少。</translation>
+    </message>
+    <message id="optionHelp.noValue">
+        <source>Shown where a value is missing.</source>
+        <translation>缺少值时显示的内容。</translation>
+    </message>
+    <message id="optionHelp.displayName">
+        <source>Replaces the name of a series or column.</source>
+        <translation>替换序列或列的名称。</translation>
+    </message>
+    <message id="optionHelp.colourScheme">
+        <source>Colours follow either the series or its values.</source>
+        <translation>按序列或按数值着色。</translation>
+    </message>
+    <message id="optionHelp.colorFixedColor">
+        <source>The colour from which any shades are made.</source>
+        <translation>用于生成深浅变化的颜色。</translation>
+    </message>
+    <message id="optionHelp.colorGradientColorTo">
+        <source>The other end of the gradient.</source>
+        <translation>渐变的另一端。</translation>
+    </message>
+    <message id="optionHelp.thresholds">
+        <source>A value takes the colour of the highest step that it reaches.</source>
+        <translation>值采用其达到的最高一级的颜色。</translation>
+    </message>
+    <message id="optionHelp.thresholdsMode">
+        <source>Percentages refer to the range from Min to Max.</source>
+        <translation>百分比相对于最小值到最大值的范围。</translation>
+    </message>
+    <message id="optionHelp.mappings">
+        <source>Replaces values with a text or colour. The first match applies.</source>
+        <translation>用文本或颜色替换值，以第一个匹配为准。</translation>
+    </message>
+    <message id="optionHelp.fittedSize">
+        <source>In pixels. If empty, it is chosen to fit.</source>
+        <translation>单位为像素，留空则自动适配。</translation>
+    </message>
+    <message id="optionHelp.hideFromViz">
+        <source>To hide only some fields, set this in an override.</source>
+        <translation>若只隐藏部分字段，请在覆盖中设置。</translation>
+    </message>
+    <message id="optionHelp.orientation">
+        <source>Horizontal puts the items below each other.</source>
+        <translation>水平方向时各项上下排列。</translation>
+    </message>
+    <message id="optionHelp.placement">
+        <source>In a narrow panel, the legend may move to the bottom.</source>
+        <translation>面板较窄时图例可能移到底部。</translation>
+    </message>
+    <message id="optionHelp.legendWidth">
+        <source>Pixels, or a share of the panel such as 30%.</source>
+        <translation>像素，或面板宽度的比例，如 30%。</translation>
+    </message>
+    <message id="optionHelp.legendMode">
+        <source>A table can be sorted by its columns.</source>
+        <translation>表格可以按列排序。</translation>
+    </message>
+    <message id="optionHelp.legendLimit">
+        <source>A button reveals the entries beyond this number.</source>
+        <translation>超出此数量的条目可通过按钮展开。</translation>
+    </message>
+    <message id="optionHelp.overflow">
+        <source>What happens to a name that does not fit.</source>
+        <translation>名称放不下时的处理方式。</translation>
+    </message>
+    <message id="optionHelp.showLegend">
+        <source>Explains the colours.</source>
+        <translation>说明各颜色的含义。</translation>
+    </message>
+    <message id="optionHelp.sortBy">
+        <source>The first order. Viewers can choose another.</source>
+        <translation>初始顺序，查看者可以更改。</translation>
+    </message>
+    <message id="optionHelp.sortDesc">
+        <source>Puts the largest first.</source>
+        <translation>最大的排在最前。</translation>
+    </message>
+    <message id="optionHelp.calcs">
+        <source>Figures beside each name.</source>
+        <translation>显示在每个名称旁的数值。</translation>
+    </message>
+    <message id="optionHelp.tooltipMode">
+        <source>What appears under the pointer.</source>
+        <translation>指针悬停时显示的内容。</translation>
+    </message>
+    <message id="optionHelp.sort">
+        <source>Sorts by value, or keeps the order of the data.</source>
+        <translation>按值排序，或保持数据顺序。</translation>
+    </message>
+    <message id="optionHelp.hideZeros">
+        <source>Applies when the tooltip lists all series.</source>
+        <translation>在提示列出所有序列时生效。</translation>
+    </message>
+    <message id="optionHelp.maxHeight">
+        <source>In pixels. Further lines are left out.</source>
+        <translation>单位为像素，超出的行不显示。</translation>
+    </message>
+    <message id="optionHelp.linesWidth">
+        <source>0 hides the annotations&apos; lines and regions in this panel.</source>
+        <translation>设为 0 可在此面板隐藏注释的线条和区域。</translation>
+    </message>
+    <message id="optionHelp.hoverProximity">
+        <source>How many pixels the pointer may be from a line.</source>
+        <translation>指针与线条的最大像素距离。</translation>
+    </message>
+    <message id="optionHelp.lineWidth">
+        <source>In pixels. 0 draws no line or outline.</source>
+        <translation>单位为像素，0 表示不画线条或轮廓。</translation>
+    </message>
+    <message id="optionHelp.lineStyleFill">
+        <source>Tells lines apart without colour.</source>
+        <translation>无需颜色即可区分线条。</translation>
+    </message>
+    <message id="optionHelp.lineStyleDash">
+        <source>Lengths of a dash and of a gap, in pixels.</source>
+        <translation>线段和间隔的像素长度。</translation>
+    </message>
+    <message id="optionHelp.fillOpacity">
+        <source>From 0 for no fill to 100 for a solid one.</source>
+        <translation>0 为不填充，100 为完全填充。</translation>
+    </message>
+    <message id="optionHelp.gradientMode">
+        <source>How the fill changes with the height.</source>
+        <translation>填充随高度变化的方式。</translation>
+    </message>
+    <message id="optionHelp.showValue">
+        <source>Writes values into the chart. They need enough room.</source>
+        <translation>在图表中标出数值，需要足够的空间。</translation>
+    </message>
+    <message id="optionHelp.drawStyle">
+        <source>How the values are drawn.</source>
+        <translation>数值的绘制方式。</translation>
+    </message>
+    <message id="optionHelp.lineInterpolation">
+        <source>How a line runs from one point to the next.</source>
+        <translation>线条连接相邻点的方式。</translation>
+    </message>
+    <message id="optionHelp.showPoints">
+        <source>Auto draws them while they are far enough apart.</source>
+        <translation>自动模式下，间距足够时才绘制。</translation>
+    </message>
+    <message id="optionHelp.pointSize">
+        <source>The diameter in pixels.</source>
+        <translation>直径，单位为像素。</translation>
+    </message>
+    <message id="optionHelp.pointSizeMin">
+        <source>In pixels, for points that a field sizes.</source>
+        <translation>单位为像素，用于由字段决定大小的点。</translation>
+    </message>
+    <message id="optionHelp.pointShape">
+        <source>Tells series apart without colour.</source>
+        <translation>无需颜色即可区分序列。</translation>
+    </message>
+    <message id="optionHelp.axisPlacement">
+        <source>Auto puts the first axis at the left, and others at the right.</source>
+        <translation>自动模式下第一个轴在左，其余在右。</translation>
+    </message>
+    <message id="optionHelp.axisLabel">
+        <source>Written along the axis.</source>
+        <translation>沿坐标轴显示。</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionType">
+        <source>A logarithm suits values of very different size.</source>
+        <translation>对数适合量级差异很大的值。</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionLog">
+        <source>The factor from one step to the next.</source>
+        <translation>相邻两级之间的倍数。</translation>
+    </message>
+    <message id="optionHelp.scaleDistributionLinearThreshold">
+        <source>Closer to zero than this, the scale is linear.</source>
+        <translation>比此值更接近零的部分为线性刻度。</translation>
+    </message>
+    <message id="optionHelp.axisGridShow">
+        <source>By default, only the first axis has them.</source>
+        <translation>默认只有第一个轴带网格线。</translation>
+    </message>
+    <message id="optionHelp.axisCenteredZero">
+        <source>The axis reaches equally far in both directions.</source>
+        <translation>坐标轴向正负两侧等距延伸。</translation>
+    </message>
+    <message id="optionHelp.axisBorderShow">
+        <source>Draws a line along the axis.</source>
+        <translation>沿坐标轴画一条线。</translation>
+    </message>
+    <message id="optionHelp.axisColorMode">
+        <source>An axis can take the colour of its first series.</source>
+        <translation>坐标轴可采用其第一个序列的颜色。</translation>
+    </message>
+    <message id="optionHelp.stacking">
+        <source>Adds each series on top of the previous ones.</source>
+        <translation>将每个序列叠加在之前的序列上。</translation>
+    </message>
+    <message id="optionHelp.stackingGroup">
+        <source>Series with the same group share a stack.</source>
+        <translation>同组的序列堆叠在一起。</translation>
+    </message>
+    <message id="optionHelp.transform">
+        <source>Changes the drawing, but not the legend&apos;s figures.</source>
+        <translation>只改变图形，不改变图例中的数值。</translation>
+    </message>
+    <message id="optionHelp.fillBelowTo">
+        <source>Fills the band between this series and another.</source>
+        <translation>填充此序列与另一序列之间的区域。</translation>
+    </message>
+    <message id="optionHelp.thresholdsStyleMode">
+        <source>Marks the steps in the chart.</source>
+        <translation>在图表中标出各级阈值。</translation>
+    </message>
+    <message id="optionHelp.bucketCount">
+        <source>Roughly this many, unless a size is set.</source>
+        <translation>未设置大小时的大致数量。</translation>
+    </message>
+    <message id="optionHelp.bucketSize">
+        <source>The range of values in each bucket.</source>
+        <translation>每个桶覆盖的数值范围。</translation>
+    </message>
+    <message id="optionHelp.bucketOffset">
+        <source>Moves the bounds of all buckets.</source>
+        <translation>平移所有桶的边界。</translation>
+    </message>
+    <message id="optionHelp.combine">
+        <source>Counts all series together.</source>
+        <translation>合并统计所有序列。</translation>
+    </message>
+    <message id="optionHelp.xField">
+        <source>If empty, the first suitable field is used.</source>
+        <translation>留空则使用第一个合适的字段。</translation>
+    </message>
+    <message id="optionHelp.xTickLabelMaxLength">
+        <source>Longer labels are cut to this many characters.</source>
+        <translation>更长的标签会截断为此字符数。</translation>
+    </message>
+    <message id="optionHelp.barRadius">
+        <source>Rounds the corners, as a share of the bar&apos;s width.</source>
+        <translation>圆角大小，按条宽的比例计。</translation>
+    </message>
+    <message id="optionHelp.fullHighlight">
+        <source>The tooltip also appears beyond the end of a bar.</source>
+        <translation>指针超出条的末端时也显示提示。</translation>
+    </message>
+    <message id="optionHelp.mapping">
+        <source>Auto draws every numeric field against x.</source>
+        <translation>自动模式以 x 为横轴绘制所有数值字段。</translation>
+    </message>
+    <message id="optionHelp.series">
+        <source>The fields that place, size and colour the points.</source>
+        <translation>决定点的位置、大小和颜色的字段。</translation>
+    </message>
+    <message id="optionHelp.candleMode">
+        <source>Prices, the traded volume, or both.</source>
+        <translation>价格、成交量或两者。</translation>
+    </message>
+    <message id="optionHelp.candleStyle">
+        <source>Bars mark the opening and closing price with ticks.</source>
+        <translation>条形样式用短线标出开盘价和收盘价。</translation>
+    </message>
+    <message id="optionHelp.colorStrategy">
+        <source>The price with which the closing price is compared.</source>
+        <translation>与收盘价比较的价格。</translation>
+    </message>
+    <message id="optionHelp.colorsUp">
+        <source>Applies to candles and their volume.</source>
+        <translation>用于蜡烛及其成交量。</translation>
+    </message>
+    <message id="optionHelp.fieldsName">
+        <source>If empty, the field is found by its usual name.</source>
+        <translation>留空则按常用名称查找字段。</translation>
+    </message>
+    <message id="optionHelp.includeAllFields">
+        <source>Adds them as time series, such as a moving average.</source>
+        <translation>将其作为时间序列添加，如移动平均线。</translation>
+    </message>
+    <message id="optionHelp.bucketMode">
+        <source>Whether you give the size of a bucket, or their number.</source>
+        <translation>指定桶的大小还是数量。</translation>
+    </message>
+    <message id="optionHelp.bucketValue">
+        <source>If empty, a round size is chosen.</source>
+        <translation>留空则自动选择整齐的大小。</translation>
+    </message>
+    <message id="optionHelp.calculate">
+        <source>Leave this off if each series is already a bucket.</source>
+        <translation>若每个序列已是一个桶，请保持关闭。</translation>
+    </message>
+    <message id="optionHelp.rowsFrameLayout">
+        <source>Auto takes the label le for an upper bound.</source>
+        <translation>自动模式将 le 标签视为上界。</translation>
+    </message>
+    <message id="optionHelp.yAxisReverse">
+        <source>Puts the lowest bucket at the top.</source>
+        <translation>将最低的桶放在顶部。</translation>
+    </message>
+    <message id="optionHelp.heatmapMode">
+        <source>Several colours, or one that fades.</source>
+        <translation>多种颜色，或单一颜色的深浅。</translation>
+    </message>
+    <message id="optionHelp.scheme">
+        <source>Some schemes run backwards in one theme, to keep their contrast.</source>
+        <translation>为保持对比度，部分配色在某一主题下会反转。</translation>
+    </message>
+    <message id="optionHelp.reverse">
+        <source>Swaps the colours of low and high values.</source>
+        <translation>交换低值和高值的颜色。</translation>
+    </message>
+    <message id="optionHelp.steps">
+        <source>The number of distinct shades.</source>
+        <translation>色阶的数量。</translation>
+    </message>
+    <message id="optionHelp.scale">
+        <source>An exponent below 1 makes small values easier to see.</source>
+        <translation>指数小于 1 时较小的值更明显。</translation>
+    </message>
+    <message id="optionHelp.filterValuesLe">
+        <source>Leaves these cells empty, including the limit itself.</source>
+        <translation>这些单元格留空，包括等于界限的。</translation>
+    </message>
+    <message id="optionHelp.cellGap">
+        <source>In pixels. Very small cells have none.</source>
+        <translation>单位为像素，很小的单元格没有间隙。</translation>
+    </message>
+    <message id="optionHelp.exemplarsColor">
+        <source>For queries that ask for exemplars.</source>
+        <translation>用于请求样本的查询。</translation>
+    </message>
+    <message id="optionHelp.rowsFrameValue">
+        <source>What the tooltip calls the number in a cell.</source>
+        <translation>提示中对单元格数值的称呼。</translation>
+    </message>
+    <message id="optionHelp.yHistogram">
+        <source>Draws all buckets of the time under the pointer.</source>
+        <translation>绘制指针所在时间的所有桶。</translation>
+    </message>
+    <message id="optionHelp.showColorScale">
+        <source>Marks the cell&apos;s value among all colours.</source>
+        <translation>在色阶上标出单元格的值。</translation>
+    </message>
+    <message id="optionHelp.perPage">
+        <source>If empty, all rows are shown. Images always show all.</source>
+        <translation>留空则显示所有行，图片始终显示全部。</translation>
+    </message>
+    <message id="optionHelp.mergeValues">
+        <source>Joins consecutive points with the same state.</source>
+        <translation>合并状态相同的连续点。</translation>
+    </message>
+    <message id="optionHelp.alignValue">
+        <source>Where a text stands in its box.</source>
+        <translation>文本在其框内的位置。</translation>
+    </message>
+    <message id="optionHelp.showEveryRow">
+        <source>Otherwise each field is reduced to one value.</source>
+        <translation>否则每个字段归约为一个值。</translation>
+    </message>
+    <message id="optionHelp.calculation">
+        <source>Reduces the rows of a field to one value.</source>
+        <translation>将字段的各行归约为一个值。</translation>
+    </message>
+    <message id="optionHelp.limit">
+        <source>At most this many are shown.</source>
+        <translation>最多显示的数量。</translation>
+    </message>
+    <message id="optionHelp.fields">
+        <source>If empty, all numeric fields are used.</source>
+        <translation>留空则使用所有数值字段。</translation>
+    </message>
+    <message id="optionHelp.textMode">
+        <source>Auto adds names when there are several values.</source>
+        <translation>自动模式在有多个值时显示名称。</translation>
+    </message>
+    <message id="optionHelp.sizing">
+        <source>Manual sizes apply to a horizontal or vertical orientation.</source>
+        <translation>手动尺寸适用于水平或垂直方向。</translation>
+    </message>
+    <message id="optionHelp.minVizWidth">
+        <source>In pixels. The panel scrolls if it lacks room.</source>
+        <translation>单位为像素，空间不足时面板可滚动。</translation>
+    </message>
+    <message id="optionHelp.maxVizHeight">
+        <source>In pixels, for horizontal bars.</source>
+        <translation>单位为像素，用于水平条。</translation>
+    </message>
+    <message id="optionHelp.shape">
+        <source>An arc is open at the bottom. A circle starts at the top.</source>
+        <translation>弧形底部开口，圆形从顶部开始。</translation>
+    </message>
+    <message id="optionHelp.share">
+        <source>As a share of the most that fits.</source>
+        <translation>占可用最大值的比例。</translation>
+    </message>
+    <message id="optionHelp.segmentCount">
+        <source>Splits the bar into parts that light up whole.</source>
+        <translation>将条分成整段点亮的若干段。</translation>
+    </message>
+    <message id="optionHelp.barShape">
+        <source>Only a bar with one segment can be rounded.</source>
+        <translation>只有单段的条可以使用圆角。</translation>
+    </message>
+    <message id="optionHelp.endpointMarker">
+        <source>Marks the value on the bar.</source>
+        <translation>在条上标出当前值。</translation>
+    </message>
+    <message id="optionHelp.neutral">
+        <source>The bar starts here instead of at Min.</source>
+        <translation>条从此值而不是最小值开始。</translation>
+    </message>
+    <message id="optionHelp.sparkline">
+        <source>Draws the series below its value, if it has times.</source>
+        <translation>若序列带有时间，则绘制在数值下方。</translation>
+    </message>
+    <message id="optionHelp.showThresholdLabels">
+        <source>Writes the steps&apos; values around the gauge.</source>
+        <translation>在仪表周围标出各级阈值。</translation>
+    </message>
+    <message id="optionHelp.showThresholdMarkers">
+        <source>Draws the steps&apos; colours as an outer band.</source>
+        <translation>用外环显示各级阈值的颜色。</translation>
+    </message>
+    <message id="optionHelp.effectsGradient">
+        <source>Blends the colours along the bar.</source>
+        <translation>颜色沿条渐变。</translation>
+    </message>
+    <message id="optionHelp.effectsBarGlow">
+        <source>Adds a soft light in the value&apos;s colour.</source>
+        <translation>添加与值同色的柔光。</translation>
+    </message>
+    <message id="optionHelp.wideLayout">
+        <source>Puts the name beside the value where there is room.</source>
+        <translation>空间足够时将名称放在值旁边。</translation>
+    </message>
+    <message id="optionHelp.colorMode">
+        <source>Which part takes the value&apos;s colour.</source>
+        <translation>哪一部分采用值的颜色。</translation>
+    </message>
+    <message id="optionHelp.showPercentChange">
+        <source>Compares the last value with the first.</source>
+        <translation>比较最后一个值与第一个值。</translation>
+    </message>
+    <message id="optionHelp.percentChangeColorMode">
+        <source>Choose whether more is better or worse.</source>
+        <translation>选择数值增加是好还是坏。</translation>
+    </message>
+    <message id="optionHelp.barStyle">
+        <source>How a bar is filled.</source>
+        <translation>条的填充方式。</translation>
+    </message>
+    <message id="optionHelp.valueMode">
+        <source>How the number beside a bar is shown.</source>
+        <translation>条旁数字的显示方式。</translation>
+    </message>
+    <message id="optionHelp.namePlacement">
+        <source>Vertical bars have their names below them.</source>
+        <translation>垂直条的名称位于下方。</translation>
+    </message>
+    <message id="optionHelp.showUnfilled">
+        <source>Shades the rest of a bar, up to Max.</source>
+        <translation>为条到最大值的剩余部分加底色。</translation>
+    </message>
+    <message id="optionHelp.pieType">
+        <source>A donut has a hole in the middle.</source>
+        <translation>环形图中间是空的。</translation>
+    </message>
+    <message id="optionHelp.displayLabels">
+        <source>Written on the slices that are large enough.</source>
+        <translation>显示在足够大的扇区上。</translation>
+    </message>
+    <message id="optionHelp.hideValue">
+        <source>Gives the whole cell to the sparkline.</source>
+        <translation>让迷你图占满整个单元格。</translation>
+    </message>
+    <message id="optionHelp.spanNulls">
+        <source>Draws the line over missing values.</source>
+        <translation>跨过缺失值连线。</translation>
+    </message>
+    <message id="optionHelp.applyToRow">
+        <source>Cells without a background of their own take this one.</source>
+        <translation>没有自身背景的单元格采用此背景。</translation>
+    </message>
+    <message id="optionHelp.dynamicHeight">
+        <source>Long text continues on further lines.</source>
+        <translation>长文本换行显示。</translation>
+    </message>
+    <message id="optionHelp.alt">
+        <source>For screen readers, and if the image does not load.</source>
+        <translation>供屏幕阅读器使用，图片加载失败时也会显示。</translation>
+    </message>
+    <message id="optionHelp.imageTitle">
+        <source>Appears when the pointer rests on the cell.</source>
+        <translation>指针停在单元格上时显示。</translation>
+    </message>
+    <message id="optionHelp.showHeader">
+        <source>Viewers need it to sort and filter.</source>
+        <translation>查看者需要表头来排序和筛选。</translation>
+    </message>
+    <message id="optionHelp.enablePagination">
+        <source>Shows 100 rows at a time.</source>
+        <translation>每次显示 100 行。</translation>
+    </message>
+    <message id="optionHelp.cellHeight">
+        <source>Rows with wrapped text can be taller.</source>
+        <translation>含换行文本的行可能更高。</translation>
+    </message>
+    <message id="optionHelp.frozenColumnsLeft">
+        <source>This many stay in view while the table scrolls sideways.</source>
+        <translation>横向滚动时保持可见的列数。</translation>
+    </message>
+    <message id="optionHelp.frameIndex">
+        <source>Which of several results is shown first, counted from 0.</source>
+        <translation>有多个结果时首先显示哪一个，从 0 开始。</translation>
+    </message>
+    <message id="optionHelp.footerShow">
+        <source>One calculation below all columns.</source>
+        <translation>在所有列下方显示同一种计算。</translation>
+    </message>
+    <message id="optionHelp.cellOptionsType">
+        <source>To change a single column, use an override.</source>
+        <translation>若只更改一列，请使用覆盖。</translation>
+    </message>
+    <message id="optionHelp.filterable">
+        <source>Lets viewers narrow the rows down by their values.</source>
+        <translation>允许查看者按值筛选行。</translation>
+    </message>
+    <message id="optionHelp.viewId">
+        <source>The part of the world that is shown first.</source>
+        <translation>初始显示的区域。</translation>
+    </message>
+    <message id="optionHelp.viewLat">
+        <source>Of the map&apos;s centre, in degrees.</source>
+        <translation>地图中心的坐标，单位为度。</translation>
+    </message>
+    <message id="optionHelp.viewZoom">
+        <source>Each step doubles the scale.</source>
+        <translation>每增加一级，比例放大一倍。</translation>
+    </message>
+    <message id="optionHelp.controlsShowZoom">
+        <source>Shows + and − on the map.</source>
+        <translation>在地图上显示 + 和 −。</translation>
+    </message>
+    <message id="optionHelp.layers">
+        <source>Later ones are drawn over earlier ones.</source>
+        <translation>后面的绘制在前面的之上。</translation>
+    </message>
+    <message id="optionHelp.layoutAlgorithm">
+        <source>Layers follow the edges. A grid ignores them.</source>
+        <translation>分层布局依据边排列，网格则不考虑边。</translation>
+    </message>
+    <message id="optionHelp.nodesMainStatUnit">
+        <source>For the field mainstat.</source>
+        <translation>用于 mainstat 字段。</translation>
+    </message>
+    <message id="optionHelp.nodesSecondaryStatUnit">
+        <source>For the field secondarystat.</source>
+        <translation>用于 secondarystat 字段。</translation>
+    </message>
+    <message id="optionHelp.nodesArcs">
+        <source>Each field colours a share of a node&apos;s ring.</source>
+        <translation>每个字段为节点圆环的一部分着色。</translation>
+    </message>
+    <message id="optionHelp.contentMode">
+        <source>Scripts and frames are always removed.</source>
+        <translation>脚本和框架始终会被移除。</translation>
+    </message>
+    <message id="optionHelp.content">
+        <source>Variables are replaced with their values.</source>
+        <translation>变量会替换为其值。</translation>
+    </message>
+    <message id="optionHelp.showStarred">
+        <source>Each viewer sees their own.</source>
+        <translation>每位查看者看到各自的内容。</translation>
+    </message>
+    <message id="optionHelp.showSearch">
+        <source>Lists dashboards by name, tags or folder.</source>
+        <translation>按名称、标签或文件夹列出仪表板。</translation>
+    </message>
+    <message id="optionHelp.query">
+        <source>A part of the title.</source>
+        <translation>标题的一部分。</translation>
+    </message>
+    <message id="optionHelp.tags">
+        <source>Only entries that match are listed.</source>
+        <translation>只列出匹配的条目。</translation>
+    </message>
+    <message id="optionHelp.folderUID">
+        <source>You find it in the folder&apos;s URL.</source>
+        <translation>可在文件夹的 URL 中找到。</translation>
+    </message>
+    <message id="optionHelp.showHeadings">
+        <source>Names each part of the list.</source>
+        <translation>为列表的各部分显示标题。</translation>
+    </message>
+    <message id="optionHelp.keepTime">
+        <source>The links pass the current choice on.</source>
+        <translation>链接会带上当前的选择。</translation>
+    </message>
+    <message id="optionHelp.viewMode">
+        <source>The alerts, or only their number.</source>
+        <translation>显示告警，或只显示其数量。</translation>
+    </message>
+    <message id="optionHelp.sortOrder">
+        <source>Which entries stand at the top.</source>
+        <translation>哪些条目排在最上面。</translation>
+    </message>
+    <message id="optionHelp.groupMode">
+        <source>Alerts that agree in this are listed together.</source>
+        <translation>此项相同的告警列在一起。</translation>
+    </message>
+    <message id="optionHelp.dashboardAlerts">
+        <source>Leaves out what is not linked to this dashboard.</source>
+        <translation>不显示与此仪表板无关的内容。</translation>
+    </message>
+    <message id="optionHelp.onlyInTimeRange">
+        <source>Otherwise the newest of all time are listed.</source>
+        <translation>否则列出所有时间中最新的。</translation>
+    </message>
+    <message id="optionHelp.showTime">
+        <source>Shown in front of each line.</source>
+        <translation>显示在每行之前。</translation>
+    </message>
+    <message id="optionHelp.prettifyLogMessage">
+        <source>Gives each field of a JSON line a line of its own.</source>
+        <translation>JSON 行的每个字段单独占一行。</translation>
+    </message>
+    <message id="optionHelp.syntaxHighlighting">
+        <source>Colours keys, quoted text and quantities.</source>
+        <translation>为键、引号文本和数量着色。</translation>
+    </message>
+    <message id="optionHelp.fontSize">
+        <source>12 or 14 pixels.</source>
+        <translation>12 或 14 像素。</translation>
+    </message>
+    <message id="optionHelp.enableLogDetails">
+        <source>A click on a line shows its fields and links.</source>
+        <translation>点击一行可查看其字段和链接。</translation>
+    </message>
+    <message id="optionHelp.detailsMode">
+        <source>Below the line, or beside the list.</source>
+        <translation>在该行下方，或在列表旁边。</translation>
+    </message>
+    <message id="optionHelp.showControls">
+        <source>Buttons that filter by level, and jump to either end.</source>
+        <translation>用于按级别筛选和跳到首尾的按钮。</translation>
+    </message>
+    <message id="optionHelp.allowDownload">
+        <source>Saves the listed lines as a text file.</source>
+        <translation>将列出的行保存为文本文件。</translation>
+    </message>
+    <message id="option.bucketBound">
+        <source>Series name is</source>
+        <translation>序列名称表示</translation>
+    </message>
+    <message id="option.upperBound">
+        <source>Upper bound</source>
+        <translation>上界</translation>
+    </message>
+    <message id="option.lowerBound">
+        <source>Lower bound</source>
+        <translation>下界</translation>
+    </message>
+    <message id="option.reverseAxis">
+        <source>Reverse axis</source>
+        <translation>反转坐标轴</translation>
+    </message>
+    <message id="option.valueName">
+        <source>Value name</source>
+        <translation>值名称</translation>
+    </message>
+    <message id="option.showHistogram">
+        <source>Show histogram</source>
+        <translation>显示直方图</translation>
+    </message>
+    <message id="option.showColourScale">
+        <source>Show colour scale</source>
+        <translation>显示色阶</translation>
+    </message>
+    <message id="option.perPage">
+        <source>Rows per page</source>
+        <translation>每页行数</translation>
+    </message>
+    <message id="option.shape">
+        <source>Shape</source>
+        <translation>形状</translation>
+    </message>
+    <message id="option.arc">
+        <source>Arc</source>
+        <translation>弧形</translation>
+    </message>
+    <message id="option.barThickness">
+        <source>Bar thickness</source>
+        <translation>条的粗细</translation>
+    </message>
+    <message id="option.segmentSpacing">
+        <source>Segment spacing</source>
+        <translation>分段间距</translation>
+    </message>
+    <message id="option.barEnds">
+        <source>Bar ends</source>
+        <translation>条的端点</translation>
+    </message>
+    <message id="option.flat">
+        <source>Flat</source>
+        <translation>平直</translation>
+    </message>
+    <message id="option.rounded">
+        <source>Rounded</source>
+        <translation>圆角</translation>
+    </message>
+    <message id="option.endMarker">
+        <source>End marker</source>
+        <translation>末端标记</translation>
+    </message>
+    <message id="option.point">
+        <source>Point</source>
+        <translation>点</translation>
+    </message>
+    <message id="option.glow">
+        <source>Glow</source>
+        <translation>光晕</translation>
+    </message>
+    <message id="option.neutral">
+        <source>Neutral value</source>
+        <translation>中性值</translation>
+    </message>
+    <message id="option.barGlow">
+        <source>Bar glow</source>
+        <translation>条的光晕</translation>
+    </message>
+    <message id="option.centreGlow">
+        <source>Centre glow</source>
+        <translation>中心光晕</translation>
+    </message>
+    <message id="option.wideLayout">
+        <source>Wide layout</source>
+        <translation>宽布局</translation>
+    </message>
+    <message id="option.changeColour">
+        <source>Colour of change</source>
+        <translation>变化的颜色</translation>
+    </message>
+    <message id="option.riseIsGreen">
+        <source>A rise is green</source>
+        <translation>上升为绿色</translation>
+    </message>
+    <message id="option.riseIsRed">
+        <source>A rise is red</source>
+        <translation>上升为红色</translation>
+    </message>
+    <message id="option.sameAsValue">
+        <source>Same as value</source>
+        <translation>与值相同</translation>
+    </message>
+    <message id="option.changeSize">
+        <source>Size of change</source>
+        <translation>变化的字号</translation>
+    </message>
+    <message id="option.dynamicHeight">
+        <source>Dynamic height</source>
+        <translation>动态高度</translation>
+    </message>
+    <message id="option.imageAlt">
+        <source>Alternative text</source>
+        <translation>替代文本</translation>
+    </message>
+    <message id="option.imageTitle">
+        <source>Hover text</source>
+        <translation>悬停文本</translation>
+    </message>
+    <message id="option.maxRowHeight">
+        <source>Height limit</source>
+        <translation>高度上限</translation>
+    </message>
+    <message id="option.frozenColumns">
+        <source>Frozen columns</source>
+        <translation>冻结列</translation>
+    </message>
+    <message id="option.tooltipField">
+        <source>Tooltip from field</source>
+        <translation>提示内容字段</translation>
+    </message>
+    <message id="option.hoverProximity">
+        <source>Hover proximity</source>
+        <translation>悬停距离</translation>
+    </message>
+    <message id="option.indentJson">
+        <source>Indent JSON</source>
+        <translation>缩进 JSON</translation>
+    </message>
+    <message id="option.showLevel">
+        <source>Show level</source>
+        <translation>显示级别</translation>
+    </message>
+    <message id="option.highlighting">
+        <source>Highlighting</source>
+        <translation>语法高亮</translation>
+    </message>
+    <message id="option.logDetails">
+        <source>Line details</source>
+        <translation>行详情</translation>
+    </message>
+    <message id="option.detailsPlacement">
+        <source>Place of details</source>
+        <translation>详情位置</translation>
+    </message>
+    <message id="option.showControls">
+        <source>Show controls</source>
+        <translation>显示控件</translation>
+    </message>
+    <message id="option.allowDownload">
+        <source>Download button</source>
+        <translation>下载按钮</translation>
+    </message>
+    <message id="option.legendLimit">
+        <source>Legend limit</source>
+        <translation>图例数量上限</translation>
+    </message>
+    <message id="option.longNames">
+        <source>Long names</source>
+        <translation>长名称</translation>
+    </message>
+    <message id="option.shorten">
+        <source>Shorten</source>
+        <translation>截断</translation>
+    </message>
+    <message id="option.wrap">
+        <source>Wrap</source>
+        <translation>换行</translation>
+    </message>
+    <message id="option.maxWidth">
+        <source>Max width</source>
+        <translation>最大宽度</translation>
+    </message>
+    <message id="option.annotationStyle">
+        <source>Annotation style</source>
+        <translation>注释样式</translation>
+    </message>
+    <message id="option.annotationLines">
+        <source>Thickness of lines</source>
+        <translation>线条粗细</translation>
+    </message>
+    <message id="option.annotationRegions">
+        <source>Opacity of regions</source>
+        <translation>区域不透明度</translation>
+    </message>
+    <message id="query.hasBuckets">
+        <source>This metric looks like the buckets of a histogram.</source>
+        <translation>此指标看起来是直方图的桶。</translation>
+    </message>
+    <message id="query.showQuantile">
+        <source>Show the 95th percentile</source>
+        <translation>显示第 95 百分位数</translation>
+    </message>
+    <message id="query.isCounter">
+        <source>This metric looks like a counter.</source>
+        <translation>此指标看起来是计数器。</translation>
+    </message>
+    <message id="query.showRate">
+        <source>Show its rate</source>
+        <translation>显示其速率</translation>
+    </message>
+    <message id="legend.showAll">
+        <source>Show all %1</source>
+        <translation>显示全部 %1 项</translation>
+    </message>
+    <message id="logs.first">
+        <source>First line</source>
+        <translation>第一行</translation>
+    </message>
+    <message id="logs.last">
+        <source>Last line</source>
+        <translation>最后一行</translation>
+    </message>
+    <message id="logs.download">
+        <source>Download</source>
+        <translation>下载</translation>
+    </message>
+    <message id="explore.otherZone">
+        <source>The panel uses the time zone %1, and Explore %2. Dates in the query and daily steps can differ.</source>
+        <translation>面板使用时区 %1，而探索使用 %2。查询中的日期和按天的步长可能不同。</translation>
+    </message>
+    <message id="option.colourCode">
+        <source>Colour code</source>
+        <translation>颜色代码</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -14701,6 +15629,10 @@
 </context>
 <context>
     <name>Canvas</name>
+    <message>
+        <source>%1 of %2 columns</source>
+        <translation>%1 列，共 %2 列</translation>
+    </message>
     <message>
         <source>%1 more</source>
         <translation>还有 %1 项</translation>
@@ -28732,11 +29664,6 @@ IP 地址：%2
         <translation>阈值为百分比，但未设置最小值或最大值。规则使用它们当前对应的值。</translation>
     </message>
     <message>
-        <source>A query of the panel failed, so the overrides of its series are left out.</source>
-        <comment>ruleProposal.queryFailed</comment>
-        <translation>面板的一个查询失败，因此不包含其序列的覆盖设置。</translation>
-    </message>
-    <message>
         <source>Query %1 is not checked, because its series can differ from those of query %2. Create another rule for it.</source>
         <comment>ruleProposal.queryUnchecked</comment>
         <translation>不检查查询 %1，因为其序列可能与查询 %2 不同。请为它另建规则。</translation>
@@ -28750,6 +29677,66 @@ IP 地址：%2
         <source>A rule does not have the calculation &quot;%1&quot;. It checks the last value instead.</source>
         <comment>ruleProposal.reducer</comment>
         <translation>规则不支持计算“%1”，改为检查最后一个值。</translation>
+    </message>
+    <message>
+        <source>The threshold of %1 applies to every series of query %2, also to those that appear later.</source>
+        <comment>ruleProposal.borrowedThreshold</comment>
+        <translation>%1 的阈值适用于查询 %2 的每个序列，包括以后出现的序列。</translation>
+    </message>
+    <message>
+        <source>Value mappings set colours in the panel, but the rule follows only the thresholds. Check its condition.</source>
+        <comment>ruleProposal.mappings</comment>
+        <translation>面板中的值映射设置了颜色，但规则只依据阈值。请检查其条件。</translation>
+    </message>
+    <message>
+        <source>A series is checked only while every query has a value for it. If one can be empty, create a rule for each query.</source>
+        <comment>ruleProposal.needsAllValues</comment>
+        <translation>只有每个查询都有某序列的值时才会检查该序列。如果某个查询可能为空，请为每个查询各建一条规则。</translation>
+    </message>
+    <message>
+        <source>The override for %1 covers only the series that it matches now: %2.</source>
+        <comment>ruleProposal.overrideOfToday</comment>
+        <translation>针对 %1 的覆盖只适用于它当前匹配的序列：%2 个。</translation>
+    </message>
+    <message>
+        <source>The panel reduces rows in their order, but a rule checks each row, or sorts by time. Calculate the value in the query.</source>
+        <comment>ruleProposal.rows</comment>
+        <translation>面板按行的顺序归约，而规则会检查每一行或按时间排序。请在查询中计算该值。</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s thresholds depend on its transformations, so the rule has none of them.</source>
+        <comment>ruleProposal.transformedThresholds</comment>
+        <translation>面板的阈值依赖其转换，因此规则未采用这些阈值。</translation>
+    </message>
+    <message>
+        <source>The rows are reduced to one slice. For a slice per row, switch on the value option that shows all rows.</source>
+        <comment>panels.oneSlice</comment>
+        <translation>各行被归约为一个扇区。若要每行一个扇区，请开启显示所有行的值选项。</translation>
+    </message>
+    <message>
+        <source>Series that are red at any value, such as %1, give the rule no threshold.</source>
+        <comment>ruleProposal.alwaysRed</comment>
+        <translation>任何值都为红色的序列（如 %1）不会为规则提供阈值。</translation>
+    </message>
+    <message>
+        <source>The panel shows only some fields. The rule also checks series that appear later.</source>
+        <comment>ruleProposal.chosenFields</comment>
+        <translation>面板只显示部分字段，而规则也会检查以后出现的序列。</translation>
+    </message>
+    <message>
+        <source>The panel stacks or transforms its series when it draws them. The rule checks the values of the query.</source>
+        <comment>ruleProposal.drawnValues</comment>
+        <translation>面板在绘制时会堆叠或变换序列，而规则检查的是查询的值。</translation>
+    </message>
+    <message>
+        <source>Query %1 has several numeric fields with the same labels. A rule needs a query with only one of them.</source>
+        <comment>ruleProposal.equalLabels</comment>
+        <translation>查询 %1 有多个标签相同的数值字段。规则需要只含其中一个字段的查询。</translation>
+    </message>
+    <message>
+        <source>A query of the panel failed, so the rule can lack overrides, the choice of fields and the right percentages.</source>
+        <comment>ruleProposal.queryFailed</comment>
+        <translation>面板的某个查询失败，因此规则可能缺少覆盖、字段选择和正确的百分比。</translation>
     </message>
 </context>
 <context>

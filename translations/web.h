@@ -331,3 +331,11 @@ qtTrId("import.notPermitted");
 qtTrId("datasources.notPermitted");
 //% "The Alertmanager is unavailable"
 qtTrId("error.alertmanager");
+//% "Panels could not be searched."
+qtTrId("palette.panelsFailed");
+//% "Panels"
+qtTrId("palette.panels");
+//% "Panel titles"
+qtTrId("browse.panelTitles");
+//% "The panel uses the time zone %1, and Explore %2. Dates in the query and daily steps can differ."
+qtTrId("explore.otherZone");

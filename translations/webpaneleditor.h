@@ -288,8 +288,6 @@ qtTrId("option.displayText");
 qtTrId("option.distance");
 //% "Distinct values"
 qtTrId("option.distinctValues");
-//% "Diverging"
-qtTrId("option.diverging");
 //% "does not contain"
 qtTrId("option.doesNotContain");
 //% "Donut"
@@ -780,8 +778,6 @@ qtTrId("option.secondUnitOfEdges");
 qtTrId("option.secondUnitOfNodes");
 //% "Segments"
 qtTrId("option.segments");
-//% "Sequential"
-qtTrId("option.sequential");
 //% "Series mapping"
 qtTrId("option.seriesMapping");
 //% "Series to rows"
@@ -1480,3 +1476,111 @@ qtTrId("option.horizontalConstraint");
 qtTrId("option.verticalConstraint");
 //% "Frame index"
 qtTrId("option.frameIndex");
+//% "Series name is"
+qtTrId("option.bucketBound");
+//% "Upper bound"
+qtTrId("option.upperBound");
+//% "Lower bound"
+qtTrId("option.lowerBound");
+//% "Reverse axis"
+qtTrId("option.reverseAxis");
+//% "Value name"
+qtTrId("option.valueName");
+//% "Show histogram"
+qtTrId("option.showHistogram");
+//% "Show colour scale"
+qtTrId("option.showColourScale");
+//% "Rows per page"
+qtTrId("option.perPage");
+//% "Shape"
+qtTrId("option.shape");
+//% "Arc"
+qtTrId("option.arc");
+//% "Bar thickness"
+qtTrId("option.barThickness");
+//% "Segment spacing"
+qtTrId("option.segmentSpacing");
+//% "Bar ends"
+qtTrId("option.barEnds");
+//% "Flat"
+qtTrId("option.flat");
+//% "Rounded"
+qtTrId("option.rounded");
+//% "End marker"
+qtTrId("option.endMarker");
+//% "Point"
+qtTrId("option.point");
+//% "Glow"
+qtTrId("option.glow");
+//% "Neutral value"
+qtTrId("option.neutral");
+//% "Bar glow"
+qtTrId("option.barGlow");
+//% "Centre glow"
+qtTrId("option.centreGlow");
+//% "Wide layout"
+qtTrId("option.wideLayout");
+//% "Colour of change"
+qtTrId("option.changeColour");
+//% "A rise is green"
+qtTrId("option.riseIsGreen");
+//% "A rise is red"
+qtTrId("option.riseIsRed");
+//% "Same as value"
+qtTrId("option.sameAsValue");
+//% "Size of change"
+qtTrId("option.changeSize");
+//% "Dynamic height"
+qtTrId("option.dynamicHeight");
+//% "Alternative text"
+qtTrId("option.imageAlt");
+//% "Hover text"
+qtTrId("option.imageTitle");
+//% "Height limit"
+qtTrId("option.maxRowHeight");
+//% "Frozen columns"
+qtTrId("option.frozenColumns");
+//% "Tooltip from field"
+qtTrId("option.tooltipField");
+//% "Hover proximity"
+qtTrId("option.hoverProximity");
+//% "Indent JSON"
+qtTrId("option.indentJson");
+//% "Show level"
+qtTrId("option.showLevel");
+//% "Highlighting"
+qtTrId("option.highlighting");
+//% "Line details"
+qtTrId("option.logDetails");
+//% "Place of details"
+qtTrId("option.detailsPlacement");
+//% "Show controls"
+qtTrId("option.showControls");
+//% "Download button"
+qtTrId("option.allowDownload");
+//% "Legend limit"
+qtTrId("option.legendLimit");
+//% "Long names"
+qtTrId("option.longNames");
+//% "Shorten"
+qtTrId("option.shorten");
+//% "Wrap"
+qtTrId("option.wrap");
+//% "Max width"
+qtTrId("option.maxWidth");
+//% "Annotation style"
+qtTrId("option.annotationStyle");
+//% "Thickness of lines"
+qtTrId("option.annotationLines");
+//% "Opacity of regions"
+qtTrId("option.annotationRegions");
+//% "This metric looks like the buckets of a histogram."
+qtTrId("query.hasBuckets");
+//% "Show the 95th percentile"
+qtTrId("query.showQuantile");
+//% "This metric looks like a counter."
+qtTrId("query.isCounter");
+//% "Show its rate"
+qtTrId("query.showRate");
+//% "Colour code"
+qtTrId("option.colourCode");

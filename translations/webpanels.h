@@ -22,3 +22,11 @@ qtTrId("figure.mapCredit");
 qtTrId("table.nested", n);
 //% "Back to all groups"
 qtTrId("table.allGroups");
+//% "Show all %1"
+qtTrId("legend.showAll");
+//% "First line"
+qtTrId("logs.first");
+//% "Last line"
+qtTrId("logs.last");
+//% "Download"
+qtTrId("logs.download");

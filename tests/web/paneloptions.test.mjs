@@ -43,6 +43,7 @@ const element = (field) => ({
 })
 const layer = { type: 'markers', config: { style: { color: { field: 'b' }, text: { field: 'b' } } } }
 const OPTIONS = {
+  gauge: { sparkline: false, effects: { gradient: false } }, // a shape would switch them on
   text: { content: '*a* <b>b</b>' },
   canvas: { root: { elements: ['a', 'b', 'none'].map(element) } },
   geomap: { layers: [layer] },
@@ -96,6 +97,11 @@ const CONTEXTS = [
   { 'fieldConfig.overrides': [{ matcher: { id: 'byName', options: 'a' }, properties: [{ id: 'custom.cellOptions', value: {} }] }] },
   { 'options.calculate': true, 'options.root.elements.0.connections': [{ size: { field: 'a' } }] },
   { 'options.calculate': true, 'targets.1': { refId: 'B', scenarioId: 'raw_frame', rawFrameContent: JSON.stringify([EXEMPLARS]) } },
+  {
+    'options.segmentCount': 9,
+    'options.legend': { showLegend: true, calcs: ['last'] },
+    'fieldConfig.defaults.custom.cellOptions.type': 'sparkline',
+  },
   { 'targets.1.csvContent': SERIES, 'transformations.0.id': 'timeSeriesTable' },
 ]
 

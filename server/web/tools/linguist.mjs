@@ -50,11 +50,21 @@ export function browserPart(messages, known) {
   }
 }
 
-/** The two modules of one language for the build; the first fetches the second when a page asks for it. */
+/** An expression for the object. Ids and texts compress better apart. */
+const packed = (entries) => {
+  const [ids, texts] = [0, 1].map((part) => JSON.stringify(entries.map((entry) => entry[part])))
+  return `((texts) => Object.fromEntries(${ids}.map((id, at) => [id, texts[at]])))(${texts})`
+}
+const isOptionHelp = ([id]) => id.startsWith('optionHelp.')
+
+/** The modules of one language for the build; the first fetches the others when a page asks for them. */
 export function localeModules(tag, path, known) {
   const { texts, sentences } = browserPart(parseLinguist(readFileSync(path, 'utf8')), known)
   return {
-    language: `export default { ...${JSON.stringify({ tag, forms: formsOf(tag), texts })}, sentences: () => import('virtual:locale/sentences-${tag}') }`,
-    sentences: `import { translatorOf } from '/src/ui/servertexts'\nexport default translatorOf(${JSON.stringify(sentences)})`,
+    language: `export default { ...${JSON.stringify({ tag, forms: formsOf(tag) })},
+      texts: ${packed(Object.entries(texts).filter((entry) => !isOptionHelp(entry)))},
+      sentences: () => import('virtual:locale/sentences-${tag}'), optionHelp: () => import('virtual:locale/optionhelp-${tag}') }`,
+    sentences: `import { translatorOf } from '/src/ui/servertexts'\nexport default translatorOf(${packed(Object.entries(sentences))})`,
+    optionhelp: `export default ${packed(Object.entries(texts).filter(isOptionHelp))}`,
   }
 }

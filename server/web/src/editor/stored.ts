@@ -80,10 +80,7 @@ const STABLE_SCHEMA_VERSION = 36
 /** Upgrades a classic panel to a current type and options. Returns the same object if no change is needed. */
 export async function upgradePanel(panel: JsonObject, schemaVersion = STABLE_SCHEMA_VERSION): Promise<Result<JsonObject>> {
   const { autoMigrateFrom, originalOptions } = objectAt(panel, 'options.__angularMigration')
-  const type = textAt(panel, 'type')
-  const isCurrent =
-    typeWords(type) !== type && panel['options'] && !panel['styles'] && !autoMigrateFrom && schemaVersion >= STABLE_SCHEMA_VERSION
-  if (isCurrent || panel['libraryPanel']) return ok(panel)
+  if (isCurrentPanel(panel, schemaVersion) || panel['libraryPanel']) return ok(panel)
   const old = autoMigrateFrom ? { ...panel, options: {}, ...objectAt(originalOptions), type: autoMigrateFrom } : panel
   const response = await convertSchema({ title: 'panel', schemaVersion, panels: [old] }, 'upgraded')
   if (!response.ok) return response
@@ -138,3 +135,11 @@ export async function loadVersion(uid: string, version: number, asV2: boolean, s
 
 export const restoreVersion = (uid: string, version: number): Promise<Result<null>> =>
   request(`${pathOf(uid)}/restore`, ignored, { method: 'POST', body: { version } })
+
+export function isCurrentPanel(panel: JsonObject, schemaVersion = STABLE_SCHEMA_VERSION): boolean {
+  const type = textAt(panel, 'type')
+  const { fieldOptions, tooltipOptions } = objectAt(panel, 'options')
+  const hasOldOptions = fieldOptions || tooltipOptions || textAt(panel, 'options.legend.displayMode') === 'hidden'
+  const isLegacy = hasOldOptions || panel['styles'] || textAt(panel, 'options.__angularMigration.autoMigrateFrom')
+  return typeWords(type) !== type && Boolean(panel['options']) && !isLegacy && schemaVersion >= STABLE_SCHEMA_VERSION
+}

@@ -45,6 +45,17 @@ function ReplaceTextDialog({ onReplace, onClose }: { onReplace: () => void; onCl
   )
 }
 
+function Hint({ language, path, value, onValue }: LanguageProps & { path: string }): JSX.Element | null {
+  const hint = language.hint?.(textAt(value, path))
+  if (!hint) return null
+  return (
+    <>
+      <span class="caption soft">{t(hint.reason)}</span>
+      <Button small label={t(hint.action)} onClick={() => onValue(withValue(value, path, hint.text))} />
+    </>
+  )
+}
+
 function BuilderOrText({ builder, path, ...props }: LanguageProps & { builder: Builder; path: string }): JSX.Element {
   const { language, source, value: query, onValue } = props
   const written = textAt(query, path)
@@ -80,6 +91,7 @@ function BuilderOrText({ builder, path, ...props }: LanguageProps & { builder: B
           <Button small label={t('option.code')} aria-pressed={!isOn} onClick={() => isOn && switchMode()} />
         </span>
         <BrowserButton {...props} />
+        <Hint {...props} path={path} />
       </div>
       {isOn ? (
         <>

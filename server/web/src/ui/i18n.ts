@@ -7,7 +7,8 @@ export type PlainId = { [Id in MessageId]: Messages[Id] extends [] ? Id : never 
 type Text = string | string[]
 type Sentences = (translation: unknown) => string | undefined
 /** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` fetches the translation of what a node says. */
-export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<{ default: Sentences }> }
+export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<{ default: Sentences }>
+  optionHelp?: () => Promise<{ default: Record<string, Text> }> }
 
 const english = new Map<string, Text>()
 let spoken: Catalogue | undefined
@@ -54,6 +55,11 @@ export const msg = <Id extends MessageId>(id: Id): Id => id
 /** Fetches the node's sentences in the reader's language, which weigh as much as all other texts. If they do not come, they stay English. */
 export async function loadSentences(): Promise<void> {
   sentences ??= (await spoken?.sentences().catch(() => undefined))?.default
+}
+
+/** Fetches the translated help of the panel options. If it does not come, it stays English. */
+export async function loadOptionHelp(): Promise<void> {
+  if (spoken) Object.assign(spoken.texts, (await spoken.optionHelp?.().catch(() => undefined))?.default)
 }
 
 /** A server text in the user's language, by the id and arguments in `translation`. English if an id is unknown or the texts are not loaded. */

@@ -3,6 +3,7 @@ import { createContext, type JSX } from 'preact'
 import { useContext, useMemo } from 'preact/hooks'
 import type { PanelCell } from '../../dashboards/cell'
 import { Panel } from '../../dashboards/panel'
+import { EditsContext } from '../../panels/environment'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
@@ -18,6 +19,7 @@ import { dragToMove, dragToResize } from './dragging'
 import { draggedPanel, dropPanel, moveByKey, toggleKeyboardDrag } from './dragstate'
 import { panelItems } from './menus'
 import { savedRow, shownBoxes, type Copies } from './repeats'
+import { tileEdits } from './tileedits'
 import { useTileOrder } from './tileorder'
 import gripIcon from 'icon:grip-vertical'
 import moreIcon from 'icon:ellipsis-vertical'
@@ -45,7 +47,15 @@ type TileContentProps = {
 
 function TileContent({ name, title, notes, cell, isLinked, isDragged, isSized }: TileContentProps): JSX.Element {
   const editing = useEditing()
-  const panel = useMemo(() => cell && <Panel key={cell.serial} cell={cell} alone />, [cell])
+  const panel = useMemo(
+    () =>
+      cell && (
+        <EditsContext.Provider value={tileEdits(editing, name)}>
+          <Panel key={cell.serial} cell={cell} alone />
+        </EditsContext.Provider>
+      ),
+    [cell, isLinked, title],
+  )
   return (
     <>
       <div class="tile-head">

@@ -1,18 +1,20 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { typeWords } from '../../dashboards/paneltype'
 import { reportInvalidField } from '../../queries/form/invalid'
 import { isChanged, isVisible, type Setting } from '../../queries/form/setting'
 import { SettingFields, type Editing } from '../../queries/form/settingfields'
 import { Check, Field } from '../../ui/field'
-import { t, type PlainId } from '../../ui/i18n'
+import { loadOptionHelp, t, type PlainId } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { listAt, objectsAt, textAt, type JsonObject } from '../json'
 import { Gallery } from './gallery/gallery'
 import { Thumbnail } from './gallery/thumbnails'
+import type { Section } from './options/declaration'
 import { sectionsOf, withKind } from './options/kinds'
-import { section, type Section } from './options/standard'
-import { formOf, overridable, OVERRIDES, Overrides } from './overrides'
+import { section } from './options/standard'
+import { formOf, overridable, Overrides } from './overrides'
+import { OVERRIDES } from './previewedits'
 import chevronDownIcon from 'icon:chevron-down'
 import searchIcon from 'icon:search'
 
@@ -151,6 +153,8 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
  */
 export function OptionsPane({ suggested, ...editing }: Editing & { suggested: string[] }): JSX.Element {
   const [isChoosing, setChoosing] = useState(false)
+  const [, setHasHelp] = useState(false)
+  useEffect(() => void loadOptionHelp().then(() => setHasHelp(true)), [])
   const button = useRef<HTMLButtonElement>(null)
   const kind = textAt(editing.value, 'type')
   const close = (): void => {

@@ -10,9 +10,8 @@ import { objectsAt, textAt, valueAt, withValue, type JsonObject } from '../json'
 import { settingsOf } from './options/kinds'
 import { MATCHER } from './options/matcher'
 import { DEFAULTS } from './options/standard'
+import { OVERRIDES } from './previewedits'
 import plusIcon from 'icon:plus'
-
-export const OVERRIDES = 'fieldConfig.overrides'
 
 /** An override property holds one whole field of `defaults` or `defaults.custom`. */
 const propertyOf = ({ path, isProperty }: Pick<Setting, 'path' | 'isProperty'>): string | undefined =>

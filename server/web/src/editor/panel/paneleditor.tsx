@@ -107,7 +107,7 @@ function PreviewCard({ preview: { view, busy }, value: panel, onValue, executed,
             {idle}
           </Blank>
         )}
-        <EditsContext.Provider value={previewEdits({ value: panel, onValue })}>
+        <EditsContext.Provider value={previewEdits(panel['type'] === 'table', (edit, mergeKey) => onValue(edit(panel), mergeKey))}>
           {view ? !idle && <Drawing view={view} title={title} tabular={tabular && hasTable(view)} onRetry={onRun} /> : <Loading />}
         </EditsContext.Provider>
       </div>

@@ -1,8 +1,8 @@
 // Stores what the author does in the preview, in the form that Grafana uses.
 import type { PanelEdits } from '../../panels/environment'
-import type { Editing } from '../../queries/form/settingfields'
 import { objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
-import { OVERRIDES } from './overrides'
+
+export const OVERRIDES = 'fieldConfig.overrides'
 
 /** Sets or removes a property in the field's own override. That moves to the end if a later override could undo it. */
 function withOverride(panel: JsonObject, name: string, id: string, value: Json | undefined): JsonObject {
@@ -17,14 +17,21 @@ function withOverride(panel: JsonObject, name: string, id: string, value: Json |
   return withValue(panel, OVERRIDES, properties.length > 0 ? others.toSpliced(place, 0, { ...own, properties }) : others)
 }
 
-export const previewEdits = ({ value: panel, onValue }: Editing): PanelEdits => ({
+export const previewEdits = (
+  isTable: boolean,
+  change: (edit: (panel: JsonObject) => JsonObject, mergeKey?: string) => void,
+): PanelEdits => ({
   colourSeries: (name, fixedColor, isDragged) =>
-    onValue(withOverride(panel, name, 'color', fixedColor && { mode: 'fixed', fixedColor }), isDragged ? `colour ${name}` : undefined),
-  sortLegend: (sortBy, sortDesc) => onValue(withValue(panel, 'options.legend', { ...objectAt(panel, 'options.legend'), sortBy, sortDesc })),
-  ...(panel['type'] === 'table' && {
+    change(
+      (panel) => withOverride(panel, name, 'color', fixedColor && { mode: 'fixed', fixedColor }),
+      isDragged ? `colour ${name}` : undefined,
+    ),
+  sortLegend: (sortBy, sortDesc) =>
+    change((panel) => withValue(panel, 'options.legend', { ...objectAt(panel, 'options.legend'), sortBy, sortDesc })),
+  ...(isTable && {
     table: {
-      sortBy: (by) => onValue(withValue(panel, 'options.sortBy', by ? [by] : [])),
-      resize: (name, width) => onValue(withOverride(panel, name, 'custom.width', width && Math.round(width)), `width ${name}`),
+      sortBy: (by) => change((panel) => withValue(panel, 'options.sortBy', by ? [by] : [])),
+      resize: (name, width) => change((panel) => withOverride(panel, name, 'custom.width', width && Math.round(width)), `width ${name}`),
     },
   }),
 })

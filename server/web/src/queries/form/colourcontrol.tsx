@@ -10,6 +10,7 @@ import { moveByArrows } from './arrowkeys'
 import type { ControlProps } from './controls'
 
 const HUES = ['red', 'orange', 'yellow', 'green', 'blue', 'purple']
+const COLOUR_CODE = String.raw`#([\da-fA-F]{2}){3,4}|rgba?\([\d., ]+\)`
 const NAMES = ['super-light-', 'light-', '', 'semi-dark-', 'dark-'].flatMap((shade) => HUES.map((hue) => shade + hue))
 
 type SwatchesProps = { chosen: string; onPick: (name: string | undefined) => void; onCustom: (hex: string) => void }
@@ -49,6 +50,14 @@ export function Swatches({ chosen, onPick, onCustom }: SwatchesProps): JSX.Eleme
         />
         {t('option.ownColour')}
       </label>
+      <input
+        class="input"
+        aria-label={t('option.colourCode')}
+        placeholder="#rrggbbaa"
+        pattern={COLOUR_CODE}
+        defaultValue={NAMES.includes(chosen) ? '' : chosen}
+        onChange={({ currentTarget: field }) => field.value && field.reportValidity() && onCustom(field.value)}
+      />
     </>
   )
 }

@@ -21,6 +21,12 @@ export type Setting = {
   /** The setting is shown only while the field at this path has one of these values. */
   when?: [path: string, ...values: (Json | undefined)[]]
   options?: SettingOption[]
+  /** For a flag: it is on by default while the field at this path is set. */
+  impliedBy?: string
+  /** Values that work besides the options, separated by `|`. `*` stands for any value, and `<length>` for pixels or a percentage. */
+  otherValues?: string
+  /** Values that work only in Grafana, separated by `|`. */
+  unsupportedValues?: string
   /** For a choice: shows a searchable list in which each value names its group. */
   groups?: [heading: PlainId, values: string[]][]
   /** The topic passed to the form's `Suggest` function. */
@@ -104,6 +110,7 @@ export const under = (path: string, settings: Setting[]): Setting[] =>
     ...setting,
     path: `${path}.${setting.path}`,
     ...(setting.older && { older: `${path}.${setting.older}` }),
+    ...(setting.impliedBy && { impliedBy: `${path}.${setting.impliedBy}` }),
     ...(when && { when: [`${path}.${when[0]}`, ...when.slice(1)] }),
   }))
 
@@ -112,8 +119,9 @@ export const onlyWhen = (when: NonNullable<Setting['when']>, settings: Setting[]
 
 export const isVisible = ({ when }: Setting, owner: Json): boolean => !when || when.includes(valueAt(owner, when[0]) ?? undefined, 1)
 
-export function shownValue({ path, older, shape }: Setting, owner: Json): Json | undefined {
+export function shownValue({ path, older, shape, impliedBy }: Setting, owner: Json): Json | undefined {
   const current = valueAt(owner, path)
+  if (current === undefined && impliedBy && valueAt(owner, impliedBy)) return true
   const stored = (current || (older && valueAt(owner, older)) || current) ?? undefined
   return shape ? shape.read(stored) : stored
 }

@@ -19,7 +19,11 @@ export type QueryLanguage = {
   suggest?: (source: Source, query: JsonObject, topic: string, owner: Json) => Promise<string[]>
   /** The title of the label browser. */
   browser?: PlainId
+  hint?: (text: string) => QueryHint | undefined
 }
+
+/** A query text that is probably closer to what the user wants. */
+export type QueryHint = { reason: PlainId; action: PlainId; text: string }
 
 export type Builder = {
   settings: Setting[]

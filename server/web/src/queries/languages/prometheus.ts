@@ -3,6 +3,7 @@ import { msg } from '../../ui/i18n'
 import { choice, code, flag, text } from '../form/setting'
 import { FORMATS, type QueryLanguage } from './language'
 import { PROMQL_BUILDER, suggestForPromql } from './promql/builder'
+import { promqlHint } from './promql/hints'
 
 const legend = text('legendFormat', msg('query.legend'), { example: '{{instance}}' })
 
@@ -28,6 +29,7 @@ export const PROMQL: QueryLanguage = {
   ],
   builder: PROMQL_BUILDER,
   suggest: suggestForPromql,
+  hint: promqlHint,
   macros: '$__rate_interval $__range $__range_s',
   browser: msg('query.metricsBrowser'),
 }

@@ -1,97 +1,57 @@
 // Options of the panel types that have axes.
-import {
-  choice,
-  colour,
-  flag,
-  gap,
-  list,
-  numeric,
-  onlyWhen,
-  text,
-  under,
-  unit,
-  verbatim,
-  type Setting,
-} from '../../../queries/form/setting'
+import { choice, colour, flag, list, numeric, onlyWhen, text, type Setting } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
-import { listAt, objectAt, textAt, valueAt } from '../../json'
+import { objectAt, valueAt } from '../../json'
+import { unsupported, type Declaration, type Section } from './declaration'
+import { ANNOTATIONS, LEGEND, LEGEND_WITHOUT_VALUES, TOOLTIP, TOOLTIP_MODE, tooltipOf } from './legends'
 import {
-  AUTO_ALWAYS_NEVER,
-  custom,
-  HIDDEN,
-  LEGEND,
-  legendOf,
-  SUGGEST_FIELDS,
-  ON,
-  options,
-  ORIENTATION,
-  section,
-  standard,
-  TOOLTIP,
-  VALUE_SIZE,
-  type Section,
-} from './standard'
+  AXIS_PLACE,
+  AXIS_PLACE_PATHS,
+  AXIS_RANGE_PATHS,
+  AXIS_STYLE_PATHS,
+  BAR_ALIGNMENT,
+  CONNECT,
+  DISCONNECT,
+  DRAW_STYLE,
+  FILL,
+  GRADIENT,
+  HIDE_FROM_PATHS,
+  INTERPOLATION,
+  LINE,
+  LINE_DETAIL_PATHS,
+  LINE_WIDTH,
+  POINT_SIZE,
+  SCALE_PATHS,
+  share,
+  SHOW_POINTS,
+  SHOW_VALUE,
+} from './marks'
+import { custom, HIDE_FROM, ON, options, ORIENTATION, section, standard, SUGGEST_FIELDS, VALUE_SIZE } from './standard'
 
 const STACKING = { none: msg('explore.off'), normal: msg('explore.stacked'), percent: msg('option.percentage') }
-const LINE_WIDTH = numeric('lineWidth', msg('option.lineWidth'), { defaultValue: 1, bounds: [0, 20], step: 1 })
-const LINE = [
-  LINE_WIDTH,
-  choice('lineStyle.fill', msg('option.lineStyle'), { solid: msg('option.solid'), dash: msg('option.dashed'), dot: msg('option.dotted') }),
-  choice('lineStyle.dash', msg('option.dashPattern'), [['', msg('option.auto')], ...verbatim('10,10 10,20 20,10 5,10 0,10 0,20')], {
-    when: ['lineStyle.fill', 'dash', 'dot'],
-    shape: { read: (dash) => dash && listAt(dash).join(), write: (shown) => (shown ? textAt(shown).split(',').map(Number) : undefined) },
-  }),
-]
-const FILL = numeric('fillOpacity', msg('option.fillOpacity'), { bounds: [0, 100], step: 1 })
-const GRADIENT = choice('gradientMode', msg('option.gradient'), {
-  none: msg('query.none'),
-  opacity: msg('option.opacity'),
-  hue: msg('option.hue'),
-  scheme: msg('option.colourScheme'),
-})
-const HIDE_FROM = [HIDDEN, flag('hideFrom.legend', msg('option.hideInLegend')), flag('hideFrom.tooltip', msg('option.hideInTooltip'))]
-const SHOW_VALUE = choice('showValue', msg('option.showValues'), AUTO_ALWAYS_NEVER)
-const HOUR_MS = 3_600_000
-const CONNECT = gap('spanNulls', msg('option.connectNullValues'), {
-  options: [
-    [false, msg('option.never')],
-    [true, msg('option.always')],
-    [HOUR_MS, msg('alerting.threshold')],
-  ],
-  help: msg('help.spanNulls'),
-})
-const DISCONNECT = gap('insertNulls', msg('option.disconnect'), {
-  options: [
-    [false, msg('option.never')],
-    [HOUR_MS, msg('alerting.threshold')],
-  ],
-  help: msg('help.insertNulls'),
-})
-const share = (path: string, label: PlainId, usual: number): Setting =>
-  numeric(path, label, { bounds: [0, 1], step: 0.01, example: String(usual) })
 
 const AXIS = section(
   msg('option.axis'),
   custom(
-    choice('axisPlacement', msg('option.axisPlacement'), {
-      auto: msg('option.auto'),
-      left: msg('option.left'),
-      right: msg('option.right'),
-      hidden: msg('query.hidden'),
-    }),
-    text('axisLabel', msg('option.axisLabel')),
+    ...AXIS_PLACE,
     numeric('axisSoftMin', msg('option.softMin'), { help: msg('help.softLimit') }),
     numeric('axisSoftMax', msg('option.softMax'), { help: msg('help.softLimit') }),
-    numeric('axisWidth', msg('option.axisWidth'), { bounds: [0, 1000] }),
-    choice('scaleDistribution.type', msg('option.scale'), {
-      linear: msg('option.linear'),
-      log: msg('option.logarithmic'),
-      symlog: msg('option.symmetricLogarithm'),
+    choice(
+      'scaleDistribution.type',
+      msg('option.scale'),
+      { linear: msg('option.linear'), log: msg('option.logarithmic'), symlog: msg('option.symmetricLogarithm') },
+      { unsupportedValues: 'ordinal', help: msg('optionHelp.scaleDistributionType') },
+    ),
+    choice('scaleDistribution.log', msg('option.base'), [[2], [10]], {
+      when: ['scaleDistribution.type', 'log', 'symlog'],
+      help: msg('optionHelp.scaleDistributionLog'),
     }),
-    choice('scaleDistribution.log', msg('option.base'), [[2], [10]], { when: ['scaleDistribution.type', 'log', 'symlog'] }),
-    numeric('scaleDistribution.linearThreshold', msg('option.linearThreshold'), { when: ['scaleDistribution.type', 'symlog'] }),
-    flag('axisGridShow', msg('option.gridLines'), ON),
-    flag('axisCenteredZero', msg('option.zeroInCentre')),
+    numeric('scaleDistribution.linearThreshold', msg('option.linearThreshold'), {
+      when: ['scaleDistribution.type', 'symlog'],
+      help: msg('optionHelp.scaleDistributionLinearThreshold'),
+    }),
+    flag('axisGridShow', msg('option.gridLines'), { ...ON, help: msg('optionHelp.axisGridShow') }),
+    flag('axisCenteredZero', msg('option.zeroInCentre'), { help: msg('optionHelp.axisCenteredZero') }),
   ),
 )
 
@@ -99,50 +59,41 @@ const STYLED_AXIS = section(
   AXIS.title,
   AXIS.settings,
   custom(
-    flag('axisBorderShow', msg('option.axisBorder')),
-    choice('axisColorMode', msg('option.axisColour'), { text: msg('query.text'), series: msg('query.series') }),
+    flag('axisBorderShow', msg('option.axisBorder'), { help: msg('optionHelp.axisBorderShow') }),
+    choice(
+      'axisColorMode',
+      msg('option.axisColour'),
+      { text: msg('query.text'), series: msg('query.series') },
+      { help: msg('optionHelp.axisColorMode') },
+    ),
   ),
 )
 
 const GRAPH_STYLES = section(
   msg('option.graphStyles'),
   custom(
-    choice('drawStyle', msg('explore.style'), { line: msg('query.lines'), bars: msg('explore.bars'), points: msg('explore.points') }),
-    choice('lineInterpolation', msg('option.interpolation'), {
-      linear: msg('option.linear'),
-      smooth: msg('option.smooth'),
-      stepBefore: msg('option.stepBefore'),
-      stepAfter: msg('option.stepAfter'),
-    }),
-    ...onlyWhen(
-      ['drawStyle', 'bars'],
-      [
-        choice(
-          'barAlignment',
-          msg('option.barAlignment'),
-          [
-            [-1, msg('option.before')],
-            [0, msg('option.centre')],
-            [1, msg('option.after')],
-          ],
-          { defaultValue: 0, help: msg('help.barAlignment') },
-        ),
-        share('barWidthFactor', msg('option.barWidth'), 0.6),
-      ],
-    ),
+    DRAW_STYLE,
+    INTERPOLATION,
+    ...onlyWhen(['drawStyle', 'bars'], [BAR_ALIGNMENT, share('barWidthFactor', msg('option.barWidth'), 0.6)]),
     ...LINE,
     { ...FILL, defaultValue: 0 },
     GRADIENT,
-    choice('showPoints', msg('option.showPoints'), AUTO_ALWAYS_NEVER),
-    numeric('pointSize', msg('option.pointSize'), { bounds: [0, 40], step: 1, example: '5' }),
-    choice('stacking.mode', msg('option.stacking'), STACKING),
-    text('stacking.group', msg('option.stackingGroup'), { defaultValue: 'A', when: ['stacking.mode', 'normal', 'percent'] }),
-    choice('transform', msg('option.transform'), {
-      '': msg('query.none'),
-      'negative-Y': msg('option.belowZero'),
-      constant: msg('option.constant'),
+    SHOW_POINTS,
+    POINT_SIZE,
+    flag('showValues', msg('option.showValues'), { help: msg('optionHelp.showValue') }),
+    choice('stacking.mode', msg('option.stacking'), STACKING, { help: msg('optionHelp.stacking') }),
+    text('stacking.group', msg('option.stackingGroup'), {
+      defaultValue: 'A',
+      when: ['stacking.mode', 'normal', 'percent'],
+      help: msg('optionHelp.stackingGroup'),
     }),
-    text('fillBelowTo', msg('option.fillDownTo'), SUGGEST_FIELDS),
+    choice(
+      'transform',
+      msg('option.transform'),
+      { '': msg('query.none'), 'negative-Y': msg('option.belowZero'), constant: msg('option.constant') },
+      { help: msg('optionHelp.transform') },
+    ),
+    text('fillBelowTo', msg('option.fillDownTo'), { ...SUGGEST_FIELDS, help: msg('optionHelp.fillBelowTo') }),
     CONNECT,
     DISCONNECT,
     ...HIDE_FROM,
@@ -150,106 +101,39 @@ const GRAPH_STYLES = section(
 )
 
 const THRESHOLD_STYLE = custom(
-  choice('thresholdsStyle.mode', msg('option.showThresholds'), {
-    off: msg('explore.off'),
-    line: msg('query.lines'),
-    dashed: msg('option.dashed'),
-    area: msg('option.areas'),
-    'line+area': msg('option.linesAndAreas'),
-    'dashed+area': msg('option.dashedAndAreas'),
-  }),
+  choice(
+    'thresholdsStyle.mode',
+    msg('option.showThresholds'),
+    {
+      off: msg('explore.off'),
+      line: msg('query.lines'),
+      dashed: msg('option.dashed'),
+      area: msg('option.areas'),
+      'line+area': msg('option.linesAndAreas'),
+      'dashed+area': msg('option.dashedAndAreas'),
+    },
+    { unsupportedValues: 'series', help: msg('optionHelp.thresholdsStyleMode') },
+  ),
 )
 const withThresholdStyle = (part: Section): Section =>
   part.title === msg('option.thresholds') ? section(part.title, part.settings, THRESHOLD_STYLE) : part
 
-const OVER_TIME = [LEGEND, ...standard('palette-classic', 'fieldMinMax').map(withThresholdStyle), GRAPH_STYLES, STYLED_AXIS, TOOLTIP]
-const overTimeWithout = (path: string): Section[] =>
-  OVER_TIME.map(({ title, settings }) =>
-    section(
-      title,
-      settings.filter((one) => !one.path.endsWith(path)),
-    ),
-  )
+const PROXIMITY = numeric('hoverProximity', msg('option.hoverProximity'), { bounds: [0, 5000], help: msg('optionHelp.hoverProximity') })
 
-const bucketsAt = (path: string, mode: PlainId, value: PlainId): Setting[] =>
-  under(path, [choice('mode', mode, { size: msg('option.size'), count: msg('query.count') }), text('value', value)])
-export const BUCKETS = [
-  ...bucketsAt('xBuckets', msg('option.timeBucketsBy'), msg('option.timeBuckets')),
-  ...bucketsAt('yBuckets', msg('option.valueBucketsBy'), msg('option.valueBuckets')),
+const lineChart = (styles = GRAPH_STYLES, tooltipMode = TOOLTIP_MODE): Declaration => [
+  ...LEGEND,
+  ...standard('palette-classic', 'fieldMinMax').map(withThresholdStyle),
+  styles,
+  STYLED_AXIS,
+  tooltipOf(tooltipMode, PROXIMITY),
+  unsupported('custom.', LINE_DETAIL_PATHS),
 ]
+
 export const HISTOGRAM = [
-  numeric('bucketCount', msg('option.bucketCount'), { defaultValue: 30, bounds: [1, 1000] }),
-  numeric('bucketSize', msg('option.bucketSize')),
-  numeric('bucketOffset', msg('option.bucketOffset'), { defaultValue: 0 }),
-  flag('combine', msg('option.combineSeries')),
-]
-
-const HEATMAP = [
-  section(
-    msg('option.buckets'),
-    options(
-      flag('calculate', msg('option.calculateFromData')),
-      ...onlyWhen(
-        ['calculate', true],
-        under('calculation', [
-          ...BUCKETS,
-          choice('yBuckets.scale.type', msg('option.bucketScale'), { linear: msg('option.linear'), log: msg('option.logarithmic') }),
-          choice('yBuckets.scale.log', msg('option.base'), [[2], [10]], { when: ['yBuckets.scale.type', 'log'] }),
-        ]),
-      ),
-      numeric('yAxis.min', msg('option.axisMin')),
-      numeric('yAxis.max', msg('option.axisMax')),
-      unit('yAxis.unit', msg('option.unitOfAxis')),
-      numeric('yAxis.decimals', msg('option.decimalsOfAxis'), { bounds: [0, 15] }),
-    ),
-  ),
-  section(
-    msg('option.colours'),
-    under('options.color', [
-      choice('mode', msg('option.mode'), { scheme: msg('option.colourScheme'), opacity: msg('option.opacity') }),
-      ...onlyWhen(
-        ['mode', undefined, 'scheme'],
-        [
-          choice('scheme', msg('option.colourScheme'), [
-            ['Oranges', msg('option.sequential')],
-            ['RdBu', msg('option.diverging')],
-            ['RdYlGn', msg('option.greenYellowRed')],
-            ['Spectral'],
-          ]),
-          flag('reverse', msg('option.reverse')),
-        ],
-      ),
-      colour('fill', msg('option.colour'), { defaultValue: 'dark-orange', when: ['mode', 'opacity'] }),
-      numeric('steps', msg('option.colourSteps'), { defaultValue: 64, bounds: [2, 256], step: 1 }),
-      numeric('min', msg('query.min')),
-      numeric('max', msg('query.max')),
-      choice('scale', msg('option.scale'), { linear: msg('option.linear'), exponential: msg('option.exponential') }),
-      numeric('exponent', msg('option.exponent'), { defaultValue: 0.5, when: ['scale', 'exponential'] }),
-    ]),
-  ),
-  section(
-    msg('option.cells'),
-    options(
-      unit('cellValues.unit', msg('option.unit'), { defaultValue: 'short' }),
-      numeric('cellValues.decimals', msg('option.decimals'), { bounds: [0, 15] }),
-      numeric('filterValues.le', msg('option.hideUpTo')),
-      numeric('filterValues.ge', msg('option.hideFrom')),
-      numeric('cellGap', msg('option.cellGap'), { bounds: [0, 25], step: 1, example: '1' }),
-      colour('exemplars.color', msg('option.exemplarColour')),
-      flag('legend.show', msg('option.showLegend'), ON),
-    ),
-  ),
-]
-
-const states = (...more: Setting[]): Section[] => [
-  section(
-    msg('option.display'),
-    options(SHOW_VALUE, share('rowHeight', msg('option.rowHeight'), 0.85)),
-    more,
-    custom(HIDDEN),
-    legendOf().settings.slice(0, 2),
-  ),
-  ...standard('thresholds'),
+  numeric('bucketCount', msg('option.bucketCount'), { defaultValue: 30, bounds: [1, 1000], help: msg('optionHelp.bucketCount') }),
+  numeric('bucketSize', msg('option.bucketSize'), { help: msg('optionHelp.bucketSize') }),
+  numeric('bucketOffset', msg('option.bucketOffset'), { defaultValue: 0, help: msg('optionHelp.bucketOffset') }),
+  flag('combine', msg('option.combineSeries'), { help: msg('optionHelp.combine') }),
 ]
 
 const matchedField = (path: string, label: PlainId): Setting =>
@@ -261,15 +145,20 @@ const matchedField = (path: string, label: PlainId): Setting =>
     },
   })
 
-export const CHARTS: Record<string, Section[]> = {
-  timeseries: OVER_TIME,
+export const CHARTS: Record<string, Declaration> = {
+  timeseries: [
+    ...lineChart(),
+    ...ANNOTATIONS,
+    unsupported('', 'timezone.* disableKeyboardEvents=false orientation=auto|horizontal timeCompare=false'),
+    unsupported('legend.', 'enableFacetedFilter=false facetedFilterPinned=false'),
+  ],
   barchart: [
     section(
       msg('explore.bars'),
       options(
-        text('xField', msg('option.xField'), SUGGEST_FIELDS),
+        text('xField', msg('option.xField'), { ...SUGGEST_FIELDS, help: msg('optionHelp.xField') }),
         ORIENTATION,
-        choice('stacking', msg('option.stacking'), STACKING),
+        choice('stacking', msg('option.stacking'), STACKING, { help: msg('optionHelp.stacking') }),
         SHOW_VALUE,
         numeric('xTickLabelRotation', msg('option.labelRotation'), {
           defaultValue: 0,
@@ -277,7 +166,7 @@ export const CHARTS: Record<string, Section[]> = {
           step: 15,
           help: msg('help.labelRotation'),
         }),
-        numeric('xTickLabelMaxLength', msg('option.labelLength'), { bounds: [0, 1000] }),
+        numeric('xTickLabelMaxLength', msg('option.labelLength'), { bounds: [0, 1000], help: msg('optionHelp.xTickLabelMaxLength') }),
         VALUE_SIZE,
         numeric('xTickLabelSpacing', msg('option.labelSpacing'), {
           defaultValue: 0,
@@ -286,41 +175,61 @@ export const CHARTS: Record<string, Section[]> = {
         }),
         share('groupWidth', msg('option.groupWidth'), 0.7),
         share('barWidth', msg('option.barWidth'), 0.97),
-        numeric('barRadius', msg('option.radius'), { bounds: [0, 0.5], step: 0.05 }),
+        numeric('barRadius', msg('option.radius'), { bounds: [0, 0.5], step: 0.05, help: msg('optionHelp.barRadius') }),
         text('colorByField', msg('option.colourField'), { ...SUGGEST_FIELDS, help: msg('help.colorByField') }),
-        flag('fullHighlight', msg('option.fullHighlight')),
+        flag('fullHighlight', msg('option.fullHighlight'), { help: msg('optionHelp.fullHighlight') }),
       ),
       custom(
         { ...LINE_WIDTH, bounds: [0, 10] },
         { ...FILL, defaultValue: 80 },
         GRADIENT,
-        choice('transform', msg('option.transform'), { '': msg('query.none'), 'negative-Y': msg('option.belowZero') }),
+        choice(
+          'transform',
+          msg('option.transform'),
+          { '': msg('query.none'), 'negative-Y': msg('option.belowZero') },
+          { unsupportedValues: 'constant', help: msg('optionHelp.transform') },
+        ),
         ...HIDE_FROM,
       ),
     ),
-    LEGEND,
+    ...LEGEND,
     ...standard('palette-classic').map(withThresholdStyle),
     STYLED_AXIS,
     TOOLTIP,
+    unsupported('text.', 'percentSize titleSize'),
   ],
   histogram: [
-    section(msg('option.buckets'), options(...HISTOGRAM), custom(choice('stacking.mode', msg('option.stacking'), STACKING))),
-    legendOf(),
+    section(
+      msg('option.buckets'),
+      options(...HISTOGRAM),
+      custom(choice('stacking.mode', msg('option.stacking'), STACKING, { help: msg('optionHelp.stacking') })),
+    ),
+    ...LEGEND_WITHOUT_VALUES,
     TOOLTIP,
     ...standard('palette-classic', 'min max fieldMinMax thresholds mappings links color.gradientColorTo'),
+    unsupported('custom.', HIDE_FROM_PATHS, AXIS_STYLE_PATHS, AXIS_PLACE_PATHS, AXIS_RANGE_PATHS, SCALE_PATHS),
+    unsupported('custom.', 'fillOpacity=80|100 gradientMode=none lineWidth=0|1 stacking.group=A'),
   ],
-  heatmap: HEATMAP,
-  'state-timeline': states(
-    ...options(flag('mergeValues', msg('option.mergeEqualValues'), ON)),
-    ...custom(flag('spanNulls', msg('option.connectNullValues')), DISCONNECT),
-  ),
-  'status-history': states(),
-  trend: [section(msg('query.fields'), options(text('xField', msg('option.xField'), SUGGEST_FIELDS))), ...overTimeWithout(DISCONNECT.path)],
+  trend: [
+    section(msg('query.fields'), options(text('xField', msg('option.xField'), { ...SUGGEST_FIELDS, help: msg('optionHelp.xField') }))),
+    ...lineChart(
+      section(
+        GRAPH_STYLES.title,
+        GRAPH_STYLES.settings.filter(({ label }) => label !== DISCONNECT.label),
+      ),
+    ),
+    unsupported('custom.', 'insertNulls=false'),
+  ],
   xychart: [
     section(
       msg('query.fields'),
       options(
-        choice('mapping', msg('option.seriesMapping'), { auto: msg('option.auto'), manual: msg('option.manual') }),
+        choice(
+          'mapping',
+          msg('option.seriesMapping'),
+          { auto: msg('option.auto'), manual: msg('option.manual') },
+          { help: msg('optionHelp.mapping') },
+        ),
         list(
           'series',
           msg('query.series'),
@@ -338,61 +247,91 @@ export const CHARTS: Record<string, Section[]> = {
             matchedField('color', msg('option.colourField')),
             text('name.fixed', msg('query.name')),
           ],
-          { add: [msg('option.addSeries'), () => ({})] },
+          { add: [msg('option.addSeries'), () => ({})], help: msg('optionHelp.series') },
         ),
       ),
     ),
     section(
       msg('option.graphStyles'),
       custom(
-        choice('show', msg('explore.style'), {
-          points: msg('explore.points'),
-          lines: msg('query.lines'),
-          'points+lines': msg('query.both'),
-        }),
-        numeric('pointSize.fixed', msg('option.pointSize'), { defaultValue: 5, bounds: [0, 100] }),
-        numeric('pointSize.min', msg('option.leastSize'), { defaultValue: 5, bounds: [0, 200] }),
-        numeric('pointSize.max', msg('option.greatestSize'), { defaultValue: 50, bounds: [0, 200] }),
-        choice('pointShape', msg('option.pointShape'), { circle: msg('option.circle'), square: msg('option.square') }),
+        choice(
+          'show',
+          msg('explore.style'),
+          { points: msg('explore.points'), lines: msg('query.lines'), 'points+lines': msg('query.both') },
+          { help: msg('optionHelp.drawStyle') },
+        ),
+        numeric('pointSize.fixed', msg('option.pointSize'), { defaultValue: 5, bounds: [0, 100], help: msg('optionHelp.pointSize') }),
+        numeric('pointSize.min', msg('option.leastSize'), { defaultValue: 5, bounds: [0, 200], help: msg('optionHelp.pointSizeMin') }),
+        numeric('pointSize.max', msg('option.greatestSize'), { defaultValue: 50, bounds: [0, 200], help: msg('optionHelp.pointSizeMin') }),
+        choice(
+          'pointShape',
+          msg('option.pointShape'),
+          { circle: msg('option.circle'), square: msg('option.square') },
+          { help: msg('optionHelp.pointShape') },
+        ),
         { ...FILL, defaultValue: 50 },
         ...onlyWhen(['show', 'lines', 'points+lines'], LINE),
         ...HIDE_FROM,
       ),
-      options(choice('tooltip.mode', msg('option.tooltipMode'), { single: msg('option.oneSeries'), none: msg('query.hidden') })),
+      options(
+        choice(
+          'tooltip.mode',
+          msg('option.tooltipMode'),
+          { single: msg('option.oneSeries'), none: msg('query.hidden') },
+          { unsupportedValues: 'multi', help: msg('optionHelp.tooltipMode') },
+        ),
+      ),
     ),
-    LEGEND,
+    ...LEGEND,
     ...standard('palette-classic'),
     AXIS,
+    unsupported('custom.', AXIS_STYLE_PATHS, 'pointStrokeWidth=1'),
+    unsupported('tooltip.', 'hideZeros=false maxHeight maxWidth sort=none'),
   ],
   candlestick: [
     section(
       msg('option.candles'),
       options(
-        choice('mode', msg('option.mode'), {
-          'candles+volume': msg('query.both'),
-          candles: msg('option.candles'),
-          volume: msg('option.volume'),
-        }),
-        choice('candleStyle', msg('explore.style'), { candles: msg('option.candles'), ohlcbars: msg('explore.bars') }),
+        choice(
+          'mode',
+          msg('option.mode'),
+          { 'candles+volume': msg('query.both'), candles: msg('option.candles'), volume: msg('option.volume') },
+          { help: msg('optionHelp.candleMode') },
+        ),
+        choice(
+          'candleStyle',
+          msg('explore.style'),
+          { candles: msg('option.candles'), ohlcbars: msg('explore.bars') },
+          { help: msg('optionHelp.candleStyle') },
+        ),
         choice(
           'colorStrategy',
           msg('option.colourByChange'),
           { 'open-close': msg('option.sinceOpen'), 'close-close': msg('option.sincePriorClose') },
-          { wide: true },
+          { wide: true, help: msg('optionHelp.colorStrategy') },
         ),
-        colour('colors.up', msg('option.rising'), { defaultValue: 'green' }),
-        colour('colors.down', msg('option.falling'), { defaultValue: 'red' }),
+        colour('colors.up', msg('option.rising'), { defaultValue: 'green', help: msg('optionHelp.colorsUp') }),
+        colour('colors.down', msg('option.falling'), { defaultValue: 'red', help: msg('optionHelp.colorsUp') }),
         ...Object.entries({
           open: msg('option.openField'),
           high: msg('option.highField'),
           low: msg('option.lowField'),
           close: msg('option.closeField'),
           volume: msg('option.volumeField'),
-        }).map(([name, label]) => text(`fields.${name}`, label, SUGGEST_FIELDS)),
-        choice('tooltip.mode', msg('option.tooltipMode'), { multi: msg('option.allSeries'), none: msg('query.hidden') }),
-        flag('includeAllFields', msg('option.drawOtherFields')),
+        }).map(([name, label]) => text(`fields.${name}`, label, { ...SUGGEST_FIELDS, help: msg('optionHelp.fieldsName') })),
+        flag('includeAllFields', msg('option.drawOtherFields'), { help: msg('optionHelp.includeAllFields') }),
       ),
     ),
-    ...overTimeWithout('tooltip.mode'),
+    ...lineChart(
+      GRAPH_STYLES,
+      choice(
+        'mode',
+        msg('option.tooltipMode'),
+        { multi: msg('option.allSeries'), none: msg('query.hidden') },
+        { otherValues: 'single', help: msg('optionHelp.tooltipMode') },
+      ),
+    ),
+    ...ANNOTATIONS,
+    unsupported('', 'colors.flat=gray'),
   ],
 }

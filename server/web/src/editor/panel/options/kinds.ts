@@ -5,22 +5,25 @@ import {
   code,
   flag,
   isVisible,
+  labelledOptions,
+  multiSelect,
   numeric,
   onlyWhen,
-  multiSelect,
   text,
-  labelledOptions,
   type Setting,
 } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { textAt, valueAt, withValue, type JsonObject } from '../../json'
 import { CHARTS } from './charts'
-import { VALUE_PANELS } from './valuepanels'
+import { sectionsIn, unsupported, type Declaration, type Section } from './declaration'
 import { SCENES } from './scenes'
-import { ON, options, PANEL, PANEL_LINKS, REPEAT, section, type Section } from './standard'
+import { ON, options, PANEL, PANEL_LINKS, REPEAT, section } from './standard'
+import { TABLE } from './table'
+import { TIME_GRIDS } from './timegrids'
+import { VALUE_PANELS } from './valuepanels'
 
-const display = (...settings: Setting[]): Section[] => [section(msg('option.display'), options(...settings))]
-const maxSetting = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000] })
+const display = (...settings: Setting[]): Declaration => [section(msg('option.display'), options(...settings))]
+const maxSetting = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000], help: msg('optionHelp.limit') })
 
 const STATES = multiSelect('stateFilter', msg('option.states'), {
   options: labelledOptions({
@@ -32,67 +35,121 @@ const STATES = multiSelect('stateFilter', msg('option.states'), {
   }),
   defaultValue: ['firing', 'pending', 'error'],
   shape: AS_BOOLEAN_MAP,
+  help: msg('optionHelp.tags'),
 })
 
-const WITHOUT_QUERIES: Record<string, Section[]> = {
+const WITHOUT_QUERIES: Record<string, Declaration> = {
   text: display(
-    choice('mode', msg('option.mode'), { markdown: msg('option.markdown'), html: msg('option.html'), code: msg('option.code') }),
-    code('content', msg('option.content')),
-  ),
+    choice(
+      'mode',
+      msg('option.mode'),
+      { markdown: msg('option.markdown'), html: msg('option.html'), code: msg('option.code') },
+      { otherValues: 'text', help: msg('optionHelp.contentMode') },
+    ),
+    code('content', msg('option.content'), { help: msg('optionHelp.content') }),
+  ).concat(unsupported('', 'code.language=plaintext code.showLineNumbers=false code.showMiniMap=false renderMode=once')),
   dashlist: display(
-    flag('showStarred', msg('explore.starred'), ON),
-    flag('showRecentlyViewed', msg('option.recentlyViewed')),
-    flag('showSearch', msg('explore.search')),
+    flag('showStarred', msg('explore.starred'), { ...ON, help: msg('optionHelp.showStarred') }),
+    flag('showRecentlyViewed', msg('option.recentlyViewed'), { help: msg('optionHelp.showStarred') }),
+    flag('showSearch', msg('explore.search'), { help: msg('optionHelp.showSearch') }),
     ...onlyWhen(
       ['showSearch', true],
-      [text('query', msg('query.name')), multiSelect('tags', msg('option.tags')), text('folderUID', msg('option.uidOfFolder'))],
+      [
+        text('query', msg('query.name'), { help: msg('optionHelp.query') }),
+        multiSelect('tags', msg('option.tags'), { help: msg('optionHelp.tags') }),
+        text('folderUID', msg('option.uidOfFolder'), { help: msg('optionHelp.folderUID') }),
+      ],
     ),
     maxSetting('maxItems'),
-    flag('showHeadings', msg('option.headings'), ON),
-    flag('keepTime', msg('option.keepTimeRange')),
-    flag('includeVars', msg('option.keepVariables')),
-  ),
+    flag('showHeadings', msg('option.headings'), { ...ON, help: msg('optionHelp.showHeadings') }),
+    flag('keepTime', msg('option.keepTimeRange'), { help: msg('optionHelp.keepTime') }),
+    flag('includeVars', msg('option.keepVariables'), { help: msg('optionHelp.keepTime') }),
+  ).concat(unsupported('', 'folderId showFolderNames=true')),
   alertlist: display(
-    choice('viewMode', msg('option.mode'), { list: msg('option.list'), stat: msg('query.count') }),
+    choice('viewMode', msg('option.mode'), { list: msg('option.list'), stat: msg('query.count') }, { help: msg('optionHelp.viewMode') }),
     STATES,
-    text('alertName', msg('query.name')),
-    text('alertInstanceLabelFilter', msg('query.labels'), { example: '{team="core"}' }),
-    text('folder.uid', msg('option.uidOfFolder')),
+    text('alertName', msg('query.name'), { help: msg('optionHelp.query') }),
+    text('alertInstanceLabelFilter', msg('query.labels'), { example: '{team="core"}', help: msg('optionHelp.tags') }),
+    text('folder.uid', msg('option.uidOfFolder'), { help: msg('optionHelp.folderUID') }),
     maxSetting('maxItems'),
-    choice('sortOrder', msg('query.order'), [
-      [1, msg('query.ascending')],
-      [2, msg('query.descending')],
-      [3, msg('option.importance')],
-      [4, msg('query.oldestFirst')],
-      [5, msg('query.newestFirst')],
-    ]),
-    choice('groupMode', msg('query.groupBy'), { default: msg('option.rule'), custom: msg('query.labels') }),
-    multiSelect('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'] }),
-    flag('dashboardAlerts', msg('option.ofThisDashboard')),
+    choice(
+      'sortOrder',
+      msg('query.order'),
+      [
+        [1, msg('query.ascending')],
+        [2, msg('query.descending')],
+        [3, msg('option.importance')],
+        [4, msg('query.oldestFirst')],
+        [5, msg('query.newestFirst')],
+      ],
+      { help: msg('optionHelp.sortOrder') },
+    ),
+    choice(
+      'groupMode',
+      msg('query.groupBy'),
+      { default: msg('option.rule'), custom: msg('query.labels') },
+      { help: msg('optionHelp.groupMode') },
+    ),
+    multiSelect('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'], help: msg('optionHelp.groupMode') }),
+    flag('dashboardAlerts', msg('option.ofThisDashboard'), { help: msg('optionHelp.dashboardAlerts') }),
   ),
   annolist: display(
-    multiSelect('tags', msg('option.tags')),
+    multiSelect('tags', msg('option.tags'), { help: msg('optionHelp.tags') }),
     maxSetting('limit'),
-    flag('onlyFromThisDashboard', msg('option.ofThisDashboard')),
-    flag('onlyInTimeRange', msg('option.onlyInTimeRange')),
-  ),
+    flag('onlyFromThisDashboard', msg('option.ofThisDashboard'), { help: msg('optionHelp.dashboardAlerts') }),
+    flag('onlyInTimeRange', msg('option.onlyInTimeRange'), { help: msg('optionHelp.onlyInTimeRange') }),
+  ).concat(unsupported('', 'navigateAfter=10m navigateBefore=10m navigateToPanel=true showTags=true showTime=true showUser=true')),
 }
 
 const LOGS = display(
-  flag('showTime', msg('option.time')),
-  flag('showLabels', msg('query.labels')),
-  flag('showCommonLabels', msg('option.commonLabels')),
+  flag('showTime', msg('option.time'), { help: msg('optionHelp.showTime') }),
+  flag('showLabels', msg('query.labels'), { help: msg('optionHelp.showTime') }),
+  flag('showCommonLabels', msg('option.commonLabels'), { help: msg('optionHelp.showTime') }),
   choice(
     'dedupStrategy',
     msg('option.deduplication'),
     { none: msg('query.none'), exact: msg('option.exact'), numbers: msg('option.numbers'), signature: msg('option.signature') },
     { help: msg('help.dedup') },
   ),
-  flag('wrapLogMessage', msg('explore.wrapLines')),
-  choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
+  flag('wrapLogMessage', msg('explore.wrapLines'), { help: msg('optionHelp.dynamicHeight') }),
+  choice(
+    'sortOrder',
+    msg('query.order'),
+    { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') },
+    { help: msg('optionHelp.sortOrder') },
+  ),
+  flag('prettifyLogMessage', msg('option.indentJson'), {
+    ...ON,
+    when: ['wrapLogMessage', true],
+    help: msg('optionHelp.prettifyLogMessage'),
+  }),
+  flag('showLevel', msg('option.showLevel'), { ...ON, help: msg('optionHelp.showTime') }),
+  flag('syntaxHighlighting', msg('option.highlighting'), { ...ON, help: msg('optionHelp.syntaxHighlighting') }),
+  choice(
+    'fontSize',
+    msg('option.textSize'),
+    { small: msg('option.small'), default: msg('option.medium') },
+    { help: msg('optionHelp.fontSize') },
+  ),
+  flag('enableLogDetails', msg('option.logDetails'), { ...ON, help: msg('optionHelp.enableLogDetails') }),
+  choice(
+    'detailsMode',
+    msg('option.detailsPlacement'),
+    { inline: msg('option.bottom'), sidebar: msg('option.right') },
+    { when: ['enableLogDetails', undefined, true], help: msg('optionHelp.detailsMode') },
+  ),
+  flag('showControls', msg('option.showControls'), { help: msg('optionHelp.showControls') }),
+  flag('allowDownload', msg('option.allowDownload'), { when: ['showControls', true], help: msg('optionHelp.allowDownload') }),
+).concat(
+  unsupported(
+    '',
+    'controlsStorageKey displayedFields enableInfiniteScrolling=false grammar noInteractions=false showFieldSelector=false',
+    'showLogAttributes=false showLogContextToggle=false timestampResolution=ms unwrappedColumns=false',
+  ),
 )
 
-export const KINDS = new Map(Object.entries({ ...CHARTS, ...VALUE_PANELS, logs: LOGS, ...SCENES, ...WITHOUT_QUERIES }))
+export const DECLARATIONS = { ...CHARTS, ...TIME_GRIDS, ...VALUE_PANELS, table: TABLE, logs: LOGS, ...SCENES, ...WITHOUT_QUERIES }
+export const KINDS = new Map(Object.entries(DECLARATIONS).map(([type, declaration]) => [type, sectionsIn(declaration)]))
 
 export const hasQueries = (kind: string): boolean => !Object.hasOwn(WITHOUT_QUERIES, kind)
 export const sectionsOf = (kind: string): Section[] => [PANEL, ...(KINDS.get(kind) ?? []), PANEL_LINKS, REPEAT]

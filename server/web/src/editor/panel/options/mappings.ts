@@ -35,5 +35,6 @@ export const MAPPINGS = list(
     add: [msg('option.addMapping'), () => ({ type: 'value' })],
     order: 'manual',
     shape: { read: (stored) => objectsAt(stored).flatMap(rowsOf), write: (rows) => objectsAt(rows).map(mappingOf) },
+    help: msg('optionHelp.mappings'),
   },
 )

@@ -2,7 +2,8 @@
 import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
 import { objectAt, valueAt, type Json } from '../../json'
-import { custom, SUGGEST_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
+import { unsupported, type Declaration } from './declaration'
+import { custom, ON, options, queryFilter, section, standard, SUGGEST_FIELDS } from './standard'
 
 export const GAZETTEER = choice('gazetteer', msg('option.places'), {
   'public/gazetteer/countries.json': msg('option.countries'),
@@ -168,65 +169,106 @@ const elementAfter = ({ length }: Json[]): Json => ({
   placement: { left: 20, top: 20 + length * 80, width: 160, height: 50 },
 })
 
-export const SCENES: Record<string, Section[]> = {
+export const SCENES: Record<string, Declaration> = {
   geomap: [
     section(
       msg('option.map'),
       options(
-        choice('view.id', msg('option.view'), {
-          fit: msg('option.fitToData'),
-          zero: msg('option.world'),
-          coords: msg('option.coordinates'),
-          europe: msg('option.europe'),
-          africa: msg('option.africa'),
-          'north-america': msg('option.northAmerica'),
-          'south-america': msg('option.southAmerica'),
-          'e-asia': msg('option.eastAsia'),
-          's-asia': msg('option.southAsia'),
-          'west-asia': msg('option.westAsia'),
-          'se-asia': msg('option.southEastAsia'),
-          australia: msg('option.australia'),
-          oceania: msg('option.oceania'),
-        }),
+        choice(
+          'view.id',
+          msg('option.view'),
+          {
+            fit: msg('option.fitToData'),
+            zero: msg('option.world'),
+            coords: msg('option.coordinates'),
+            europe: msg('option.europe'),
+            africa: msg('option.africa'),
+            'north-america': msg('option.northAmerica'),
+            'south-america': msg('option.southAmerica'),
+            'e-asia': msg('option.eastAsia'),
+            's-asia': msg('option.southAsia'),
+            'west-asia': msg('option.westAsia'),
+            'se-asia': msg('option.southEastAsia'),
+            australia: msg('option.australia'),
+            oceania: msg('option.oceania'),
+          },
+          { otherValues: '*', help: msg('optionHelp.viewId') },
+        ),
         ...onlyWhen(
           ['view.id', 'coords'],
           [
-            numeric('view.lat', msg('option.latitude'), { bounds: [-90, 90] }),
-            numeric('view.lon', msg('option.longitude'), { bounds: [-180, 180] }),
-            numeric('view.zoom', msg('option.zoom'), { bounds: [0, 18] }),
+            numeric('view.lat', msg('option.latitude'), { bounds: [-90, 90], help: msg('optionHelp.viewLat') }),
+            numeric('view.lon', msg('option.longitude'), { bounds: [-180, 180], help: msg('optionHelp.viewLat') }),
+            numeric('view.zoom', msg('option.zoom'), { bounds: [0, 18], help: msg('optionHelp.viewZoom') }),
           ],
         ),
-        flag('controls.showZoom', msg('option.zoomButtons'), ON),
-        list('layers', msg('option.layers'), LAYER, { add: [msg('option.addLayer'), () => ({ type: 'markers' })], order: 'manual' }),
+        flag('controls.showZoom', msg('option.zoomButtons'), { ...ON, help: msg('optionHelp.controlsShowZoom') }),
+        list('layers', msg('option.layers'), LAYER, {
+          add: [msg('option.addLayer'), () => ({ type: 'markers' })],
+          order: 'manual',
+          help: msg('optionHelp.layers'),
+        }),
       ),
     ),
     section(
       msg('option.tooltip'),
-      options(choice('tooltip.mode', msg('option.tooltipMode'), { details: msg('option.always'), none: msg('option.never') })),
-      custom(flag('hideFrom.tooltip', msg('option.hideInTooltip'))),
+      options(
+        choice(
+          'tooltip.mode',
+          msg('option.tooltipMode'),
+          { details: msg('option.always'), none: msg('option.never') },
+          { help: msg('optionHelp.tooltipMode') },
+        ),
+      ),
+      custom(flag('hideFrom.tooltip', msg('option.hideInTooltip'), { help: msg('optionHelp.hideFromViz') })),
     ),
     ...standard('thresholds', 'fieldMinMax'),
+    unsupported('basemap.', 'type=default config filterData noRepeat=false location opacity=1 tooltip=true'),
+    unsupported('controls.', 'mouseWheelZoom=true showAttribution=true showDebug=false showMeasure=false showScale=false'),
+    unsupported('layers.*.', 'filterData.scope=series noRepeat=false location.wkt opacity=1'),
+    unsupported(
+      'view.',
+      'allLayers=true dashboardVariable=false dashboardVariableName lastOnly=false layer maxZoom minZoom',
+      'noRepeat=false padding shared=false',
+    ),
+    unsupported('custom.', 'hideFrom.legend=false hideFrom.viz=false'),
   ],
   nodeGraph: [
     section(
       msg('option.display'),
       options(
-        choice('layoutAlgorithm', msg('option.layout'), { layered: msg('option.layers'), grid: msg('option.grid') }),
-        unit('nodes.mainStatUnit', msg('option.unitOfNodes')),
-        unit('nodes.secondaryStatUnit', msg('option.secondUnitOfNodes')),
-        unit('edges.mainStatUnit', msg('option.unitOfEdges')),
-        unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges')),
+        choice(
+          'layoutAlgorithm',
+          msg('option.layout'),
+          { layered: msg('option.layers'), grid: msg('option.grid') },
+          { unsupportedValues: 'force', help: msg('optionHelp.layoutAlgorithm') },
+        ),
+        unit('nodes.mainStatUnit', msg('option.unitOfNodes'), { help: msg('optionHelp.nodesMainStatUnit') }),
+        unit('nodes.secondaryStatUnit', msg('option.secondUnitOfNodes'), { help: msg('optionHelp.nodesSecondaryStatUnit') }),
+        unit('edges.mainStatUnit', msg('option.unitOfEdges'), { help: msg('optionHelp.nodesMainStatUnit') }),
+        unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges'), { help: msg('optionHelp.nodesSecondaryStatUnit') }),
         list('nodes.arcs', msg('option.arcs'), [text('field', msg('query.field'), SUGGEST_FIELDS), colour('color', msg('option.colour'))], {
           add: [msg('query.addField'), () => ({ color: 'green' })],
+          help: msg('optionHelp.nodesArcs'),
         }),
       ),
     ),
+    unsupported('', 'zoomMode=cooperative'),
   ],
   canvas: [
     section(
       msg('option.display'),
-      options(list('root.elements', msg('option.elements'), ELEMENT, { add: [msg('option.addElement'), elementAfter], order: 'manual' })),
+      options(
+        list('root.elements', msg('option.elements'), ELEMENT, {
+          add: [msg('option.addElement'), elementAfter],
+          order: 'manual',
+          help: msg('optionHelp.layers'),
+        }),
+      ),
     ),
     ...standard('thresholds'),
+    unsupported('tooltip.', 'mode=single disableForOneClick=false'),
+    unsupported('root.elements.*.background.', 'image.field image.mode=fixed size=original'),
+    unsupported('root.elements.*.connections.*.', 'direction.mode=fixed direction.field size.mode=linear'),
   ],
 }

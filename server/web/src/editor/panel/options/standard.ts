@@ -7,7 +7,6 @@ import {
   flag,
   list,
   numeric,
-  multiSelect,
   template,
   text,
   under,
@@ -15,14 +14,12 @@ import {
   verbatim,
   labelledOptions,
   type Setting,
-  type SettingOption,
 } from '../../../queries/form/setting'
 import { RESOLUTION } from '../../../queries/resolution'
 import { msg, type PlainId } from '../../../ui/i18n'
 import { objectAt, valueAt } from '../../json'
+import type { Section } from './declaration'
 import { MAPPINGS } from './mappings'
-
-export type Section = { title: PlainId; settings: Setting[] }
 
 export const DEFAULTS = 'fieldConfig.defaults'
 export const section = (title: PlainId, ...settings: Setting[][]): Section => ({ title, settings: settings.flat() })
@@ -76,19 +73,33 @@ const links = (label: PlainId, topic: string, example: string): Setting =>
       template('url', msg('option.url'), { topic, example, wide: true }),
       flag('targetBlank', msg('option.openInNew')),
     ],
-    { add: [msg('option.addLink'), () => ({ title: '', url: '' })] },
+    { add: [msg('option.addLink'), () => ({ title: '', url: '' })], help: msg('optionHelp.links') },
   )
 
 export const PANEL = section(msg('option.panel'), [
-  text('title', msg('explore.title'), { wide: true }),
-  code('description', msg('option.description')),
-  flag('transparent', msg('option.transparentBackground')),
+  text('title', msg('explore.title'), { wide: true, help: msg('optionHelp.title') }),
+  code('description', msg('option.description'), { help: msg('optionHelp.description') }),
+  flag('transparent', msg('option.transparentBackground'), { help: msg('optionHelp.transparent') }),
 ])
 export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.links'), 'panelLink', '/d/hosts')])
 export const REPEAT = section(msg('option.repeat'), [
-  choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], { topic: 'variables', wide: true }),
-  choice('repeatDirection', msg('option.direction'), { h: msg('option.horizontal'), v: msg('option.vertical') }),
-  numeric('maxPerRow', msg('option.maxPerRow'), { defaultValue: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
+  choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], {
+    topic: 'variables',
+    wide: true,
+    help: msg('optionHelp.repeat'),
+  }),
+  choice(
+    'repeatDirection',
+    msg('option.direction'),
+    { h: msg('option.horizontal'), v: msg('option.vertical') },
+    { help: msg('optionHelp.repeatDirection') },
+  ),
+  numeric('maxPerRow', msg('option.maxPerRow'), {
+    defaultValue: 4,
+    bounds: [1, 24],
+    when: ['repeatDirection', undefined, 'h'],
+    help: msg('optionHelp.maxPerRow'),
+  }),
 ])
 
 export const QUERY_OPTIONS = [
@@ -144,6 +155,7 @@ const STEPS = list(
         value: steps.length > 0 ? Math.max(...steps.map((step) => Number(valueAt(step, 'value')) || 0)) + 10 : null,
       }),
     ],
+    help: msg('optionHelp.thresholds'),
   },
 )
 
@@ -160,16 +172,31 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
   return [
     part(
       msg('option.standardOptions'),
-      unit('unit', msg('option.unit')),
-      numeric('min', msg('query.min')),
-      numeric('max', msg('query.max')),
-      numeric('decimals', msg('option.decimals'), { bounds: [0, 15] }),
-      text('noValue', msg('option.noValue')),
-      text('displayName', msg('option.displayName'), { example: '${__field.labels.host}', wide: true }),
+      unit('unit', msg('option.unit'), { help: msg('optionHelp.unit') }),
+      numeric('min', msg('query.min'), { help: msg('optionHelp.min') }),
+      numeric('max', msg('query.max'), { help: msg('optionHelp.max') }),
+      numeric('decimals', msg('option.decimals'), { bounds: [0, 15], help: msg('optionHelp.decimals') }),
+      text('noValue', msg('option.noValue'), { help: msg('optionHelp.noValue') }),
+      text('displayName', msg('option.displayName'), {
+        example: '${__field.labels.host}',
+        wide: true,
+        help: msg('optionHelp.displayName'),
+      }),
       flag('fieldMinMax', msg('option.minAndMax'), { help: msg('help.fieldMinMax') }),
-      choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { defaultValue: colourMode, wide: true }),
-      colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades', 'gradient'] }),
-      colour('color.gradientColorTo', msg('option.colourOfLeast'), { defaultValue: 'super-light-blue', when: ['color.mode', 'gradient'] }),
+      choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, {
+        defaultValue: colourMode,
+        wide: true,
+        help: msg('optionHelp.colourScheme'),
+      }),
+      colour('color.fixedColor', msg('option.colour'), {
+        when: ['color.mode', 'fixed', 'shades', 'gradient'],
+        help: msg('optionHelp.colorFixedColor'),
+      }),
+      colour('color.gradientColorTo', msg('option.colourOfLeast'), {
+        defaultValue: 'super-light-blue',
+        when: ['color.mode', 'gradient'],
+        help: msg('optionHelp.colorGradientColorTo'),
+      }),
     ),
     part(
       msg('option.thresholds'),
@@ -178,7 +205,7 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
         'thresholds.mode',
         msg('option.thresholdsMode'),
         { absolute: msg('option.absolute'), percentage: msg('option.percentage') },
-        { shape: { read: (mode) => mode, write: (mode) => mode ?? 'absolute' } },
+        { shape: { read: (mode) => mode, write: (mode) => mode ?? 'absolute' }, help: msg('optionHelp.thresholdsMode') },
       ),
     ),
     part(msg('option.valueMappings'), MAPPINGS),
@@ -186,41 +213,16 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
   ]
 }
 
-const LEGEND_PLACEMENT = [
-  flag('showLegend', msg('option.showLegend'), ON),
-  choice('displayMode', msg('option.legendMode'), { list: msg('option.list'), table: msg('query.table') }),
-  choice('placement', msg('option.legendPlacement'), { bottom: msg('option.bottom'), right: msg('option.right') }),
-  numeric('width', msg('option.legendWidth'), { when: ['placement', 'right'] }),
+export const VALUE_SIZE = numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200], help: msg('optionHelp.fittedSize') })
+export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'), { help: msg('optionHelp.hideFromViz') })
+export const HIDE_FROM = [
+  HIDDEN,
+  flag('hideFrom.legend', msg('option.hideInLegend'), { help: msg('optionHelp.hideFromViz') }),
+  flag('hideFrom.tooltip', msg('option.hideInTooltip'), { help: msg('optionHelp.hideFromViz') }),
 ]
-export const legendOf = (...more: Setting[]): Section =>
-  section(msg('query.legend'), under('options.legend', [...LEGEND_PLACEMENT, ...more]))
-export const legendOrder = (columns: SettingOption[]): Setting[] => [
-  choice('sortBy', msg('option.legendOrder'), [['', msg('query.none')], ['Name', msg('query.name')], ...columns], {
-    when: ['displayMode', 'table'],
-  }),
-  flag('sortDesc', msg('query.descending'), { when: ['displayMode', 'table'] }),
-]
-export const LEGEND = legendOf(
-  multiSelect('calcs', msg('option.legendValues'), { options: CALCULATIONS, wide: true }),
-  ...legendOrder(CALCULATIONS),
+export const ORIENTATION = choice(
+  'orientation',
+  msg('option.orientation'),
+  { auto: msg('option.auto'), horizontal: msg('option.horizontal'), vertical: msg('option.vertical') },
+  { help: msg('optionHelp.orientation') },
 )
-export const TOOLTIP = section(
-  msg('option.tooltip'),
-  under('options.tooltip', [
-    choice('mode', msg('option.tooltipMode'), {
-      single: msg('option.oneSeries'),
-      multi: msg('option.allSeries'),
-      none: msg('query.hidden'),
-    }),
-    choice('sort', msg('option.tooltipOrder'), SORT_ORDERS),
-    flag('hideZeros', msg('option.hideZeros')),
-    numeric('maxHeight', msg('option.maxHeight'), { bounds: [1, 5000] }),
-  ]),
-)
-export const VALUE_SIZE = numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200] })
-export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'))
-export const ORIENTATION = choice('orientation', msg('option.orientation'), {
-  auto: msg('option.auto'),
-  horizontal: msg('option.horizontal'),
-  vertical: msg('option.vertical'),
-})
