@@ -10,7 +10,7 @@ const C = numbers('c', [9, 9, null, 4])
 const NAME = strings('name', ['DE', 'US', 'FR', 'NG'])
 const STATS = ['mainstat', 'secondarystat'].map((name) => ({ ...A, name }))
 const FRAMES = {
-  table: [frame('A', TIME, A, B, C), frame('B', NAME)],
+  table: [frame('A', TIME, A, B, C, strings('note', ['*a*', 'b', 'c', 'd'])), frame('B', NAME)],
   trend: [frame('A', A, B, C)],
   xychart: [frame('A', A, C, B, { ...A, name: 'd' })],
   candlestick: [frame('A', TIME, ...['open', 'high', 'low', 'close', 'volume'].map((name) => ({ ...A, name })), B, C)],
@@ -54,12 +54,20 @@ const CONTEXTS = {
       ],
     },
   ],
-  stat: [ROWS],
-  gauge: [ROWS],
-  bargauge: [{ ...ROWS, sizing: 'manual' }],
+  stat: [ROWS, { showPercentChange: true }],
+  gauge: [
+    { ...ROWS, sizing: 'manual', barShape: 'rounded' },
+    { shape: 'circle', segmentCount: 9 },
+  ],
+  logs: [{ wrapLogMessage: true, showControls: true }],
+  bargauge: [{ ...ROWS, sizing: 'manual', 'legend.showLegend': true }],
   piechart: [ROWS],
   histogram: [{ bucketSize: 10 }],
-  table: [{ 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' }],
+  table: [
+    { 'custom.cellOptions.type': 'gauge', 'sortBy.*.displayName': 'a' },
+    { 'custom.cellOptions': { type: 'sparkline', drawStyle: 'bars', lineStyle: { fill: 'dash' } } },
+    { 'custom.cellOptions.type': 'sparkline' },
+  ],
   text: [{ content: '*a* <b>b</b>' }],
   heatmap: [
     { ...BUCKETS, color: { mode: 'opacity', scale: 'exponential' } },
@@ -135,11 +143,9 @@ const WITHOUT_EFFECT = [
   /^geomap basemap\.name/,
   // Values that describe how the panel is always drawn here
   /^canvas (inlineEditing|panZoom|zoomToContent)=false/,
-  /^gauge sparkline=false/,
   /(axis|name)Placement=left/,
   /^timeseries orientation=horizontal/,
-  /^bargauge legend\.displayMode=hidden/,
-  /^heatmap (rowsFrame\.layout=le|showValue=never)/,
+  /^heatmap (rowsFrame\.layout=unknown|showValue=never)/,
   /^candlestick tooltip\.mode=multi/,
   // Only a number is a threshold
   /insertNulls=true/,

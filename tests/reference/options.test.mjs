@@ -5,9 +5,11 @@ import { it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { runnerImport } from '../../server/web/node_modules/vite/dist/node/index.js'
 import { useNode } from './kit.mjs'
+import { INCOMPLETE, OFFERED } from './offeredoptions.mjs'
 import { examplesOf, hasNoEffect, panelsOf, withOption } from './optioncases.mjs'
 import { schemaOptions } from './schemaoptions.mjs'
 
+const { settingsOf } = (await runnerImport(join(import.meta.dirname, '../web/panelforms.mjs'))).module
 const node = useNode()
 
 /** @type {(view: any, path: string) => boolean} whether a notice names the option, or the object or list that holds it */
@@ -74,7 +76,6 @@ const editedPaths = ({ path, older, items }) =>
   [path, older ?? path].map((one) => one.replace(/^(options|fieldConfig\.defaults)\./, '').replace('.0', '.*'))
 
 it('has a form for each option that works', async () => {
-  const { settingsOf } = (await runnerImport(join(import.meta.dirname, '../web/panelforms.mjs'))).module
   const lacking = []
   for (const [type, options] of await optionsByType()) {
     const edited = settingsOf(type).flatMap(editedPaths)
@@ -83,4 +84,16 @@ it('has a form for each option that works', async () => {
     lacking.push(...(await workingOptions(type, others)).map((path) => `${type} ${path}`))
   }
   assert.deepEqual(lacking, [])
+})
+
+// tests/web/paneloptions.test.mjs shows that each option of a form has an effect.
+it("has at least 90 % of the options that Grafana's editor offers for the everyday panels", (test) => {
+  const works = Object.entries(OFFERED).flatMap(([type, list]) => {
+    const edited = settingsOf(type).flatMap(editedPaths)
+    const paths = list.split(/\s+/)
+    const lacking = paths.filter((path) => INCOMPLETE.includes(path) || !(edited.includes(path) || edited.includes(`${path}.*`)))
+    test.diagnostic(`${type}: ${paths.length - lacking.length} of ${paths.length} ${lacking.join(' ')}`)
+    return paths.map((path) => !lacking.includes(path))
+  })
+  assert.ok(works.filter(Boolean).length >= 0.9 * works.length)
 })

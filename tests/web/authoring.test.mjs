@@ -87,6 +87,23 @@ it("stores a series' colour and an option for the author, and changes only the p
   assert.deepEqual(await stored(), saved)
 })
 
+it("stores a sort order that is chosen in the editor's grid", async () => {
+  await visit('/d-edit/UID', [panel('table', COSTS)])
+  await press(page, 'cost')
+  await shows('th[aria-sort=ascending]', 'cost')
+  assert.deepEqual((await save()).panels[0].options.sortBy, [{ displayName: 'cost', desc: false }])
+})
+
+it('finds a panel by its title, in the list of dashboards and in the palette', async () => {
+  await visit('/dashboards?query=cloud', [panel('table', COSTS, { title: 'Cloud costs' })])
+  await press(page, 'Panel titles')
+  await shows('a[href$="viewPanel=1"]', 'Cloud costs')
+  await page.keyboard.press('Control+k')
+  await page.locator('.palette input').fill('cloud co')
+  await page.keyboard.press('Enter')
+  await page.waitForURL(/viewPanel=1/)
+})
+
 it('previews a panel with the value of its repeated row', async () => {
   const site = { name: 'site', type: 'custom', query: 'north,south', includeAll: true, current: { value: '$__all' } }
   await edit([row(2, '$site', 0, { repeat: 'site' }), panel('table', 'site\n$site')], { templating: { list: [site] } })

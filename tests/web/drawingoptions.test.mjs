@@ -14,18 +14,27 @@ const RED_BARS = {
   overrides: [{ matcher: { id: 'byType', options: 'time' }, properties: [{ id: 'custom.axisPlacement', value: 'hidden' }] }],
 }
 const PANELS = {
-  timeseries: { fieldConfig: RED_BARS },
+  timeseries: {
+    fieldConfig: RED_BARS,
+    options: { legend: { displayMode: 'table', calcs: ['max'], sortBy: 'Max', sortDesc: true, limit: 1 } },
+  },
   barchart: { options: { orientation: 'vertical', barRadius: 0.25, showValue: 'never' } },
   piechart: { options: { tooltip: { mode: 'multi', sort: 'asc', hideZeros: true } } },
   bargauge: { options: { orientation: 'horizontal', sizing: 'manual', maxVizHeight: 50, text: { valueSize: 24 } } },
   heatmap: { options: { color: { scheme: 'Spectral', steps: 2 }, cellGap: 6, legend: { show: false } } },
-  gauge: { options: { shape: 'circle', text: { titleSize: 20 } } },
+  gauge: { options: { shape: 'circle', segmentCount: 10, showThresholdMarkers: false, text: { titleSize: 20, percentSize: 9 } } },
+  'state-timeline': { options: { perPage: 2, tooltip: { mode: 'multi', sort: 'desc' } } },
+  table: { options: { frozenColumns: { left: 1 } }, fieldConfig: { defaults: { custom: { minWidth: 250, tooltip: { field: 'b' } } } } },
+  logs: {
+    options: { showControls: true, detailsMode: 'sidebar' },
+    targets: [{ refId: 'A', scenarioId: 'csv_content', csvContent: `time,line,host\n${START},level=error took=3ms,web\n${START},info,db` }],
+  },
 }
 
 let browser, node, page
 before(async () => {
   browser = await launch()
-  node = await startNode({ settings: { MD_SERVER_DRAIN_DELAY: '0s' } })
+  node = await startNode({ settings: { MD_SERVER_DRAIN_DELAY: '0s', MD_DATE_FORMATS_FULL_DATE: 'Do MMM YYYY' } })
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
   const post = (path, body) => fetch(node.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
   await post('/api/datasources', { name: 'Rows', uid: 'rows', type: 'testdata', access: 'proxy' })
@@ -94,7 +103,40 @@ it('draws a heatmap in two steps of its scheme, without a legend', async () => {
   assert.equal(await inPanel('heatmap', '.heat-scale').count(), 0)
 })
 
+it('limits a legend after sorting it', async () => {
+  const names = page.locator(`${selectorOf('timeseries')} td .clip`)
+  assert.deepEqual(await names.allTextContents(), ['b'])
+  await page.getByRole('button', { name: 'Show all 3' }).click()
+  assert.deepEqual(await names.allTextContents(), ['b', 'a', 'c'])
+})
+
+it('draws the segments of a gauge', async () => {
+  assert.equal(await inPanel('gauge', '.gauge-arc').locator('g path').count(), 10)
+})
+
+it('pages a timeline, and lists the rows of the page under a date in the configured format', async () => {
+  await inPanel('state-timeline', 'canvas').hover()
+  await page.locator('.tip', { hasText: '1st Jan 2026' }).waitFor()
+  assert.deepEqual(await tipNames(), ['b', 'a'])
+  await inPanel('state-timeline', 'footer button:last-child').click()
+  await inPanel('state-timeline', 'canvas').hover()
+  await page.locator('.tip li .clip', { hasText: 'c' }).waitFor()
+})
+
+it("keeps a frozen column in view, and shows another field as a cell's tooltip", async () => {
+  const cell = inPanel('table', 'td')
+  const { x } = await cell.boundingBox()
+  assert.equal(await inPanel('table', '.table-scroll').evaluate((box) => Object.assign(box, { scrollLeft: 200 }).scrollLeft), 200)
+  assert.deepEqual([(await cell.boundingBox()).x, await cell.getAttribute('title')], [x, '3'])
+})
+
+it('filters logs by level, and shows details beside them', async () => {
+  await page.getByRole('button', { name: 'error', exact: true }).click()
+  await page.locator('.log-line').click()
+  assert.deepEqual(await page.locator('.log-text span, .log-side dd').allTextContents(), ['level', 'took', '3ms', 'web'])
+})
+
 it('names an unsupported option to an editor', async () => {
-  await page.getByRole('button', { name: 'These options are not supported and are ignored: shape = "circle".' }).hover()
+  await page.getByRole('button', { name: 'These options are not supported and are ignored: text.percentSize = 9.' }).hover()
   await picture(page, 'drawing-options')
 })

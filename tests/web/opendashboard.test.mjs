@@ -7,7 +7,7 @@ import { startNode } from './node.mjs'
 import { launch, openDashboard, picture, ready } from './support.mjs'
 
 const SEED = Number(process.env.MD_TEST_SEED ?? 1)
-const STEPS = Number(process.env.MDASH_STEPS ?? 10)
+const STEPS = Number(process.env.MDASH_STEPS ?? 11)
 const MAX_REQUESTS_PER_STEP = 10
 const FIRST_HOSTS = ['prod2', 'prod3', 'staging6', 'staging7']
 
@@ -71,6 +71,21 @@ async function toggleRow(page, host, isFolded) {
     .waitFor({ state: isFolded ? 'detached' : 'attached' })
 }
 
+/** Views that are requested during `action` respond only after it, in a random order. */
+async function withHeldResponses(page, pick, action) {
+  const held = new Set()
+  let isHolding = true
+  await page.route('**/view', (route) => (isHolding ? void held.add(route) : route.continue()))
+  await action()
+  isHolding = false
+  while (held.size > 0) {
+    const route = pick([...held])
+    held.delete(route)
+    await route.continue()
+  }
+  await page.unrouteAll({ behavior: 'wait' })
+}
+
 async function choose(page, name, value) {
   await page.locator(`[data-variable=${name}] button`).click()
   await page.getByRole('option', { name: value, exact: true }).click()
@@ -114,6 +129,13 @@ function stepsOf(page, pick, expected) {
       const host = pick(rows)
       if (!expected.folded.delete(host)) expected.folded.add(host)
       await toggleRow(page, host, expected.folded.has(host))
+    },
+    openRowsQuickly: async ({ rows }) => {
+      for (const host of rows) if (!expected.folded.delete(host)) await toggleRow(page, host, true)
+      await withHeldResponses(page, pick, async () => {
+        await refresh(page) // so that the folded panels need new data
+        for (const host of rows) await page.locator('.grid-row button', { hasText: host }).click()
+      })
     },
     viewPanel: async ({ panels }) => {
       if (page.url().includes('viewPanel')) return page.locator('main').press('Escape')
@@ -200,6 +222,26 @@ it(`equals a fresh load after each of ${STEPS} random steps, and never shows a v
     } catch (error) {
       assert.fail(`step ${history.length} (${history.slice(-8)}) at ${page.url()}: ${error.message}`)
     }
+  }
+})
+
+it('shows the panels of collapsed rows that are opened while responses are delayed', async () => {
+  const hosts = ['prod1', 'prod2', 'prod3', 'prod4']
+  await fleet.setHosts(hosts)
+  const { dashboard } = await fleet.api('GET', 'dashboards/uid/fleet')
+  const at = dashboard.panels.findIndex(({ type }) => type === 'row')
+  Object.assign(dashboard.panels[at], { collapsed: true, panels: dashboard.panels.splice(at + 1) })
+  await fleet.api('POST', 'dashboards/db', { dashboard, overwrite: true })
+  for (const next of [0, -1]) {
+    const { page } = await openDashboard(set, '/d/fleet')
+    await withHeldResponses(
+      page,
+      (list) => list.at(next),
+      async () => {
+        for (const host of hosts) await page.locator('.grid-row button', { hasText: host }).click()
+      },
+    )
+    await showsLoads(page, hosts)
   }
 })
 

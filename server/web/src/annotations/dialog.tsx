@@ -5,7 +5,7 @@ import { deleteAnnotation, findAnnotations, saveAnnotation, type StoredAnnotatio
 import { opened } from '../dashboards/dialogs'
 import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { resolveTime } from '../dashboards/time/timetext'
-import { dateTimeText } from '../dashboards/time/zone'
+import { isoTimeText } from '../dashboards/time/zone'
 import { Button } from '../ui/button'
 import { Check, Field, SelectField, TextField } from '../ui/field'
 import { t } from '../ui/i18n'
@@ -16,7 +16,7 @@ import { useData } from '../ui/usedata'
 type Draft = { note: StoredAnnotation; text: string; tags: string; from: string; to: string; isOfAll: boolean }
 
 function toFormDraft(note: StoredAnnotation, zone: string): Draft {
-  const written = (at: number): string => dateTimeText(at, zone, at % 1000 ? 'ms' : 'second')
+  const written = (at: number): string => isoTimeText(at, zone, at % 1000 ? 'ms' : 'second')
   return {
     note,
     text: note.text,
@@ -102,10 +102,7 @@ export default function AnnotationDialog({
   const [draft, setDraft] = useState(toFormDraft(blank, zone))
   const found = useData('', (signal) => findAnnotations({ dashboardUID: model.uid, ...model.instants.peek(), limit: 500 }, signal))
   const notes = (found.value ?? []).filter((one) => !one.panelId || one.panelId === blank.panelId)
-  const options = notes.map((one) => ({
-    value: String(one.id),
-    text: `${dateTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}`,
-  }))
+  const options = notes.map((one) => ({ value: String(one.id), text: `${isoTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}` }))
   const choose = (id: string): void => setDraft(toFormDraft(notes.find((one) => String(one.id) === id) ?? blank, zone))
   const remove = async (): Promise<void> => {
     if (await confirmDelete(draft.note.text.slice(0, 60), t('annotations.deleteEffect')))

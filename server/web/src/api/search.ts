@@ -7,6 +7,7 @@ import type { Result } from './result'
 const hitDecoder = object({
   uid: string, title: string, url: string, type: oneOf('dash-db', 'dash-folder'), tags: withDefault(array(string), []), isStarred: withDefault(boolean, false),
   folderUid: optional(string), folderTitle: optional(string), folderUrl: optional(string),
+  panels: optional(array(object({ id: number, title: string }))),
 } satisfies Reads<ContentHit>)
 export type Hit = Decoded<typeof hitDecoder>
 
@@ -20,7 +21,10 @@ export type SearchQuery = {
   limit?: number
   page?: number
   sort?: string
+  panelTitleSearch?: boolean
 }
+
+export const panelUrl = (dashboardUrl: string, id: number): string => (id ? `${dashboardUrl}?viewPanel=${id}` : dashboardUrl)
 
 export const search = (query: SearchQuery, signal?: AbortSignal): Promise<Result<Hit[]>> =>
   request(withQuery('api/search', query), array(hitDecoder), signal ? { signal } : {})

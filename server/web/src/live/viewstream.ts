@@ -3,6 +3,7 @@ import type { Cell, Line, ViewRequest } from '../api/panelview'
 import type { ApiError, Result } from '../api/result'
 import { translated } from '../ui/i18n'
 import { readLines } from './ndjson'
+import { adoptDateFormats } from './dateformats'
 import { translateLine } from './translateline'
 
 export type StreamEnd =
@@ -27,6 +28,7 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
     if (!response.value.body) return end
     await readLines(response.value.body, async (text) => {
       const line = parseLine(text)
+      if (line?.kind === 'dashboard' && line.dateFormats) await adoptDateFormats(line.dateFormats)
       if (line) await translateLine(line)
       if (!line || signal.aborted) return
       if (line.kind === 'panel' && rows.length) {

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { StatItem, StatsBody } from '../api/panelview'
 import { usePanels } from './environment'
+import { WithKey } from './keyed'
 import { Linked } from './linked'
 import { withAlpha, type Palette } from './palette'
 import { useSize } from './size'
@@ -46,19 +47,21 @@ function Bar({ body, item, upwards, cells = 30 }: { body: StatsBody; item: StatI
 
 const textSize = (pixels: number | undefined) => (pixels ? { fontSize: `${pixels}px`, lineHeight: 1.35 } : {})
 
-/** Bars from a least to a greatest value; lying or standing. */
-export function BarGaugePanel({ body }: { body: StatsBody }): JSX.Element {
+function Bars({ body }: { body: StatsBody }): JSX.Element {
   const ref = useRef<HTMLDivElement>(null)
   const size = useSize(ref)
   const palette = usePanels().palette.value
   const upwards = body.orientation === 'vertical' || (body.orientation === 'auto' && size !== null && size.width > size.height)
-  const row = size ? Math.min(body.maxBarHeight ?? 34, Math.max(body.minBarHeight ?? 14, (size.height - (body.items.length - 1) * 5) / Math.max(1, body.items.length))) : 20
+  const gaps = (body.items.length - 1) * 5 + (body.nameOnTop ? body.items.length * ((body.titleSize ?? 12) * 1.35 + 5) : 0)
+  const row = size ? Math.min(body.maxBarHeight ?? 34, Math.max(body.minBarHeight ?? 14, (size.height - gaps) / Math.max(1, body.items.length))) : 20
   const whole = body.items.map((item) => ({ text: wholeText(item) }))
   const fontSize = upwards && size ? `${fitFigures(whole, palette, { width: size.width / whole.length - 8, height: 12 }, { least: 7, most: 12 })}px` : undefined
   const text = (item: StatItem) => <span class="bar-value" style={{ fontSize, ...textSize(body.valueSize), color: body.colourMode === 'none' ? undefined : palette.text(item.colour) }}>{showsValue(body) && <Linked links={item.links} class="stat-link">{wholeText(item)}</Linked>}</span>
-  const name = (item: StatItem) => <span class="bar-name clip" style={textSize(body.titleSize)} title={item.name}>{body.textMode !== 'value' && item.name && <Linked links={item.links}>{item.name}</Linked>}</span>
+  const isNamed = body.textMode !== 'value' && body.textMode !== 'none'
+  const name = (item: StatItem) => <span class="bar-name clip" style={textSize(body.titleSize)} title={item.name}>{isNamed && item.name && <Linked links={item.links}>{item.name}</Linked>}</span>
   return (
-    <div class={upwards ? 'bars-up' : 'bars-across'} ref={ref} style={{ '--bar-row': `${Math.floor(row)}px` }}>
+    <div class={upwards ? 'bars-up' : `bars-across${body.nameOnTop ? ' names-on-top' : ''}`}
+      ref={ref} style={{ '--bar-row': `${Math.floor(row)}px` }}>
       {body.items.map((item, i) => (
         <div key={`${item.name} ${i}`} class="bar-item" style={body.minBarWidth === undefined ? {} : { minWidth: `${body.minBarWidth}px` }}>
           {upwards ? <>{text(item)}<Bar body={body} item={item} upwards cells={cellsFor((size?.height ?? 250) - 36)} />{name(item)}</> : <>{name(item)}<Bar body={body} item={item} upwards={false} />{text(item)}</>}
@@ -66,4 +69,9 @@ export function BarGaugePanel({ body }: { body: StatsBody }): JSX.Element {
       ))}
     </div>
   )
+}
+
+/** Bars from a least to a greatest value; lying or standing. */
+export function BarGaugePanel({ body, title }: { body: StatsBody; title: string }): JSX.Element {
+  return <WithKey legend={body.legend} items={body.legendItems} title={title}><Bars body={body} /></WithKey>
 }

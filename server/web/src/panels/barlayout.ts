@@ -46,8 +46,8 @@ function powerScale({ scale, min: fixedMin, max: fixedMax }: Axis, [least, small
 
 /** The scale of an axis for the series that are `shown` on it. Bars begin at 0, unless the axis has a limit. */
 export function axisScale(body: BarsBody, axis: Axis, shown: (series: number) => boolean, most: number): ValueScale {
-  if (body.stacking === 'percent') return valueScale(0, 1, most, { min: 0, max: 1 })
   const drawn = extremes(body, shown)
+  if (body.stacking === 'percent') return valueScale(drawn.least, 1, most, { min: drawn.least, max: 1 })
   const [least, greatest] = [Math.min(drawn.least, axis.softMin ?? 0), Math.max(drawn.greatest, axis.softMax ?? 0)]
   if (axis.scale.kind !== 'linear') {
     const values = body.series.flatMap((series, i) => (shown(i) ? series.values : []))
@@ -72,7 +72,7 @@ function sums(body: BarsBody, category: number, shown: (series: number) => boole
 
 /** The least and greatest that is drawn. */
 export function extremes(body: BarsBody, shown: (series: number) => boolean): { least: number; greatest: number } {
-  if (body.stacking === 'percent') return { least: 0, greatest: 1 }
+  if (body.stacking === 'percent') return { least: body.categories.some((_, at) => sums(body, at, shown).down < 0) ? -1 : 0, greatest: 1 }
   let [least, greatest] = [Infinity, -Infinity]
   const see = (value: number) => { least = Math.min(least, value); greatest = Math.max(greatest, value) }
   body.categories.forEach((_, category) => {
@@ -92,12 +92,11 @@ export function barBoxes(body: BarsBody, scale: ValueScale, shown: (series: numb
   const boxes: BarBox[] = []
   body.categories.forEach((_, category) => {
     const { up, down } = sums(body, category, onAxis)
-    const whole = body.stacking === 'percent' ? up - down || 1 : 1
     let [high, low] = [0, 0]
     members.forEach((series, order) => {
       const raw = body.series[series]!.values[category]
       if (absent(raw) || !onAxis(series)) return
-      const value = raw / whole
+      const value = body.stacking === 'percent' ? raw / ((raw < 0 ? -down : up) || 1) : raw
       const base = body.stacking === 'none' ? 0 : value < 0 ? low : high
       if (value < 0) low += value
       else high += value

@@ -21,7 +21,7 @@ export function layOutNames(body: BarsBody, length: number, size: Size, font: st
   const widest = names.reduce((most, name) => Math.max(most, textWidth(name, font)), 0) + GAP_PX
   const strideFor = (room: number): number => Math.ceil(Math.max(room, Math.abs(spacing)) / band)
   if (body.orientation === 'horizontal')
-    return { names, degrees: 0, stride: strideFor(LINE_PX), depth: Math.min(widest + 2, size.width * 0.35) }
+    return { names, degrees: 0, stride: strideFor(LINE_PX), depth: Math.min(widest + 2, size.width * 0.5) }
   const mayStayLevel = widest <= band || isTime || spacing || body.edges
   const degrees = rotation || (mayStayLevel ? 0 : band >= LINE_PX * Math.SQRT2 ? -45 : -90)
   const depth = Math.min(widest * sineOf(degrees), size.height * 0.35) + LINE_PX + GAP_PX

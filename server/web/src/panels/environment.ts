@@ -1,5 +1,5 @@
 // What panels share: colours of the theme, the zone, the cursor that stands in all charts, and what a reader can do from within one.
-import { createContext } from 'preact'
+import { createContext, type ComponentChildren } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Annotation, Link, PanelView, TableFilter } from '../api/panelview'
@@ -7,6 +7,12 @@ import type { Palette } from './palette'
 
 /** `fitsPanel` limits it to some clones of its `panels`. */
 export type PanelAnnotation = Annotation & { fitsPanel?: (key: string) => boolean }
+
+export const annotationsOf = (all: PanelAnnotation[], panelKey: string): PanelAnnotation[] =>
+  all.filter((one) => !one.panels || (one.panels.includes(parseInt(panelKey)) && one.fitsPanel?.(panelKey) !== false))
+
+export const annotationsWithin = (all: Annotation[], from: number, to: number): Annotation[] =>
+  all.filter((one) => one.time <= to && Math.max(one.time, one.timeEnd ?? 0) >= from)
 
 /** A moment pointed at in one panel, shown in all. */
 export type Hover = { at: number; key: string }
@@ -27,6 +33,9 @@ export type Tip = {
   links: Link[]
   notes: string[]
   annotations?: Annotation[]
+  maxWidth?: number | undefined
+  /** Drawn below the rows */
+  figure?: ComponentChildren
 }
 
 export type PanelEnvironment = {
@@ -59,7 +68,7 @@ export type PanelEdits = {
   table?: TableEdits
 }
 
-/** Set in the editor's preview. Elsewhere, the same actions change only the page. */
+/** Set in the editor. Elsewhere, the same actions change only the page. */
 export const EditsContext = createContext<PanelEdits | undefined>(undefined)
 
 /** The series colours that a viewer chose. `apply` comes with the colour picker, to keep it out of the page's first script. */

@@ -32,10 +32,15 @@ export function graphMarks(
 }
 
 /** Each exemplar is in the middle of the bucket that counts it, which includes its upper bound. */
-export function heatmapMarks({ exemplars = [], y: rows }: Pick<HeatmapBody, 'exemplars' | 'y'>, range: Range, area: Area): ExemplarMark[] {
+export function heatmapMarks(
+  { exemplars = [], y: rows, axis }: Pick<HeatmapBody, 'exemplars' | 'y' | 'axis'>,
+  range: Range,
+  area: Area,
+): ExemplarMark[] {
   const ascending = rows.map(({ to }, row) => ({ to, row })).toSorted((a, b) => a.to - b.to)
   return exemplars.map((exemplar) => {
     const { row = 0 } = ascending.find(({ to }) => exemplar.value <= to) ?? ascending.at(-1) ?? {}
-    return markAt(exemplar, exemplar.colour ?? 'text', (row + 0.5) / rows.length, range, area)
+    const height = (row + 0.5) / rows.length
+    return markAt(exemplar, exemplar.colour ?? 'text', axis?.reversed ? 1 - height : height, range, area)
   })
 }

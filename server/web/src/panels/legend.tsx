@@ -96,7 +96,7 @@ function Name({ item, solo, onSolo, onToggle, isKey }: NameProps): JSX.Element {
   )
 }
 
-function Table({ legend, items, title, ...rest }: LegendProps): JSX.Element {
+function Table({ legend, items, title, limit, ...rest }: LegendProps & { limit: number }): JSX.Element {
   const named = legend.columns.findIndex((column) => column.id === legend.sortBy || column.title === legend.sortBy)
   const [ownSort, setOwnSort] = useState<Sort>(null)
   const edits = useContext(EditsContext)
@@ -112,11 +112,11 @@ function Table({ legend, items, title, ...rest }: LegendProps): JSX.Element {
     </th>
   )
   return (
-    <table class="legend-table">
+    <table class={legend.wrap ? 'legend-table wrapped' : 'legend-table'}>
       <caption class="visually-hidden">{t('legend.of', title)}</caption>
       <thead><tr>{head(-1, t('legend.name'))}{legend.columns.map((column, i) => head(i, column.title))}</tr></thead>
       <tbody>
-        {sorted.map((item, i) => (
+        {sorted.slice(0, limit).map((item, i) => (
           <tr key={`${item.name} ${i}`} class={rest.solo === item.name ? 'hot' : undefined}>
             <td><Name item={item} {...rest} /></td>
             {legend.columns.map((column, place) => <td key={column.id}>{item.texts[place] ?? '–'}</td>)}
@@ -149,20 +149,28 @@ function lettersOf({ items, legend }: LegendProps): number {
   }, longest((item) => item.name) + 6)
 }
 
+export const legendWidth = ({ width, widthShare }: Partial<LegendProps['legend']>): string | undefined =>
+  widthShare ? `${widthShare * 100}%` : width ? `${width}px` : undefined
+
 /** Names, colours and statistics of what a chart shows. Enter or a click shows one alone, with Ctrl or Shift it is switched off or on. */
 export function Legend(props: LegendProps): JSX.Element | null {
   const [search, setSearch] = useState('')
   const wanted = search.trim().toLowerCase()
   const found = wanted ? props.items.filter((item) => item.name.toLowerCase().includes(wanted)) : props.items
-  const items = found.length > most ? found.slice(0, most) : found
+  const [showsAll, setShowsAll] = useState(false)
+  const limit = Math.min(most, (!showsAll && props.legend.limit) || most)
   if (!props.items.length) return null
   return (
-    <div class={`legend ${props.beside ? 'beside' : 'below'} ${props.legend.mode}`} style={props.beside ? { '--legend': props.legend.width ? `${props.legend.width}px` : `${lettersOf(props)}ch` } : {}}>
+    <div class={`legend ${props.beside ? 'beside' : 'below'} ${props.legend.mode}`}
+      style={props.beside ? { '--legend': legendWidth(props.legend) ?? `${lettersOf(props)}ch` } : {}}>
       {props.items.length >= searchFrom && props.legend.mode === 'table' && (
         <input type="search" class="input small legend-search" placeholder={t('legend.search')} aria-label={t('legend.search')} value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
       )}
-      {props.legend.mode === 'table' ? <Table {...props} items={items} /> : <List {...props} items={items} />}
-      {found.length > most && <p class="caption muted">{t('legend.more', found.length - most)}</p>}
+      {props.legend.mode === 'table' ? <Table {...props} items={found} limit={limit} /> : <List {...props} items={found.slice(0, limit)} />}
+      {found.length > limit && limit < most && (
+        <button type="button" class="legend-name" onClick={() => setShowsAll(true)}>{t('legend.showAll', found.length)}</button>
+      )}
+      {found.length > most && limit === most && <p class="caption muted">{t('legend.more', found.length - most)}</p>}
     </div>
   )
 }

@@ -5,8 +5,9 @@ import { hasTable } from './body'
 import { barBoxes, extremes, valueScale } from './barlayout'
 import { contrastRatio, parseHex, readable, textOn, toHex } from './contrast'
 import { fitText, gridOf } from './fit'
-import { arcPath } from './gauge'
-import { labelStride, rampIndex } from './heatmap'
+import { arcPath } from './dial'
+import { rampIndex } from './heatmap'
+import { labelStride } from './rowaxis'
 import { isSafe, targetOf } from './linked'
 import { paletteFrom, withAlpha } from './palette'
 import { slicePath } from './pie'
@@ -112,7 +113,7 @@ describe('bars', () => {
     expect(valueScale(0, 0, 5, {}).max).toBeGreaterThan(0)
     expect(valueScale(1, 7, 5, { min: 0, max: 10 })).toMatchObject({ min: 0, max: 10 })
   })
-  test('extremes of stacks are their sums', () => expect([extremes(body(), all), extremes(body({ stacking: 'normal' }), all), extremes(body({ stacking: 'percent' }), all), extremes(body({ series: [] }), all)]).toEqual([{ least: -2, greatest: 3 }, { least: -2, greatest: 4 }, { least: 0, greatest: 1 }, { least: 0, greatest: 1 }]))
+  test('extremes of stacks are their sums', () => expect([extremes(body(), all), extremes(body({ stacking: 'normal' }), all), extremes(body({ stacking: 'percent' }), all), extremes(body({ series: [] }), all)]).toEqual([{ least: -2, greatest: 3 }, { least: -2, greatest: 4 }, { least: -1, greatest: 1 }, { least: 0, greatest: 1 }]))
   test('bars stand side by side, stacks on top of each other', () => {
     const scale = { min: -2, max: 4, ticks: [] }
     const apart = barBoxes(body(), scale, all)

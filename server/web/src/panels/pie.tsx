@@ -48,7 +48,8 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
   const slices = shown.map((item) => ({ item, from: place, to: (place += shareOf(item)) }))
   const beside = body.legend.placement === 'right' && (size?.width ?? 0) >= 280
   const point = (event: PointerEvent, item: SlicesBody['items'][number]) => {
-    const rows = shown.map((one) => ({ name: one.name, text: one.text, colour: palette.line(one.colour), value: one.number, nearest: one === item }))
+    const rows = shown.filter((one) => !one.hidden?.tooltip)
+      .map((one) => ({ name: one.name, text: one.text, colour: palette.line(one.colour), value: one.number, nearest: one === item }))
     setTip(environment, panelKey, shapeTip(event, { key: panelKey, title: percentText(shareOf(item)) }, rows, body.tooltip))
   }
   return (
@@ -65,7 +66,8 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
       </svg>
       {body.legend.shown && (size?.height ?? 200) >= 90 && (
         <Legend legend={body.legend} title={title} beside={beside} {...choice}
-          items={items.map((item) => ({ name: item.name, colour: palette.line(item.colour), dash: null, texts: item.legend ?? [], numbers: (item.legend ?? []).map(() => item.number), off: off.has(item.name), axisRight: false }))} />
+          items={items.filter((item) => !item.hidden?.legend)
+            .map((item) => ({ name: item.name, colour: palette.line(item.colour), dash: null, texts: item.legend ?? [], numbers: (item.legend ?? []).map(() => item.number), off: off.has(item.name), axisRight: false }))} />
       )}
     </div>
   )

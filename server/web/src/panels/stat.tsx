@@ -44,13 +44,16 @@ type Layout = { withSpark: boolean; wide: boolean; fontSize: number }
 function layoutOf(body: StatsBody, size: Size, palette: Palette): Layout {
   const [named, valued] = [showsName(body), showsValue(body)]
   const withSpark = body.graphMode === 'area' && size.height >= 60
-  const wide = size.width > size.height * 2.5 && named && valued
+  const wide = size.width > size.height * 2.5 && named && valued && !body.nameOnTop
   const room = { width: (size.width - 20) * (wide ? 0.6 : 1), height: size.height * (withSpark && body.items.some((item) => item.spark) ? 0.42 : 0.72) - (named && valued && !wide ? 20 : 0) }
   return { withSpark, wide, fontSize: fitFigures(valued ? body.items : body.items.map((item) => ({ text: item.name })), palette, room, { least: figure.least, most: body.valueSize ?? figure.most }) }
 }
 
 function Cell({ body, item, layout: { wide, fontSize, ...layout } }: { body: StatsBody; item: StatItem; layout: Layout }): JSX.Element {
-  const { ground, text, spark } = cellColours(item, body.colourMode, usePanels().palette.value)
+  const palette = usePanels().palette.value
+  const { ground, text, spark } = cellColours(item, body.colourMode, palette)
+  const changeColour = ground ? text : item.changeColour && palette.text(item.changeColour)
+  const changeStyle = { color: changeColour, fontSize: body.changeSize && `${body.changeSize}px` }
   const withSpark = layout.withSpark && item.spark !== undefined
   const [named, valued] = [showsName(body), showsValue(body)]
   const nameSize = body.titleSize ?? Math.max(11, Math.min(16, fontSize * 0.45))
@@ -61,7 +64,7 @@ function Cell({ body, item, layout: { wide, fontSize, ...layout } }: { body: Sta
         <div class="stat-words">
           {named && <span class="stat-name clip" style={{ fontSize: `${only ? fontSize : nameSize}px`, color: ground ?? only ? text : undefined }}>{item.name}</span>}
           {valued && <Figure item={item} size={fontSize} colour={text} />}
-          {item.change && <span class="stat-change" style={ground ? { color: text } : {}}>{item.change}</span>}
+          {item.change && <span class="stat-change" style={changeStyle}>{item.change}</span>}
         </div>
       </Linked>
       {withSpark && item.spark && <div class="stat-spark"><Spark {...item.spark} colour={spark} fill={ground ? 0.25 : 0.16} /></div>}

@@ -1,16 +1,15 @@
-import type { ComponentChildren, JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Cell, TableBody, TableColumn as Column, TableFilter } from '../api/panelview'
-import { dateTimeText } from '../dashboards/time/zone'
+import type { Cell, TableBody, TableFilter } from '../api/panelview'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
 import { EditsContext, usePanels, type TableEdits } from './environment'
 import { useFooterFilters } from './footerfilters'
-import { isSafe, Linked } from './linked'
-import { withAlpha, type Palette } from './palette'
+import { useFrozenColumns } from './frozencolumns'
+import { Pages } from './pages'
 import { useSize } from './size'
-import { Spark } from './spark'
-import { columnClass, TableHead } from './tablehead'
+import { TableCell } from './tablecell'
+import { TableHead } from './tablehead'
 import { cellText, isFiltering, visibleSlice, type Slice } from './tablerows'
 import { useTableState, type TableState } from './tablestate'
 
@@ -20,49 +19,6 @@ const heights = { sm: 26, md: 34, lg: 44 }
 const shortPage = 100
 /** Browsers limit the height of an element. */
 const longPage = 250_000
-
-function Gauge({ cell, column, palette }: { cell: Cell; column: Column; palette: Palette }): JSX.Element {
-  const colour = palette.fill(cell.c ?? cell.b ?? 'series-1')
-  const ground = column.cell === 'gauge-gradient' ? `linear-gradient(90deg, ${withAlpha(colour, 0.45)}, ${colour})` : colour
-  return (
-    <span class="cell-gauge">
-      <span class={`bar${column.cell === 'gauge-lcd' ? ' cut' : ''}`}><span style={{ width: `${Math.min(1, Math.max(0, cell.g ?? 0)) * 100}%`, background: ground }} /></span>
-      <span style={cell.c ? { color: palette.text(cell.c) } : {}}>{cell.t ?? ''}</span>
-    </span>
-  )
-}
-
-function content(cell: Cell, column: Column, palette: Palette, zone: string): JSX.Element | string {
-  const text = cellText(cell)
-  if (column.type === 'time' && !cell.t && typeof cell.v === 'number' && new Date(cell.v).toJSON()) return dateTimeText(cell.v, zone, cell.v % 1000 ? 'ms' : 'second')
-  const pill = ({ text: word, colour }: { text: string; colour: string }) =>
-    <span class="cell-pill" style={{ background: palette.fill(colour), color: palette.on(colour) }}>{word}</span>
-  if (cell.p) return <>{cell.p.map(pill)}</>
-  if (cell.s) return <span class="cell-spark"><Spark x={cell.s.map((_, i) => i)} values={cell.s} colour={palette.line(cell.c ?? 'series-1')} />{cell.t}</span>
-  if (cell.g !== undefined) return <Gauge cell={cell} column={column} palette={palette} />
-  if (column.cell === 'image' && isSafe(text) && text) return <img class="cell-image" src={text} alt={column.name} loading="lazy" />
-  if (column.cell === 'json') return <code>{text}</code>
-  return text
-}
-
-type CellProps = { cell: Cell | undefined; column: Column; onOpen?: () => void; children?: ComponentChildren }
-
-function TableCell({ cell, column, onOpen, children }: CellProps): JSX.Element {
-  const panels = usePanels()
-  const palette = panels.palette.value
-  const align = columnClass(column, column.wrap)
-  if (!cell) return <td class={align} />
-  if (cell.n !== undefined) return <td class={align}><button type="button" class="th-sort" onClick={onOpen}>{t('table.nested', Number(cell.v))} <span aria-hidden="true">▸</span></button></td>
-  const style = cell.b && !cell.p ? { background: palette.fill(cell.b), color: palette.on(cell.b) }
-    : cell.c && cell.g === undefined ? { color: palette.text(cell.c) } : {}
-  const shown = content(cell, column, palette, panels.zone.peek())
-  return (
-    <td class={`${align}${cell.b && !cell.p ? ' filled' : ''}`} style={style} title={(cell.t?.length ?? 0) > 40 ? cell.t : undefined}>
-      <Linked links={cell.l}>{shown}</Linked>
-      {children}
-    </td>
-  )
-}
 
 function Footer({ body }: { body: TableBody }): JSX.Element | null {
   if (!body.footer?.some((cell) => cell.t)) return null
@@ -133,13 +89,16 @@ function Rows({ body, title, edits, onLoadAll, onFilters, onOpen }: RowsProps): 
   const shown = state.rows?.slice(first, page * pageSize + slice.end) ?? []
   const missing = slice.end - slice.first - shown.length
   useEffect(() => { if (missing) state.loadAll() }, [missing])
+  useFrozenColumns(scroller, body.frozenColumns)
+  const lines = body.maxRowHeight ? String(Math.floor(body.maxRowHeight / 22)) : 'none'
   const status = statusOf(body, state, missing > 0, isFooterCurrent)
   const layout = state.widths ? ' resized' : body.columns.length > 0 && body.columns.every((column) => column.width) ? ' fixed' : ''
   const gap = (px: number) => px > 0 && <tr class="gap" aria-hidden="true"><td colSpan={body.columns.length} style={{ height: `${px}px` }} /></tr>
   return (
     <div class="table-panel">
       <div class="table-scroll" ref={scroller} tabIndex={0} role="group" aria-label={t('table.of', title)} onScroll={slice.onScroll}>
-        <table class={`ptable${layout}`} style={{ '--row': `${height}px` }} aria-busy={missing > 0 || undefined} aria-rowcount={shown.length < count ? count + 1 : undefined}>
+        <table class={`ptable${layout}`} style={{ '--row': `${height}px`, '--lines': lines }}
+          aria-busy={missing > 0 || undefined} aria-rowcount={shown.length < count ? count + 1 : undefined}>
           <caption class="visually-hidden">{title}</caption>
           <TableHead body={body} state={state} />
           <tbody>
@@ -205,15 +164,5 @@ export function TablePanel({ body, title, panelKey = '', onFrame }: TableProps):
         </label>
       )}
     </div>
-  )
-}
-
-function Pages({ page, pages, onPage }: { page: number; pages: number; onPage: (page: number) => void }): JSX.Element {
-  return (
-    <>
-      <button type="button" class="btn ghost small" disabled={page === 0} onClick={() => onPage(page - 1)}>{t('table.before')}</button>
-      <span>{t('table.page', page + 1, pages)}</span>
-      <button type="button" class="btn ghost small" disabled={page >= pages - 1} onClick={() => onPage(page + 1)}>{t('table.next')}</button>
-    </>
   )
 }

@@ -1,15 +1,17 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { useSignalEffect } from '@preact/signals'
-import type { Link } from '../api/panelview'
+import type { Link, TimeSeriesBody } from '../api/panelview'
 import { announce } from '../ui/announce'
 import { t } from '../ui/i18n'
+import { drawAnnotations } from './annotationmarks'
 import { prepare, timeToX, xToTime, type Area } from './canvas'
-import { setTip, usePanels, type TipRow } from './environment'
+import { annotationsOf, annotationsWithin, setTip, usePanels } from './environment'
 import { pinLinks } from './pinlinks'
+import type { TipContent } from './shapetip'
 import { useSize, type Size } from './size'
 
-export type Pointed = { title: string; rows: TipRow[]; links?: Link[] | undefined }
+export type Pointed = TipContent & { title: string; figure?: ComponentChildren; links?: Link[] | undefined }
 type Range = { from: number; to: number }
 type Props = {
   panelKey: string
@@ -23,6 +25,7 @@ type Props = {
   /** Rows that the keyboard moves through, and a step in ms */
   lanes: number
   step: number
+  annotationStyle: TimeSeriesBody['annotationStyle']
   /** What lies over the plot */
   overlay?: ((area: Area) => ComponentChildren) | undefined
 }
@@ -38,7 +41,11 @@ function useHands(props: Props, area: { current: Area }) {
     const found = props.pointed(at, height)
     offerLinks.current = found && (() => pinLinks(environment, found.rows[0]?.name ?? found.title, found.links, { x, y }))
     environment.hover.value = { at, key: props.panelKey }
-    setTip(environment, props.panelKey, found && { key: props.panelKey, ...found, total: 0, x, y, pinned: false, links: [], notes: [] })
+    const reach = (6 * (props.range.to - props.range.from)) / area.current.width
+    const near = annotationsWithin(annotationsOf(environment.annotations.peek(), props.panelKey), at - reach, at + reach)
+    const notes = near.slice(0, 3).map(({ title, text }) => [title, text].filter(Boolean).join(': '))
+    const tip = { key: props.panelKey, title: '', rows: [], total: 0, ...found, x, y, pinned: false, links: [], notes }
+    setTip(environment, props.panelKey, tip.rows.length + notes.length > 0 ? tip : null)
     return found
   }
   const leave = () => {
@@ -96,9 +103,13 @@ export function TimeCanvas(props: Props): JSX.Element {
   const hands = useHands(props, area)
   useLayoutEffect(() => {
     const context = size && canvas.current ? prepare(canvas.current, size) : null
-    if (context && size) area.current = props.draw(context, size)
-    if (context && props.overlay) setDrawn(area.current)
-  }, [props.draw, size])
+    if (!context || !size) return
+    area.current = props.draw(context, size)
+    const xOf = (time: number): number => timeToX(time, props.range, area.current)
+    const surface = { context, area: area.current, xOf, palette: environment.palette.peek(), ratio: 1 }
+    drawAnnotations(surface, annotationsOf(environment.annotations.peek(), props.panelKey), props.annotationStyle)
+    if (props.overlay) setDrawn(area.current)
+  }, [props.draw, size, environment.annotations.value])
   useSignalEffect(() => {
     const hover = environment.hover.value
     const line = cross.current

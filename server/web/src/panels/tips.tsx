@@ -24,6 +24,7 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
   useLayoutEffect(() => {
     const element = box.current
     if (!element || isPhone()) return
+    element.style.maxWidth = tip.maxWidth ? `min(${tip.maxWidth}px, 100vw - 16px)` : ''
     const { left, top } = tipPlace(tip, { width: element.offsetWidth, height: element.offsetHeight }, { width: innerWidth, height: innerHeight })
     element.style.transform = `translate(${Math.round(left)}px, ${Math.round(top)}px)`
   })
@@ -39,6 +40,7 @@ function TipBox({ tip }: { tip: Tip }): JSX.Element {
         ))}
       </ul>
       {tip.total > tip.rows.length && <p class="muted">{t('tip.more', tip.total - tip.rows.length)}</p>}
+      {tip.figure}
       <LinkList links={tip.links} />
     </div>
   )

@@ -8,6 +8,7 @@ import type { OverlayProps } from '../overlays'
 import { recent } from '../recent'
 import { useAlertingHits } from './alerting'
 import { entriesFor, type Entry } from './entries'
+import { usePanelEntries } from './panels'
 import searchIcon from 'icon:search'
 import './palette.css'
 
@@ -42,11 +43,13 @@ function useHits(query: string): { hits: Hit[]; isReady: boolean } {
 }
 
 /** `isReady`: Enter need not wait for a response. */
-function useEntries(text: string): { entries: Entry[]; isReady: boolean; isIncomplete: boolean } {
+function useEntries(text: string): { entries: Entry[]; isReady: boolean; problem: string } {
   const { hits, isReady } = useHits(text.replace(/^[>#\s]+/, ''))
-  const alerting = useAlertingHits(/^\s*[>#]/.test(text) ? '' : text.trim())
-  const entries = entriesFor(text, hits, recent.value, alerting)
-  return { entries, isReady: isReady && (entries.length > 0 || alerting.isReady), isIncomplete: alerting.failed }
+  const query = /^\s*[>#]/.test(text) ? '' : text.trim()
+  const [alerting, panels] = [useAlertingHits(query), usePanelEntries(query)]
+  const entries = [...entriesFor(text, hits, recent.value, alerting), ...panels.entries]
+  const problem = alerting.failed ? t('palette.incomplete') : panels.failed ? t('palette.panelsFailed') : ''
+  return { entries, isReady: isReady && (entries.length > 0 || (alerting.isReady && panels.isReady)), problem }
 }
 
 /** Jump to anything by typing. Arrows move, Enter goes, Esc closes. */
@@ -56,7 +59,7 @@ export default function Palette({ onClose, start = '', go: going = false }: Over
   const box = useRef<HTMLDialogElement>(null)
   const field = useRef<HTMLInputElement>(null)
   const id = useId()
-  const { entries, isReady, isIncomplete } = useEntries(text)
+  const { entries, isReady, problem } = useEntries(text)
   const [isGoing, setGoing] = useState(going) // Enter came before the titles did
   useLayoutEffect(() => {
     const element = box.current
@@ -105,7 +108,7 @@ export default function Palette({ onClose, start = '', go: going = false }: Over
           ))}
         </div>
         {entries.length === 0 && <p class="palette-none muted">{isReady ? t('palette.nothing') : t('states.loading')}</p>}
-        {isIncomplete && <p class="palette-none warning">{t('palette.incomplete')}</p>}
+        {problem && <p class="palette-none warning">{problem}</p>}
         <footer class="caption muted"><span><kbd>&gt;</kbd> {t('palette.acts')}</span><span><kbd>#</kbd> {t('palette.dashboards')}</span><span class="grow" /><span><kbd>↑</kbd> <kbd>↓</kbd> <kbd>Enter</kbd> <kbd>Esc</kbd></span></footer>
       </div>
     </dialog>

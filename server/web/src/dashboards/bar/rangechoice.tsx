@@ -9,7 +9,7 @@ import { COMPARISON_PERIODS } from '../time/comparison'
 import { parseClipboard, quickRanges, rememberRange } from '../time/rangeoptions'
 import { rangeProblem, shareable, type RangeText } from '../time/range'
 import { isRelative, resolveTime } from '../time/timetext'
-import { dateText, dateTimeText, isZone, offsetText } from '../time/zone'
+import { dateText, isoTimeText, isZone, offsetText } from '../time/zone'
 import { Calendar } from './calendar'
 import { rangeWords } from './rangewords'
 import type { TimeControl } from './timecontrol'
@@ -36,7 +36,7 @@ function remember(range: RangeText) {
 const problemText = { from: () => t('time.expectedFrom'), to: () => t('time.expectedTo'), order: () => t('time.expectedOrder') }
 
 /** What the fields show for a time of the address: relative as typed, moments as a date. */
-const editable = (text: string, zone: string) => (isRelative(text) || !/^\d+$/.test(text) ? text : dateTimeText(Number(text), zone))
+const editable = (text: string, zone: string) => (isRelative(text) || !/^\d+$/.test(text) ? text : isoTimeText(Number(text), zone))
 
 /** The day of a typed time in the zone. */
 function dayOf(text: string, zone: string, weekStart: number, end: boolean): string | undefined {

@@ -1,6 +1,6 @@
 // A time range as it stands in the URL, and what one can do with it.
 import { isRelative, resolveTime, type TimeContext, type Unit } from './timetext'
-import { clockText, dateText } from './zone'
+import { clockText, configuredDates, dateText } from './zone'
 
 /** Texts of the URL: relative (`now-6h`), a date, or epoch ms. */
 export type RangeText = { from: string; to: string }
@@ -60,6 +60,8 @@ export function lastSpan(range: RangeText): { n: number; unit: Unit } | null {
 
 /** `11:05 – 12:05` today, else with as much of the dates as it takes. */
 export function instantsText(range: Instants, zone: string, now: number): string {
+  const configured = [range.from, range.to].map((at) => configuredDates.text?.('fullDate', at, zone))
+  if (configured[0]) return configured.join(' – ')
   const [first, last, today] = [dateText(range.from, zone), dateText(range.to, zone), dateText(now, zone)]
   const precision = range.to - range.from < 120_000 ? 'second' : 'minute'
   const [from, to] = [clockText(range.from, zone, precision), clockText(range.to, zone, precision)]

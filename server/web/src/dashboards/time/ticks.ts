@@ -1,6 +1,6 @@
 // Where a time axis has its marks: round times in the zone, few enough to read.
 import { addTime, startOf, type Unit } from './timetext'
-import { civilAt, clockText, dateText, instantOf } from './zone'
+import { civilAt, clockText, configuredDates, dateText, instantOf, type DateFormatName } from './zone'
 
 type Step = { n: number; unit: Unit; ms: number }
 const size = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, M: 30 * 86_400_000, y: 365 * 86_400_000 } as const
@@ -8,7 +8,7 @@ const steps: Step[] = ([
   ['ms', [1, 2, 5, 10, 20, 50, 100, 200, 500]], ['s', [1, 2, 5, 10, 15, 30]], ['m', [1, 2, 5, 10, 15, 30]], ['h', [1, 2, 3, 4, 6, 12]], ['d', [1, 2, 7, 14]], ['M', [1, 2, 3, 6]], ['y', [1, 2, 5, 10, 20, 50]],
 ] as [keyof typeof size, number[]][]).flatMap(([unit, counts]) => counts.map((n) => ({ n, unit, ms: n * size[unit] })))
 
-export type Ticks = { at: number[]; step: number; unit: Unit }
+export type Ticks = { at: number[]; step: number; unit: Unit; format?: DateFormatName }
 
 export function stepFor(span: number, most: number): Step {
   const needed = span / Math.max(1, most)
@@ -31,16 +31,26 @@ function nextTick(tick: number, step: Step, zone: string): number {
   return byClock > tick ? byClock : plain
 }
 
+/** Grafana's choice among the configured formats. */
+function formatFor(step: number, length: number): DateFormatName {
+  if (step <= size.m) return 'second'
+  if (length <= size.d) return 'minute'
+  if (step <= size.d) return 'hour'
+  return length < size.y ? 'day' : step < size.y ? 'month' : 'year'
+}
+
 /** At most `most` ticks (about) inside [from, to]; hours count from midnight of the zone, also across clock changes. */
 export function timeTicks(from: number, to: number, most: number, zone: string): Ticks {
   const step = stepFor(to - from, most)
   const at: number[] = []
   for (let tick = firstTick(from, step, zone), i = 0; tick <= to && i < 1000; tick = nextTick(tick, step, zone), i += 1) if (tick >= from) at.push(tick)
-  return { at, step: step.ms, unit: step.unit }
+  return { at, step: step.ms, unit: step.unit, format: formatFor(step.ms, to - from) }
 }
 
 /** Label of one tick; a midnight on an axis of hours shows the day. */
-export function tickText(at: number, ticks: Pick<Ticks, 'step' | 'unit'>, zone: string): string {
+export function tickText(at: number, ticks: Pick<Ticks, 'step' | 'unit' | 'format'>, zone: string): string {
+  const configured = ticks.format && ticks.unit !== 'ms' && configuredDates.text?.(ticks.format, at, zone)
+  if (configured) return configured
   const civil = civilAt(at, zone)
   switch (ticks.unit) {
     case 'y': return String(civil.year)

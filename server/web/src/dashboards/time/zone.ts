@@ -80,12 +80,22 @@ export function clockText(at: number, zone: string, precision: 'minute' | 'secon
   return precision === 'second' ? `${base}:${two(second)}` : `${base}:${two(second)}.${String(ms).padStart(3, '0')}`
 }
 
-export const dateTimeText = (at: number, zone: string, precision: 'minute' | 'second' | 'ms' = 'second') => `${dateText(at, zone)} ${clockText(at, zone, precision)}`
+/** What input fields show and read. */
+export const isoTimeText = (at: number, zone: string, precision: 'minute' | 'second' | 'ms' = 'second'): string =>
+  `${dateText(at, zone)} ${clockText(at, zone, precision)}`
+
+export type DateFormatName = 'fullDate' | 'second' | 'minute' | 'hour' | 'day' | 'month' | 'year'
+/** Writes a time in a format of `[date_formats]`, if that is set. The formats come with the first line of a view. */
+export const configuredDates: { text?: (name: DateFormatName, at: number, zone: string) => string | undefined } = {}
+
+export const dateTimeText: typeof isoTimeText = (at, zone, precision) =>
+  (precision !== 'ms' && configuredDates.text?.('fullDate', at, zone)) || isoTimeText(at, zone, precision)
 
 /** A moment of a range: without its date where all of the range lies in one day, with milliseconds where it is short. */
 export function momentText(at: number, range: { from: number; to: number }, zone: string): string {
   const precision = range.to - range.from < 10_000 ? 'ms' : 'second'
-  return dateText(range.from, zone) === dateText(range.to, zone) ? clockText(at, zone, precision) : dateTimeText(at, zone, precision)
+  const isOneDay = dateText(range.from, zone) === dateText(range.to, zone)
+  return isOneDay && !configuredDates.text?.('fullDate', at, zone) ? clockText(at, zone, precision) : dateTimeText(at, zone, precision)
 }
 
 /** `UTC+01:00` */

@@ -42,6 +42,8 @@ export function FilterBar({ filter, tags, place: where }: { filter: Filter; tags
       <Choice label={t('table.tags')} multi selected={filter.tags} onSelect={(chosen) => go({ ...filter, tags: chosen }, false)} options={tags.map((tag) => ({ value: tag.term, text: tag.term, hint: String(tag.count) }))}
         trigger={(button) => <Button {...button} icon={tagIcon} after={chevron} label={filter.tags.length > 0 ? filter.tags.join(' + ') : t('table.tags')} aria-pressed={filter.tags.length > 0 ? 'true' : 'false'} />} />
       <Button icon={starIcon} label={t('home.starred')} aria-pressed={filter.starred ? 'true' : 'false'} onClick={() => go({ ...filter, starred: !filter.starred }, false)} />
+      <Button label={t('browse.panelTitles')} aria-pressed={Boolean(filter.panels)}
+        onClick={() => go({ ...filter, query: typed, panels: !filter.panels }, false)} />
     </div>
   )
 }

@@ -4,8 +4,9 @@ import { getFolder, type Folder } from '../../api/folders'
 import { ok, type Result } from '../../api/result'
 import { search, type Hit, type SearchQuery } from '../../api/search'
 
-export type Filter = { query: string; tags: string[]; starred: boolean; descending: boolean; page: number }
-export type Row = { kind: 'folder' | 'dashboard'; uid: string; title: string; url: string; tags: string[]; isStarred: boolean; folderTitle: string | undefined }
+export type Filter = { query: string; tags: string[]; starred: boolean; descending: boolean; page: number; panels?: boolean }
+export type Row = { kind: 'folder' | 'dashboard'; uid: string; title: string; url: string; tags: string[]; isStarred: boolean; folderTitle: string | undefined
+  panels?: Hit['panels'] }
 export type Listing = { folder: Folder | undefined; rows: Row[]; page: number; more: boolean; /** Found by a search, so from any folder. */ searched: boolean; /** A folder may be created here. */ canSave: boolean }
 
 export const LIMIT = 100
@@ -14,16 +15,19 @@ const ROOT = 'general'
 export const filterOf = (query: URLSearchParams): Filter => ({
   query: query.get('query') ?? '', tags: query.getAll('tag'), starred: query.get('starred') === 'true', descending: query.get('sort') === 'alpha-desc',
   page: Math.max(1, Math.trunc(Number(query.get('page'))) || 1),
+  panels: query.get('panelTitleSearch') === 'true',
 })
 
 /** Of the first page, unless another is named. */
 export const addressOf = (path: string, filter: Filter, page = 1): string =>
-  withQuery(path, { query: filter.query, tag: filter.tags, starred: filter.starred || undefined, sort: filter.descending ? 'alpha-desc' : undefined, page: page > 1 ? page : undefined })
+  withQuery(path, { query: filter.query, tag: filter.tags, starred: filter.starred || undefined, sort: filter.descending ? 'alpha-desc' : undefined,
+    page: page > 1 ? page : undefined, panelTitleSearch: filter.panels || undefined })
 
 export const isSearch = (filter: Filter): boolean => filter.query !== '' || filter.tags.length > 0 || filter.starred
 
 const toRow = (hit: Hit): Row => ({
   kind: hit.type === 'dash-folder' ? 'folder' : 'dashboard', uid: hit.uid, title: hit.title, url: hit.url, tags: hit.tags, isStarred: hit.isStarred, folderTitle: hit.folderTitle,
+  panels: hit.panels,
 })
 
 /** Folders before dashboards, each by title. */
@@ -33,6 +37,7 @@ export function sorted(rows: Row[], descending: boolean): Row[] {
 
 const questionOf = (folderUid: string | undefined, filter: Filter): SearchQuery => ({
   query: filter.query, tag: filter.tags, ...(filter.starred ? { starred: true, type: 'dash-db' } : {}), ...(filter.descending ? { sort: 'alpha-desc' } : {}),
+  ...(filter.panels && { panelTitleSearch: true }),
   ...(folderUid || !isSearch(filter) ? { folderUIDs: [folderUid ?? ROOT] } : {}),
 })
 

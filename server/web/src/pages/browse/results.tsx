@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { panelUrl } from '../../api/search'
 import { navigate, place, url } from '../../app/router'
 import { may, mayOpen } from '../../app/session'
 import { Button } from '../../ui/button'
@@ -17,12 +18,20 @@ import searchIcon from 'icon:search'
 
 type ResultsProps = { listing: Listing | undefined; loading: boolean; filter: Filter; selected: ReadonlySet<string>; onSelected: (selected: ReadonlySet<string>) => void }
 
-const columnsOf = (searching: boolean): Column<Row>[] => [
+const panelLinks = ({ url: dashboard, panels = [] }: Row): JSX.Element => (
+  <span class="row">
+    {panels.slice(0, 2).map(({ id, title }, i) => <a key={i} class="clip" href={url(panelUrl(dashboard, id))}>{title}</a>)}
+    {panels.length > 2 && <span class="soft">+{countText(panels.length - 2)}</span>}
+  </span>
+)
+
+const columnsOf = ({ searched: searching, rows }: Listing): Column<Row>[] => [
   {
     id: 'title', title: t('table.name'), sortable: true, cell: (row) => (
       <span class="row">{row.kind === 'folder' ? <span class="browse-kind"><Icon of={folderIcon} /></span> : <Star hit={row} />}<a class="strong clip" href={url(row.url)} title={row.title}>{row.title}</a></span>
     ),
   },
+  ...(rows.some((row) => row.panels) ? [{ id: 'panels', title: t('palette.panels'), cell: panelLinks }] : []),
   ...(searching ? [{ id: 'folder', title: t('table.folder'), hide: 'phone' as const, cell: (row: Row) => <span class="soft">{row.kind === 'folder' ? '' : row.folderTitle ?? t('browse.root')}</span> }] : []),
   { id: 'tags', title: t('table.tags'), hide: 'phone', cell: (row) => <Tags tags={row.tags} /> },
 ]
@@ -36,7 +45,7 @@ export function Results({ listing, loading, filter, selected, onSelected }: Resu
   return (
     <>
       <section class="card" aria-busy={loading ? 'true' : undefined}>
-        <Table label={listing.folder?.title ?? t('nav.dashboards')} columns={columnsOf(listing.searched)} rows={listing.rows} keyOf={(row) => row.uid} nameOf={(row) => row.title} {...pickable}
+        <Table label={listing.folder?.title ?? t('nav.dashboards')} columns={columnsOf(listing)} rows={listing.rows} keyOf={(row) => row.uid} nameOf={(row) => row.title} {...pickable}
           sort={{ column: 'title', descending: filter.descending }} onSort={(sort) => navigate(addressOf(place.peek().path, { ...filter, descending: sort.descending }))} />
       </section>
       {(listing.more || before > 0) && (

@@ -1,7 +1,7 @@
 // One uPlot instance and what a reader does with it. Knows elements and pixels, no components.
 import uPlot from 'uplot'
 import { absent } from '../absent'
-import { setTip, type PanelEnvironment, type Tip } from '../environment'
+import { annotationsWithin, setTip, type PanelEnvironment, type Tip } from '../environment'
 import type { Size } from '../size'
 import { formatValue } from '../units'
 import { momentText } from '../../dashboards/time/zone'
@@ -105,7 +105,7 @@ export class TimeSeriesChart {
   }
 
   #nearestSeries(u: uPlot, index: number, top: number): number {
-    let [best, distance] = [-1, Infinity]
+    let [best, distance] = [-1, this.#state?.body.tooltip.proximity ?? Infinity]
     this.#state?.body.series.forEach((series, i) => {
       const value = this.#data[i + 1]?.[index]
       if (absent(value) || !isShown(this.#state!, i)) return
@@ -140,12 +140,14 @@ export class TimeSeriesChart {
   #tipAt(index: number, hot: number, x: number, y: number): Tip | null {
     const state = this.#state
     if (!state || !this.#plot) return null
-    const found = tooltipRows(state.body.series, index, state.body.tooltip, hot, (i) => isShown(state, i))
+    const { mode, proximity } = state.body.tooltip
+    const isTooFar = hot < 0 && mode === 'single' && proximity !== undefined && this.#host.environment.hover.peek()?.key === this.#host.key
+    const found = tooltipRows(state.body.series, isTooFar ? -1 : index, state.body.tooltip, hot, (i) => isShown(state, i))
     const at = this.#data[0]![index]!
     this.#tipTime = at
     const left = x - this.#plot.rect.left // the nearest sample can be far from the pointer
     const [from, to] = [this.#plot.posToVal(left - annotationReachPx, 'x'), this.#plot.posToVal(left + annotationReachPx, 'x')]
-    const near = state.annotations.filter((one) => one.time <= to && Math.max(one.time, one.timeEnd ?? 0) >= from)
+    const near = annotationsWithin(state.annotations, from, to)
     if (!found.rows.length && !near.length) return null
     return {
       key: this.#host.key, title: state.variant?.xText?.(at) ?? momentText(found.rows.length ? at : (from + to) / 2, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
@@ -154,7 +156,7 @@ export class TimeSeriesChart {
         dash: series.dash ?? state.dashes?.[state.body.series.indexOf(series) % state.dashes.length] ?? null, strong: nearest && found.rows.length > 1,
       })),
       links: this.#pinned ? linksAt(state.body.series[hot], index, at) : [],
-      notes: [], annotations: near,
+      notes: [], annotations: near, maxWidth: state.body.tooltip.maxWidth,
     }
   }
 

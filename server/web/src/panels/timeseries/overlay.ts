@@ -2,6 +2,7 @@
 import type uPlot from 'uplot'
 import type { Annotation, TimeSeriesBody } from '../../api/panelview'
 import { absent } from '../absent'
+import { drawAnnotations } from '../annotationmarks'
 import { withAlpha, type Palette } from '../palette'
 import { formatValue } from '../units'
 import { sideBeyond } from './scales'
@@ -26,10 +27,9 @@ function band(u: uPlot, context: CanvasRenderingContext2D, from: number, to: num
 }
 
 /** Called after the axes and before the series. */
-export function drawBehind(u: uPlot, { body, annotations, palette }: OverlayContext) {
+export function drawBehind(u: uPlot, { body, palette }: OverlayContext) {
   clipped(u, (context) => {
     for (const region of body.timeRegions ?? []) band(u, context, region.from, region.to, withAlpha(palette.fill(region.colour), 0.12))
-    for (const one of annotations) if (one.timeEnd && one.timeEnd > one.time) band(u, context, one.time, one.timeEnd, withAlpha(palette.fill(one.colour), 0.07))
     for (const [i, threshold] of (body.thresholds ?? []).entries()) {
       const scale = u.scales[threshold.axis]
       if (threshold.mode === 'line' || !scale || absent(scale.min) || absent(scale.max)) continue
@@ -77,6 +77,25 @@ function pointBeyond(u: uPlot, context: CanvasRenderingContext2D, { body, palett
   }
 }
 
+/** A stacked series is labelled with its own values. */
+function drawValues(u: uPlot, { body, palette }: OverlayContext, ratio: number): void {
+  const { left, width } = u.bbox
+  const room = width / ratio / u.data[0].length
+  Object.assign(u.ctx, { textAlign: 'center', textBaseline: 'middle', fillStyle: palette.token('text') })
+  for (const [i, { showValues, draw, points, values, axis, unit }] of body.series.entries()) {
+    const fits = draw === 'bars' ? room >= 30 : draw === 'points' || points === 'always' || (points === 'auto' && room > 16)
+    if (!showValues || !fits || !u.series[i + 1]?.show) continue
+    values.forEach((value, at) => {
+      const drawn = u.data[i + 1]?.[at]
+      if (absent(value) || absent(drawn)) return
+      const y = Math.max(u.bbox.top + 6 * ratio, u.valToPos(drawn, axis, true) + (drawn < 0 ? 11 : -11) * ratio)
+      const [text, x] = [formatValue(value, unit), u.valToPos(u.data[0][at]!, 'x', true)]
+      const half = u.ctx.measureText(text).width / 2 // a text that the edge cuts would read as another number
+      if (x >= left && x <= left + width) u.ctx.fillText(text, Math.min(Math.max(x, left + half), left + width - half), y)
+    })
+  }
+}
+
 /** Called when everything else is drawn. */
 export function drawOver(u: uPlot, overlay: OverlayContext) {
   const { body, annotations, palette, font } = overlay
@@ -89,15 +108,7 @@ export function drawOver(u: uPlot, overlay: OverlayContext) {
       context.textAlign = axis?.side === 'right' ? 'right' : 'left'
       if (threshold.mode !== 'area' && axis && u.scales[threshold.axis]) thresholdLine(u, context, threshold, threshold.value === null ? '' : formatValue(threshold.value, axis.unit), ratio, palette.line(threshold.colour))
     }
-    context.setLineDash([4 * ratio, 3 * ratio])
-    context.lineWidth = ratio
-    for (const one of annotations) {
-      const x = Math.round(u.valToPos(one.time, 'x', true)) + 0.5
-      context.strokeStyle = palette.line(one.colour)
-      context.beginPath()
-      context.moveTo(x, u.bbox.top)
-      context.lineTo(x, u.bbox.top + u.bbox.height)
-      context.stroke()
-    }
+    drawValues(u, overlay, ratio)
+    drawAnnotations({ context, area: u.bbox, xOf: (time) => u.valToPos(time, 'x', true), palette, ratio }, annotations, body.annotationStyle)
   })
 }

@@ -6,7 +6,7 @@ import { dateTimeText } from '../../dashboards/time/zone'
 import { announce } from '../../ui/announce'
 import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
-import { setTip, usePanels, type PanelEnvironment } from '../environment'
+import { annotationsOf, setTip, usePanels, type PanelEnvironment } from '../environment'
 import { Legend, useShownSeries, type LegendItem } from '../legend'
 import { revealed } from '../seriesselection'
 import { useSize } from '../size'
@@ -48,8 +48,7 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
   useLayoutEffect(() => {
     if (!host.current || !size || size.width < 40 || size.height < 30) return
     chart.current ??= new TimeSeriesChart({ element: host.current, get key() { return key.current }, environment, onDraw: (plot, shown) => { drawn.value = { plot, body: shown } } })
-    const id = Number(panelKey.split('-')[0])
-    chart.current.update({ body, annotations: annotations.filter((one) => !one.panels || (one.panels.includes(id) && one.fitsPanel?.(panelKey) !== false)), palette, dashes, zone, off, variant, fontSize: fontSize() }, size)
+    chart.current.update({ body, annotations: annotationsOf(annotations, panelKey), palette, dashes, zone, off, variant, fontSize: fontSize() }, size)
   }, [body, size, palette, dashes, zone, annotations, off])
   useEffect(() => () => { chart.current?.destroy(); chart.current = null }, [])
   useSignalEffect(() => {

@@ -14,7 +14,7 @@ import {
   type ValueProps,
 } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
-import { classicCondition, expressionOf, inputOf, thresholdsOf } from './steps'
+import { classicCondition, expressionOf, inputOf, isThresholdUnset, thresholdsOf } from './steps'
 import { CLASSIC_COMPARISONS, CLASSIC_REDUCERS, COMPARISONS, DOWNSAMPLERS, GAP_MODES, JOINS, REDUCERS, UPSAMPLERS } from './steplabels'
 
 type Props = ValueProps<Expression> & { inputs: string[] }
@@ -41,7 +41,7 @@ function EvaluatorFields({
   kinds = COMPARISONS,
 }: ValueProps<Evaluator> & { label: string; limit: string; kinds?: Record<string, PlainId> }): JSX.Element {
   const limits = thresholdsOf(value)
-  const isUnset = limits.length > 0 && value.params.length === 0
+  const isUnset = isThresholdUnset(value)
   return (
     <>
       <PickField

@@ -14,7 +14,7 @@ import { RouteMatches } from '../routing/grouping'
 import { instanceColumns } from '../rules/instancecolumns'
 import { QueryChart } from './querychart'
 import { StepResults } from './stepresults'
-import { isExpression, isQueryEmpty, ownRoutes } from './steps'
+import { isExpression, isQueryEmpty, lacksThreshold, ownRoutes } from './steps'
 
 /** The maximum number of alerts whose routing is previewed. Each needs one request. */
 const MAX_ROUTED = 10
@@ -44,7 +44,7 @@ export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
   const queries = rule.data.filter((step) => !isExpression(step))
   const title = rule.title || t('alerting.newRule')
   const preview = useDebouncedRequest<Rule, Preview | null>({ ...rule, title }, async (requested, signal) =>
-    rule.record || queries.some(isQueryEmpty) ? ok(null) : previewRule(requested, signal),
+    rule.record || queries.some(isQueryEmpty) || rule.data.some(lacksThreshold) ? ok(null) : previewRule(requested, signal),
   )
   const instances = preview.value?.instances ?? []
   const routeMatches = useDebouncedRequest(routeRequests({ ...rule, title }, instances), findAllRouteMatches)

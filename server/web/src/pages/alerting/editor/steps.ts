@@ -182,3 +182,7 @@ export function withResampledRanges(steps: Step[]): Step[] {
     return model?.type === 'resample' ? { ...step, relativeTimeRange: query?.relativeTimeRange } : step
   })
 }
+
+export const isThresholdUnset = (evaluator: Evaluator): boolean => thresholdsOf(evaluator).length > 0 && evaluator.params.length === 0
+export const lacksThreshold = (step: Step): boolean =>
+  expressionOf(step)?.type === 'threshold' && Boolean(expressionOf(step)?.conditions?.some(({ evaluator }) => isThresholdUnset(evaluator)))

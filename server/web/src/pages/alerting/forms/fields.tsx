@@ -5,7 +5,7 @@ import type { Matcher } from '../../../api/alerting'
 import type { Decoder } from '../../../api/decode'
 import { timeZone } from '../../../app/session'
 import { addTime, resolveTime } from '../../../dashboards/time/timetext'
-import { dateText, dateTimeText } from '../../../dashboards/time/zone'
+import { dateText, isoTimeText } from '../../../dashboards/time/zone'
 import { Field, SelectField, TextField } from '../../../ui/field'
 import { t, type PlainId } from '../../../ui/i18n'
 import { parseNumber } from '../../../ui/typednumber'
@@ -171,7 +171,7 @@ export const PastTimeField = ({ value, onValue }: ValueProps<number | undefined>
     placeholder={t('alerting.atExamples')}
     value={value ?? 0}
     onValue={(at) => onValue(at || undefined)}
-    show={(at) => (at ? dateTimeText(at, timeZone.value) : '')}
+    show={(at) => (at ? isoTimeText(at, timeZone.value) : '')}
     parse={(text) => (text === '' || text === 'now' ? 0 : parsePastTime(text))}
     expected={t('alerting.momentExpected')}
   />
