@@ -131,7 +131,7 @@ view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const Panel
             row.spans.back().to = endOf(at, next, rules);
         else
             row.spans.push_back({at, endOf(at, next, rules), text, shown.colour, linksFor({frame, field, order[i], std::nullopt}, context),
-                                 std::isfinite(shown.number.value_or(NAN)) ? shown.number : std::nullopt});
+                                 field.isNumber() && std::isfinite(shown.number.value_or(NAN)) ? shown.number : std::nullopt});
     }
     return row;
 }
