@@ -62,6 +62,10 @@ def image(response):
     return Image.open(io.BytesIO(response.content)).convert("RGB")
 
 
+def text_of(pdf):
+    return subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
+
+
 def signal_renderers(node, number):
     renderers = descendants(node.process.pid)
     assert renderers
@@ -83,7 +87,7 @@ def test_a_dashboard_is_drawn_in_full_or_cropped_in_either_theme(api):
 
 def test_a_report_has_pages_and_keeps_its_text_as_text(api):
     report = api("GET", "/render/d/all?encoding=pdf&var-host=two&from=1700000000000&to=1700003600000&tz=Asia/Tokyo").content
-    text = subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
+    text = text_of(report)
     for words in (MARKUP, "2023-11-15 07:13", "host: two", "table of two", "Notes", "Page 2 of"):
         assert words in text
 
@@ -91,7 +95,7 @@ def test_a_report_has_pages_and_keeps_its_text_as_text(api):
 def test_a_report_is_in_the_language_of_the_caller_by_default(api):
     def report_text(query=""):
         report = api("GET", f"/render/d/spoken?encoding=pdf{query}").content
-        return subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
+        return text_of(report)
 
     panels = [panel(1, "stat", timeFrom="2h"), panel(2, "stat", timeShift="?")]
     assert api("POST", "/api/dashboards/db",
@@ -190,8 +194,21 @@ def test_a_legend_that_is_cut_names_the_largest_series(api, kind, legend):
     dashboard = {"uid": "legend", "title": "Legend", "schemaVersion": 39, "panels": [chart]}
     assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).ok
     pdf = api("GET", "/render/d/legend?encoding=pdf&from=2026-01-01T00:00:00Z&to=2026-01-01T03:00:00Z").content
-    text = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
+    text = text_of(pdf)
     assert " more" in text and "largest" in text
+
+
+def test_a_narrow_table_keeps_its_order_and_totals_and_counts_omitted_columns(api):
+    def table(number, rows):
+        return panel(number, "table", gridPos={"x": 0, "y": number * 8, "w": 6, "h": 8}, options={"sortBy": [{"displayName": "name"}]},
+                     targets=[{"refId": "A", "scenarioId": "csv_content", "csvContent": rows}],
+                     fieldConfig={"defaults": {"custom": {"footer": {"reducers": ["sum"]}}}})
+
+    panels = [table(1, "name,a,b,c\nZulu,500000,1,1\nweb10,41000,1,1\nweb2,770,1,1"), table(2, "\n".join([",".join("abcdefghijkl")] * 2))]
+    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "narrow", "title": "Narrow", "panels": panels}}).ok
+    text = text_of(api("GET", "/render/d/narrow?encoding=pdf").content)
+    assert text.index("web2") < text.index("web10") < text.index("Zulu")
+    assert "541770" in text and "of 12 columns" in text
 
 
 HOST_COLOURS = {"db:1": (255, 0, 255), "web 2": (0, 255, 255), "web-3": (255, 255, 0)}

@@ -140,7 +140,8 @@ export const TABLE = [
   unsupported('custom.', 'hideHeader=false sortable=true styleField tooltip.placement=auto hideFrom.legend=false hideFrom.tooltip=false'),
   unsupported(
     'custom.cellOptions.',
-    'insertNulls=false thresholdsStyle.mode=off transform fillBelowTo barWidthFactor=0.6 stacking.mode=none stacking.group=A showValues=false',
+    'insertNulls=false thresholdsStyle.mode=off transform fillBelowTo barWidthFactor=0.6',
+    'stacking.mode=none stacking.group=A showValues=false',
     LINE_DETAIL_PATHS,
     AXIS_STYLE_PATHS,
     AXIS_PLACE_PATHS,
