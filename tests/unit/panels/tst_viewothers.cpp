@@ -232,8 +232,8 @@ private Q_SLOTS:
         const auto body = bodyOf<view::SpansBody>(panel.view({series("a", {1, 1, 0, none, 1})}));
         QCOMPARE(body.rows.size(), std::size_t(1));
         QCOMPARE(body.rows[0].spans.size(), std::size_t(3));
-        QCOMPARE(body.rows[0].spans[0], (view::Span{start, start + 120'000, "Up", "green"}));
-        QCOMPARE(body.rows[0].spans[1], (view::Span{start + 120'000, start + 180'000, "Down", "red"}));
+        QCOMPARE(body.rows[0].spans[0], (view::Span{start, start + 120'000, "Up", "green", {}, 1}));
+        QCOMPARE(body.rows[0].spans[1], (view::Span{start + 120'000, start + 180'000, "Down", "red", {}, 0}));
         QCOMPARE(body.rows[0].spans[2].to, start + 3'600'000);
         QCOMPARE(body.legendItems.size(), std::size_t(2));
         QCOMPARE(*body.rowHeight, 0.8);
