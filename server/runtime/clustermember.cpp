@@ -83,6 +83,9 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
     const auto upgrade = upgradeJobs(database, clusterMigration(node.options.instanceName, identity.nodeId), options);
     if (!upgrade)
         return tl::unexpected(upgrade.error());
+    // Before the node is ready, because an upgrade without listed jobs looks finished.
+    if (const auto declared = Jobs::declare(database, *upgrade); !declared)
+        return tl::unexpected(declared.error());
     auto jobs = periodicJobs(node.base);
     jobs.insert(jobs.end(), upgrade->begin(), upgrade->end());
     bool isCopied = false;

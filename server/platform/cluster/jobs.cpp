@@ -42,10 +42,10 @@ Result<bool> Jobs::makeDue(Database &database, const QString &name)
     return database.execute(u"UPDATE cluster_job SET due_at = DBNOW WHERE name = ?"_s, {name}).map([](qint64 rows) { return rows > 0; });
 }
 
-Result<void> Jobs::declare(Database &database)
+Result<void> Jobs::declare(Database &database, const std::vector<PeriodicJob> &jobs)
 {
     qint64 wait = 0;
-    for (const PeriodicJob &job : m_jobs) {
+    for (const PeriodicJob &job : jobs) {
         wait += betweenFirstRuns;
         const auto first = job.onceAfter.value_or(std::min(std::chrono::milliseconds(wait), job.interval));
         const auto made = database.execute(u"INSERT INTO cluster_job (name, due_at, epoch, started_at, finished_at, result, message)"

@@ -45,7 +45,8 @@ public:
     Jobs(Leases &leases, std::vector<PeriodicJob> jobs, OnRun onRun);
 
     /// Makes the rows that are missing; new jobs are due after their interval, at most a minute.
-    Result<void> declare(Database &database);
+    Result<void> declare(Database &database) { return declare(database, m_jobs); }
+    static Result<void> declare(Database &database, const std::vector<PeriodicJob> &jobs);
     /// Runs each job that is due and that nobody runs. A job that fails is recorded, not reported here.
     Result<void> runDue(Database &database);
     /// Ends the run at its next batch; any thread.
