@@ -9,7 +9,7 @@ from oauthmock import OAuthMock, account
 from ports import wait_until
 from presetmocks import GOOGLE_GROUPS_SCOPE, EntraIdMock, GitLabMock, GoogleMock, OktaMock
 from signinadmin import Admin, in_parallel
-from signingkey import BAD_SIGNATURES, without_none
+from signingkey import BAD_SIGNATURES, SigningKey, without_none
 
 pytestmark = pytest.mark.only_on("sqlite")
 
@@ -223,7 +223,7 @@ def test_refreshed_claims_that_cannot_be_trusted_grant_nothing(node, provider):
         provider.grants[0].account = person | change | {"groups": ["admins"]}
         assert access_after_refresh(node, visitor) == VIEWER
     provider.grants[0].account = person | {"groups": ["admins"]}
-    provider.sign = lambda claims: BAD_SIGNATURES["unknown key"](provider.key, claims)
+    provider.sign = SigningKey("other", provider.key.algorithm).sign  # generated now, not while the node waits for its tokens
     assert access_after_refresh(node, visitor) == access_of(bystander) == VIEWER
 
 
