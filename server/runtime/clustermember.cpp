@@ -13,6 +13,7 @@
 #include "platform/storage/schemastore.h"
 #include "runtime/periodicjobs.h"
 #include "runtime/publishedsettings.h"
+#include "platform/cluster/featurelevel.h"
 
 #include <QLoggingCategory>
 
@@ -171,6 +172,7 @@ NodeReport ClusterMember::report() const
     std::string detail;
     JsonWriter json(detail);
     json.beginObject().member("schema", schemaRelease).member("url", m_node.base.url).member("settings", m_settingsPrint);
+    json.member(featureLevelField, static_cast<int>(FeatureLevel::Current));
     m_node.features.report(json);
     if (m_node.base.health.isEnding())
         json.member("shuttingDown", true);

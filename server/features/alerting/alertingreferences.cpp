@@ -4,6 +4,7 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/identity/references/references.h"
 #include "platform/net/mailmessage.h"
+#include "features/alerting/routing/integrationtypes.h"
 
 #include <QRegularExpression>
 
@@ -53,7 +54,7 @@ Result<OwnedKind::Items> silenceItemsOf(SilencesStore &store, const Principal &u
 QString mailAddressListOf(const StoredIntegration &integration)
 {
     const auto settings = JsonDocument::parse(integration.settings);
-    return integration.type == "email" && settings ? settings->root()["addresses"].text() : QString();
+    return integrationTypeOf(integration.type).isMail() && settings ? settings->root()["addresses"].text() : QString();
 }
 
 std::optional<OffboardingItem> contactPointItemOf(const QString &name, const StoredIntegration &integration, const Principal &user)

@@ -43,6 +43,7 @@ struct Egress::Private
     void startQueued();
     void sweepQueue();
     void finishDone();
+    bool continueDialogues();
     void dropCancelled();
     void dropAll();
     void remove(std::size_t index);
@@ -84,10 +85,11 @@ void Egress::Private::run()
         int running = 0;
         curl_multi_perform(multi, &running);
         finishDone();
+        const bool hasDialogues = continueDialogues();
         dropCancelled();
         sweepQueue();
         startQueued();
-        const int pollMs = !prepared.empty() ? lookupMs : active.empty() ? idleMs : sweepMs;
+        const int pollMs = !prepared.empty() || hasDialogues ? lookupMs : active.empty() ? idleMs : sweepMs;
         curl_multi_poll(multi, nullptr, 0, static_cast<int>(std::min<qint64>(pollMs, untilDelayed.count())), nullptr);
     }
     dropAll();
@@ -177,7 +179,7 @@ void Egress::Private::finishDone()
         const CURLcode code = message->data.result;
         const auto found = std::find_if(active.begin(), active.end(),
                                         [easy](const auto &transfer) { return transfer->handle() == easy; });
-        if (found == active.end())
+        if (found == active.end() || (code == CURLE_OK && (*found)->beginDialogue()))
             continue;
         auto next = code == CURLE_OK ? (*found)->takeRedirect() : nullptr;
         if (!next)
@@ -186,6 +188,16 @@ void Egress::Private::finishDone()
         if (next)
             prepare(std::move(next));
     }
+}
+
+/// Returns whether any remain. They are polled, because curl no longer watches their sockets.
+bool Egress::Private::continueDialogues()
+{
+    for (std::size_t i = active.size(); i-- > 0;) {
+        if (active[i]->isInDialogue() && active[i]->continueDialogue())
+            remove(i);
+    }
+    return std::ranges::any_of(active, &Transfer::isInDialogue);
 }
 
 void Egress::Private::dropCancelled()

@@ -37,6 +37,13 @@ public:
 
 struct AwsCredentials;
 
+/// The state of a protocol other than HTTP, as it follows from the bytes received so far.
+struct DialogueState
+{
+    std::string replies; // all that the client sends after its opening; may only grow
+    bool isOver = false; // the last replies are then sent only if that needs no wait
+};
+
 struct EgressRequest
 {
     std::string method = "GET";
@@ -75,6 +82,10 @@ struct EgressRequest
     bool inspectsConnection = false; // the request has its own connection, and the response has `certificate`
     std::string pool{}; // each name has its own limit of connections to a host
     ConnectionWaits waits{};
+    bool isLookup = false; // changes nothing at the server, so whoever sends it needs no gate
+    /// If set, the URL only selects the host, the port and TLS. The body opens the dialogue, and only the replies wait for the gate. The
+    /// response has status 200 and all bytes received, also if the server closes the connection early.
+    std::function<DialogueState(std::string_view received)> dialogue{};
 };
 
 struct EgressResponse

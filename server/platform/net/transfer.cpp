@@ -270,10 +270,12 @@ void Transfer::setMethodAndBody()
 {
     CURL *easy = handle();
     const std::string &method = m_request.method;
-    if (m_request.connectsOnly) {
+    if (m_request.dialogue)
+        curl_easy_setopt(easy, CURLOPT_SSL_ENABLE_ALPN, 0L);
+    if (m_request.connectsOnly || m_request.dialogue) {
         curl_easy_setopt(easy, CURLOPT_CONNECT_ONLY, 1L);
         curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L);
-        curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
+        curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, m_request.connectsOnly ? 1L : 0L);
         return;
     }
     if (method == "HEAD") {
@@ -495,7 +497,7 @@ Error Transfer::errorOf(CURLcode code) const
     curl_easy_getinfo(handle(), CURLINFO_PRETRANSFER_TIME_T, &connected);
     switch (code) {
     case CURLE_OPERATION_TIMEDOUT:
-        if (connected > 0)
+        if (connected > 0 || m_dialogue)
             return {ErrorCode::Timeout,
                     userText("net.timeout", u"%1 did not respond within %2 s"_s, m_request.server,
                              static_cast<double>(m_timeout.count()) / 1000),
@@ -568,12 +570,29 @@ void Transfer::answer()
         return;
     long status = 0;
     curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
-    m_response.status = static_cast<int>(status);
+    m_response.status = m_dialogue ? 200 : static_cast<int>(status);
     m_response.memory = m_request.memory;
     if (m_request.inspectsConnection)
         m_response.certificate = serverCertificateOf(handle());
     m_promise.addResult(Result<EgressResponse>(std::move(m_response)));
     m_promise.finish();
+}
+
+bool Transfer::beginDialogue()
+{
+    if (m_request.dialogue && !m_request.connectsOnly)
+        m_dialogue.emplace(handle(), m_request);
+    return isInDialogue();
+}
+
+bool Transfer::continueDialogue()
+{
+    const CURLcode code = m_dialogue->proceed();
+    if (code == CURLE_AGAIN && !hasTimedOut())
+        return false;
+    m_response.body = m_dialogue->received();
+    finish(code == CURLE_AGAIN ? CURLE_OPERATION_TIMEDOUT : code);
+    return true;
 }
 
 void Transfer::finish(CURLcode code)
@@ -595,6 +614,8 @@ void Transfer::finish(CURLcode code)
 
 void Transfer::finish(Error error)
 {
+    if (m_dialogue)
+        m_dialogue->abort();
     if (m_request.sink)
         m_request.sink->finish(false);
     if (m_isAnswered)

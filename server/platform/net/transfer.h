@@ -2,6 +2,7 @@
 
 #include "platform/net/addresspolicy.h"
 #include "platform/net/curlurl.h"
+#include "platform/net/dialogue.h"
 #include "platform/net/egress.h"
 
 #include <QPromise>
@@ -43,6 +44,11 @@ public:
 
     /// curl has a response. If that is a redirect to follow: the next transfer, which takes over who waits. Else null.
     [[nodiscard]] std::unique_ptr<Transfer> takeRedirect();
+    /// Call when curl has succeeded. True if that only opened the connection for EgressRequest::dialogue.
+    [[nodiscard]] bool beginDialogue();
+    [[nodiscard]] bool isInDialogue() const { return m_dialogue.has_value(); }
+    /// Returns true if the transfer has finished.
+    [[nodiscard]] bool continueDialogue();
     /// curl is done with it: answers whoever waits.
     void finish(CURLcode code);
     void finish(Error error);
@@ -106,6 +112,7 @@ private:
     std::size_t m_sentBody = 0; // bytes that curl took of a body with a gate
     std::size_t m_headerBytes = 0;
     std::size_t m_bodyBytes = 0;
+    std::optional<Dialogue> m_dialogue;
     EgressResponse m_response;
     std::array<char, CURL_ERROR_SIZE> m_detail{};
 };

@@ -8,6 +8,7 @@
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/outbox/pausesstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
+#include "platform/crypto/digest.h"
 
 #include <QLoggingCategory>
 
@@ -37,6 +38,21 @@ std::vector<FinishedAttempt> resultsOfAttempts(const DeliveryAttempts &attempts)
             finished.push_back({attempt->message, attempt->outcome.report, attempt->outcome.receipt});
     }
     return finished;
+}
+
+/// Skips @p attempt if its receiver allows one connection only, and another attempt in the cluster has it.
+Result<void> takeTurn(Database &database, DeliveryAttempt &attempt)
+{
+    const std::string key = attempt.outgoing.settings.ask(&IntegrationType::exclusiveKey);
+    if (key.empty())
+        return {};
+    const std::string target = sha256Hex(std::to_string(attempt.message.orgId.value) + '\n' + key).toStdString();
+    const bool isReserved = TRY(PausesStore(database).reserve(target, 2 * exclusiveRequestTimeout));
+    if (isReserved)
+        attempt.reservedTarget = target;
+    else
+        attempt.skipped = DeliveryAttempt::Skipped::NotItsTurn;
+    return {};
 }
 
 } // namespace
@@ -92,8 +108,10 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
             attempt->skipped = DeliveryAttempt::Skipped::Paused;
             attempt->outcome.pause = pauses.at(attempt->target);
         } else {
-            const bool mayEdit = outgoing.settings.type().type == "slack" && outgoing.settings.isOn("editInPlace");
-            outgoing.receipt = TRY(ReceiptsStore(*m_database).find(outgoing.claim, mayEdit));
+            TRY(takeTurn(*m_database, *attempt));
+            auto found = TRY(ReceiptsStore(*m_database).find(outgoing.claim, outgoing.settings.ask(&IntegrationType::earlierReceipt)));
+            outgoing.receipt = std::move(found.receipt);
+            outgoing.followsAmbiguousAttempt = found.followsAmbiguousAttempt;
         }
     }
     return {};
@@ -204,6 +222,8 @@ Result<void> AttemptRecorder::storePauses(const DeliveryAttempts &attempts)
 {
     std::map<std::string, Millis> pauses;
     for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (!attempt->reservedTarget.empty())
+            TRY(PausesStore(*m_database).release(std::exchange(attempt->reservedTarget, {})));
         const Millis left = attempt->outcome.report.endedAt + attempt->outcome.pause - attempt->databaseTime(m_deps.boot.now());
         if (attempt->skipped == DeliveryAttempt::Skipped::No && !attempt->target.empty() && left > 0ms)
             pauses[attempt->target] = std::max(pauses[attempt->target], left);
@@ -215,18 +235,21 @@ Result<void> AttemptRecorder::storePauses(const DeliveryAttempts &attempts)
 
 Result<void> AttemptRecorder::storeSkipped(OutboxStore &outbox, const DeliveryAttempts &attempts)
 {
-    OutboxStore::Claims leftToOthers, returned;
+    OutboxStore::Claims leftToOthers, returned, waiting;
     std::map<Millis, OutboxStore::Claims> paused;
     for (const DeliveryAttemptPtr &attempt : attempts) {
         if (attempt->skipped == DeliveryAttempt::Skipped::LeftToOthers)
             leftToOthers.push_back(&attempt->message);
         else if (attempt->skipped == DeliveryAttempt::Skipped::Returned)
             returned.push_back(&attempt->message);
+        else if (attempt->skipped == DeliveryAttempt::Skipped::NotItsTurn)
+            waiting.push_back(&attempt->message);
         else if (attempt->skipped == DeliveryAttempt::Skipped::Paused)
             paused[std::min(attempt->outcome.pause, pauseCheckInterval)].push_back(&attempt->message);
     }
     for (const auto &[delay, claims] : paused)
         TRY(outbox.requeue(claims, delay, userText("notifications.paused", u"the receiver has asked for a pause (Retry-After)"_s)));
+    TRY(outbox.requeue(waiting, 100ms, u""_s));
     TRY(outbox.requeue(returned, 0ms, u""_s));
     return outbox.markShadowed(leftToOthers, userText("integrations.externalOnly", u"alerts go to external Alertmanagers only"_s));
 }

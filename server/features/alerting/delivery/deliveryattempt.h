@@ -15,7 +15,7 @@ struct DeliveryAttempt
         : outgoing(claim, integration, templates), startedAt(now)
     {}
 
-    [[nodiscard]] bool isMail() const { return outgoing.settings.type().type == "email"; }
+    [[nodiscard]] bool isMail() const { return outgoing.settings.type().isMail(); }
     /// Whether the request body was released.
     [[nodiscard]] bool isArmed() const { return armedAt.load() > TimePoint(); }
     [[nodiscard]] TimePoint databaseTime(Millis now) const { return message.claimedAt + (now - startedAt); }
@@ -33,6 +33,7 @@ struct DeliveryAttempt
 
     // Set before the network is used:
     std::string target; // in PausesStore; empty if the receiver cannot ask for a pause
+    std::string reservedTarget; // in PausesStore, for IntegrationType::exclusiveKey
     bool isClaimedAhead = false, isDispatched = false; // see SendSlots::start()
     bool hasFixedTarget = false; // all notifications of the integration have that target
     Behaviour behaviour = Behaviour::Current; // read for e-mail only
@@ -45,7 +46,7 @@ struct DeliveryAttempt
     std::atomic<bool> isAborted{false}; // by this node, through no fault of the receiver
 
     // Set when it ends:
-    enum class Skipped { No, Paused, LeftToOthers, Returned };
+    enum class Skipped { No, Paused, LeftToOthers, Returned, NotItsTurn };
     Skipped skipped = Skipped::No;
     SendOutcome outcome;
 };

@@ -209,9 +209,9 @@ Result<NotificationSubject> FlushWriter::subjectOf(const LockedGroup &group, con
                                 .imageUrlOf = m_node.imageUrlOf};
     if (m_node.mode() != NotifyMode::Normal)
         subject.notes.append(u"Sent during a database outage."_s);
-    if (hasAlertmanagerFormat(settings))
+    if (hasAlertmanagerFormat(settings) || settings.type().sendsAlertmanagerGroupKey)
         subject.groupKey = alertmanagerGroupKey(input.config.root, input.route, group.labels, settings);
-    if (!hasIncidents(integration->type))
+    if (!settings.type().hasIncidents)
         return subject;
     return m_incidentKeys.of(group.id, *integration, alertmanagerGroupKey(input.config.root, input.route, group.labels, settings))
         .map([&](const std::string &key) {

@@ -3,15 +3,11 @@
 #include "base/json.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/batchwrite.h"
+#include "features/alerting/routing/integrationtypes.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-
-bool hasIncidents(std::string_view type)
-{
-    return type == "pagerduty" || type == "opsgenie" || type == "victorops";
-}
 
 Result<IncidentKeys::OpenIncidents> IncidentKeys::readOpen(const QString &integrationUid)
 {
@@ -37,7 +33,7 @@ Result<std::string> IncidentKeys::of(const std::string &groupId, const Integrati
         m_open[integration.uid] = TRY(readOpen(integration.uid));
     const std::string theirs = sha256Hex(alertmanagerKey).toStdString();
     const OpenIncidents &open = m_open[integration.uid];
-    if (!open.contains(groupId))
+    if (!open.contains(groupId) || (open.at(groupId).key.empty() && integrationTypeOf(integration.type).wasOnlyStored()))
         return integration.isShadowed || integration.origin == IntegrationOrigin::Imported ? theirs : groupId;
     const OpenIncident &incident = open.at(groupId);
     return !incident.key.empty() ? incident.key : incident.isShadowed ? theirs : groupId;

@@ -4,6 +4,7 @@
 #include "features/alerting/delivery/attemptrecorder.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/serviceexchange.h"
+#include "features/alerting/integrations/configerror.h"
 
 #include <QLoggingCategory>
 

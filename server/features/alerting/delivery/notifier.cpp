@@ -4,6 +4,8 @@
 #include "features/alerting/delivery/journalrecord.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/storage/backoff.h"
+#include "features/alerting/routing/integrationtypes.h"
+#include "platform/cluster/featurelevel.h"
 
 #include <QLoggingCategory>
 #include <QScopeGuard>
@@ -11,6 +13,8 @@
 using namespace std::chrono_literals;
 
 Q_DECLARE_LOGGING_CATEGORY(lcNotify)
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -40,10 +44,24 @@ Notifier::Notifier(Database &database, NotificationOutlet &sender, NotifierDepen
 
 FlushNode Notifier::withSender(FlushNode node)
 {
-    node.unsendableReason = [this](const Integration &integration) { return m_sender.unsendableReason(integration); };
+    node.unsendableReason = std::bind_front(&Notifier::unsendableReason, this);
     node.takeSlot = std::bind_front(&Notifier::takeSlot, this);
     node.mode = [this] { return m_mode; };
     return node;
+}
+
+/// An older node would claim the notifications of a type that it only stores, and reject them.
+QString Notifier::unsendableReason(const Integration &integration)
+{
+    if (UserText reason = m_sender.unsendableReason(integration); !reason.isEmpty() || !integrationTypeOf(integration.type).wasOnlyStored())
+        return std::move(reason);
+    if (const Millis now = m_deps.boot.now(); now >= m_olderNodesStaleAt) {
+        m_olderNodes = nodesBelow(m_database, FeatureLevel::AllReceivers).value_or(m_olderNodes);
+        m_olderNodesStaleAt = now + 1s;
+    }
+    if (m_olderNodes.isEmpty())
+        return {};
+    return userText("notifications.awaitsUpgrade", u"notifications of type \"%1\" are sent once these nodes are upgraded: %2"_s, integration.type, m_olderNodes.join(u", "_s));
 }
 
 bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
@@ -51,7 +69,7 @@ bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
     if (m_mode != NotifyMode::Normal && !integration.isAtLeastOnce)
         return false;
     const SendSlots::Key key{orgId, integration.uid};
-    const bool isMail = integration.type == "email", isFree = m_slots.isFree(key, isMail, m_deps.boot.now());
+    const bool isMail = integrationTypeOf(integration.type).isMail(), isFree = m_slots.isFree(key, isMail, m_deps.boot.now());
     if (isFree)
         m_slots.take(key, isMail);
     return isFree;

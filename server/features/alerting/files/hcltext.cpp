@@ -3,6 +3,8 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/routing/integrationtypes.h"
+#include "api/describedjson.h"
 
 #include <algorithm>
 #include <map>
@@ -21,14 +23,7 @@ std::string hclName(const std::string &block, std::string_view name)
                                                               {"active_time_intervals", "active_timings"},
                                                               {"time_intervals", "intervals"},
                                                               {"start_time", "start"},
-                                                              {"end_time", "end"},
-                                                              {"webhook.username", "basic_auth_user"},
-                                                              {"webhook.password", "basic_auth_password"},
-                                                              {"bottoken", "token"},
-                                                              {"chatid", "chat_id"},
-                                                              {"sectiontitle", "section_title"},
-                                                              {"opsgenie.apiUrl", "url"},
-                                                              {"prometheus-alertmanager", "alertmanager"}};
+                                                              {"end_time", "end"}};
     for (const std::string &key : {block + '.' + std::string(name), std::string(name)}) {
         if (const auto found = irregular.find(key); found != irregular.end())
             return found->second;
@@ -42,10 +37,13 @@ std::string hclName(const std::string &block, std::string_view name)
     return lowered(words);
 }
 
-/// Whether the provider has no attribute for the setting and expects it in `settings`.
-bool isOwnIntegrationSetting(std::string_view type, std::string_view name)
+/// Empty if the provider has no attribute for the setting and expects it in `settings`.
+std::string hclSettingName(const std::string &type, std::string_view name)
 {
-    return name == "payloadFormat" || name == "matchRe" || name == "escapeValues" || (type == "pushover" && name == "html");
+    const auto &irregular = integrationTypeOf(type).terraformNames;
+    if (const auto found = irregular.find(name); found != irregular.end())
+        return std::string(found->second);
+    return name == "matchRe" ? std::string() : hclName(type, name);
 }
 
 class HclWriter
@@ -82,12 +80,12 @@ private:
 
     void members(const std::string &owner, const JsonValue &object)
     {
-        static const std::set<std::string_view> maps{"labels",          "annotations",         "details", "headers", "vars",
+        static const std::set<std::string_view> maps{"labels",          "annotations",         "details", "headers", "vars", "fields",
                                                      "endpoint_params", "proxy_connect_header"};
         for (const auto &[key, value] : object.members()) {
-            const std::string name = hclName(owner, key);
+            const std::string name = hclSettingName(owner, key);
             const std::vector<JsonValue> elements = value.elements();
-            if (value.isNull() || key == "metadata" || isOwnIntegrationSetting(owner, key))
+            if (value.isNull() || key == "metadata" || name.empty())
                 continue;
             if (key == "alert_name" || key == "notification_routes")
                 attribute("# not supported by the Terraform provider: " + name, value.json());
@@ -131,13 +129,13 @@ private:
 
     void integration(const JsonValue &object)
     {
-        const std::string type = hclName({}, object["type"].string());
-        open(type);
+        const std::string type(object["type"].string());
+        open(hclSettingName(type, type));
         members(type, object["settings"]);
         std::vector<std::pair<std::string, std::string>> own;
         for (const auto &[key, value] : object["settings"].members()) {
-            if (isOwnIntegrationSetting(type, key))
-                own.emplace_back(key, value.json());
+            if (hclSettingName(type, key).empty())
+                own.emplace_back(key, value.isObject() || value.isArray() ? jsonOf(value.json()) : value.json());
         }
         if (!own.empty())
             attribute("settings", withMembersOfObject("{}", own));

@@ -210,8 +210,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             marks.integrations.append(draft.integration.uid);
             note(userText("provisioning.contactPoint", u"contact point %1"_s, name),
                  m_notifications.putIntegration(caller, name, draft, file));
-            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable;
-            for (const UserText &warning : integrationWarnings(draft.integration))
+            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable();
+            for (const UserText &warning : integrationWarnings(draft))
                 (isSent ? rules.publish : rules.report)(userText("routing.contactPointError", u"contact point %1: %2"_s, name, warning));
         }
         note(userText("provisioning.contactPoints", u"contact points"_s),

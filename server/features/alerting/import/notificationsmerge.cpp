@@ -147,7 +147,7 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
         point.integrations.push_back(*std::move(integration));
     else
         m_all.skip(from.place, integration.error().detail);
-    for (const UserText &warning : integrationWarnings(draft.integration))
+    for (const UserText &warning : integrationWarnings(draft))
         m_all.record(from.place, warning);
     return {};
 }

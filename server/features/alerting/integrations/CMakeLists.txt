@@ -1,11 +1,9 @@
-# The requests sent to each integration type, and the interpretation of its responses.
+# The requests sent to each integration type, and the interpretation of its responses. Stored settings are read through the types.
+file(GLOB types RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS types/*.cpp)
 mdash_add_feature(
-    STORE alertmanagerformat.cpp
-        forwardingstore.cpp notificationdata.cpp notificationpayload.cpp notificationtexts.cpp receiptsstore.cpp servicetext.cpp
-        telegramtext.cpp testnotificationsstore.cpp
-    SERVICE alertmail.cpp alertmanagerpost.cpp discord.cpp googlechat.cpp opsgenie.cpp outgoingnotification.cpp pagerduty.cpp pushover.cpp
-        serviceexchange.cpp slack.cpp teams.cpp telegram.cpp victorops.cpp webhook.cpp
-        alertmailbody.cpp httpconfig.cpp mailalert.cpp receivertimeouts.cpp serviceclient.cpp urltemplate.cpp
-        forwardingmemory.cpp
-    ROUTES alertforwarder.cpp clusterreceivertests.cpp forwardingroutes.cpp integrationsfeature.cpp receivertestroutes.cpp receivertests.cpp samplealert.cpp
-        templatetestroutes.cpp)
+    STORE alertmanagerformat.cpp alertmanagerpost.cpp attachments.cpp forwardingstore.cpp httpconfig.cpp mqttprotocol.cpp
+        notificationdata.cpp notificationpayload.cpp notificationtexts.cpp outgoingnotification.cpp receiptsstore.cpp serviceexchange.cpp
+        servicetext.cpp telegramtext.cpp testnotificationsstore.cpp typesupport.cpp urltemplate.cpp wecomapi.cpp ${types}
+    SERVICE alertmail.cpp alertmailbody.cpp configerror.cpp forwardingmemory.cpp mailalert.cpp receivertimeouts.cpp serviceclient.cpp
+    ROUTES alertforwarder.cpp clusterreceivertests.cpp forwardingroutes.cpp integrationsfeature.cpp receivertestroutes.cpp receivertests.cpp
+        samplealert.cpp templatetestroutes.cpp)

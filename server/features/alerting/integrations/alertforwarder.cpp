@@ -187,7 +187,7 @@ Result<std::vector<ForwardedAlerts>> AlertForwarder::forIntegrations(const Forwa
     const auto instances = TRY(store.instances(orgId, TimePoint()));
     for (const ContactPoint &point : config->contactPoints) {
         for (const Integration &integration : point.integrations) {
-            if (integration.type != "prometheus-alertmanager" || integration.isShadowed)
+            if (!integrationTypeOf(integration.type).isAlertmanager || integration.isShadowed)
                 continue;
             const auto held = TRY(store.held(orgId, integration.uid));
             std::vector<AlertInstance> alerts;

@@ -79,7 +79,7 @@ std::string receiverAsPattern(std::string_view name)
 
 bool hasAlertmanagerFormat(const IntegrationSettings &settings)
 {
-    return settings.type().type == "webhook" && settings.text("payloadFormat") == "alertmanager";
+    return settings.ask(&IntegrationType::hasAlertmanagerFormat);
 }
 
 std::string alertmanagerGroupKey(const NotificationRoute &root, const NotificationRoute &route, Labels groupLabels,

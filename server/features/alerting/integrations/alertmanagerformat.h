@@ -6,7 +6,7 @@ namespace mdash {
 
 // Alertmanager's notification format, for receivers that were set up for it. Grafana uses the same group keys and alert order.
 
-/// Whether the integration is a webhook that gets Alertmanager's body.
+/// Whether the integration gets Alertmanager's body.
 [[nodiscard]] bool hasAlertmanagerFormat(const IntegrationSettings &settings);
 
 /// The group key in the system from which @p route was imported, such as `{}/{team="db"}:{alertname="Disk"}`. @p route is in the tree of @p

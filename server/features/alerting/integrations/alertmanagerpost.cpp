@@ -4,8 +4,6 @@
 #include "base/timestamp.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/httpconfig.h"
-#include "features/alerting/integrations/servicerequests.h"
-#include "features/alerting/integrations/servicetext.h"
 
 namespace mdash {
 
@@ -49,29 +47,6 @@ ServiceRequests alertmanagerPosts(const IntegrationSettings &settings)
         request.basicPassword = settings.secret("basicAuthPassword");
         setHttpConfig(request, settings);
     }
-    return requests;
-}
-
-ServiceRequests alertmanagerRequests(const OutgoingNotification &message)
-{
-    const std::string notes = message.notes();
-    std::string body;
-    JsonWriter json(body);
-    json.beginArray();
-    for (const JsonValue &each : message.payload()["alerts"].elements()) {
-        PostableAlert alert{
-            readLabels(each["labels"].json()), readLabels(each["annotations"].json()), std::string(each["startsAt"].string()),
-            std::string(each["status"].string() == "firing" ? "" : each["endsAt"].string()), std::string(each["generatorURL"].string())};
-        if (!notes.empty())
-            alert.annotations.emplace("notes", notes);
-        writePostableAlert(json, alert, message.claim.claimedAt);
-    }
-    json.endArray();
-    ServiceRequests requests = alertmanagerPosts(message.settings);
-    for (EgressRequest &request : requests)
-        request.body = body;
-    if (!requests.empty()) // each attempt's result comes from the next cluster member; one success is enough
-        std::ranges::rotate(requests, requests.begin() + std::max(message.claim.fence - 1, 0) % std::ssize(requests));
     return requests;
 }
 

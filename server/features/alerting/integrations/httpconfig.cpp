@@ -24,10 +24,11 @@ void setProxyConfig(EgressRequest &request, const IntegrationSettings &settings,
 void setHttpConfig(EgressRequest &request, const IntegrationSettings &settings)
 {
     using enum EgressRequest::Redirects;
-    const bool hasSecretInBody = settings.type().type == "pagerduty" || settings.type().type == "pushover";
+    const bool hasSecretInBody = settings.type().hasSecretInBody;
     request.redirects = !settings.isOn("http_config.follow_redirects") ? None : hasSecretInBody ? SameOrigin : AnyOrigin;
     setTlsConfig(request, settings, "tlsConfig.");
-    setProxyConfig(request, settings, "http_config.");
+    if (settings.mayUseProxy())
+        setProxyConfig(request, settings, "http_config.");
 }
 
 } // namespace mdash

@@ -3,6 +3,7 @@
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "platform/cluster/eventbus.h"
+#include "features/alerting/routing/plainsecretsstore.h"
 
 using namespace Qt::StringLiterals;
 
@@ -27,6 +28,17 @@ void IntegrationsNode::attach(PostTo<Worker> post)
 {
     const std::lock_guard lock(m_workers->mutex);
     m_workers->post = std::move(post);
+}
+
+Result<void> IntegrationsNode::start()
+{
+    if (m_node.outage.isOnCopy())
+        return {};
+    m_workers->run([](Worker &worker) {
+        if (const auto done = encryptPlainSecrets(worker.deps.database, worker.configs); !done)
+            qWarning().noquote() << "secrets of contact points may stay unencrypted until the next start:" << done.error().detail;
+    });
+    return {};
 }
 
 bool IntegrationsNode::Workers::run(std::function<void(Worker &)> job)

@@ -21,6 +21,7 @@ public:
 
     void follow(EventBus &bus) override;
     void attach(PostTo<Worker> post) override;
+    Result<void> start() override;
     void stop() override { attach({}); }
     void tick() override;
     void forget() override { m_forwarder.wake(); }

@@ -52,7 +52,7 @@ std::string alertJson(const NotificationAlert &alert)
 std::map<std::size_t, std::string> listedAlerts(const NotificationData &data, std::size_t space)
 {
     // An e-mail shows only its first alerts in full, and mail clients cut off its end.
-    const bool isByPriority = data.subject.integration && data.subject.integration->type == "email";
+    const bool isByPriority = data.subject.integration && integrationTypeOf(data.subject.integration->type).isMail();
     std::map<std::size_t, std::string> listed; // by position
     for (const std::size_t i : data.byPriority) {
         std::string one = alertJson(data.alerts[i]);

@@ -2,7 +2,6 @@
 
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
-#include "features/alerting/integrations/telegramtext.h"
 #include "features/alerting/templates/builtintemplates.h"
 #include "features/alerting/templates/templatefunctions.h"
 #include "features/alerting/templates/templatelibrary.h"
@@ -20,19 +19,6 @@ constexpr std::size_t maxLineTextLength = 4u << 10, maxMessageTextLength = 48u <
 constexpr qint64 budgetsOfMessage = 4; // this many of a notification's templates may exhaust their steps
 constexpr std::string_view customPayload = "payload.template";
 
-tmpl::Escape escapeOfService(const IntegrationSettings &settings)
-{
-    const std::string_view type = settings.type().type;
-    if (type == "slack" || type == "googlechat")
-        return escapedAngles;
-    if (type == "discord" || type == "teams")
-        return type == "teams" ? escapedForTeams : escapedLinks;
-    if (type == "pushover")
-        return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr;
-    const std::string mode = type == "telegram" ? settings.text("parse_mode") : std::string();
-    return mode == "HTML" ? tmpl::escapedHtml : mode == "Markdown" ? escapedMarkdown : mode == "MarkdownV2" ? escapedMarkdownV2 : nullptr;
-}
-
 class SettingsRenderer
 {
 public:
@@ -47,10 +33,10 @@ public:
     NotificationTexts render()
     {
         const IntegrationType &type = m_settings.type();
-        const tmpl::Escape escape = escapeOfService(m_settings);
+        const tmpl::Escape escape = m_settings.ask(&IntegrationType::escape);
         NotificationTexts texts;
         texts.title = textOf({type.titleOption, defaultTitleTemplate, maxLineTextLength});
-        const bool escapesValues = type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
+        const bool escapesValues = m_settings.ask(&IntegrationType::escapesValues);
         const std::string message = textOf({type.messageOption, defaultMessageTemplate, maxMessageTextLength, escape, escapesValues});
         texts.others = otherTexts();
         texts.notes = notes();
@@ -96,6 +82,9 @@ private:
                     json.value(textOf({option.name, {}, maxMessageTextLength}, source)).endArray();
                 }
                 json.endArray();
+            } else if (option.kind == TemplateJson && m_settings.isSet(option.name)) {
+                if (const auto structure = m_settings.structure(option.name))
+                    writeExpanded(json.key(option.name), option.name, structure->root());
             } else if (option.isTemplate() && option.name != type.titleOption && option.name != type.messageOption) {
                 const std::string text =
                     textOf({option.name, option.standard, option.kind == Template ? maxLineTextLength : maxDocumentTextLength,
@@ -106,10 +95,29 @@ private:
         }
         if (m_settings.text("addresses").find("{{") != std::string::npos)
             json.member("addresses", textOf({"addresses", {}, maxMessageTextLength}));
-        if (type.type == "email" && isMessageRedefined())
+        if (type.isMail() && isMessageRedefined())
             json.member(redefinedMessageMark, "true");
         json.endObject();
         return out == "{}" ? std::string() : out;
+    }
+
+    void writeExpanded(JsonWriter &json, std::string_view setting, const JsonValue &value)
+    {
+        if (value.isObject()) {
+            json.beginObject();
+            for (const auto &[name, member] : value.members())
+                writeExpanded(json.key(name), setting, member);
+            json.endObject();
+        } else if (value.isArray()) {
+            json.beginArray();
+            for (const JsonValue &element : value.elements())
+                writeExpanded(json, setting, element);
+            json.endArray();
+        } else if (value.isString()) {
+            json.value(textOf({setting, {}, maxMessageTextLength}, std::string(value.string())));
+        } else {
+            json.raw(value.json());
+        }
     }
 
     [[nodiscard]] bool isMessageRedefined() const
@@ -138,7 +146,7 @@ private:
         if (!text)
             recordFailure(field, text.error());
         // Services reject a notification if its text, or another field that has a default, is empty.
-        if (!text || (text->empty() && m_settings.type().type != "webhook")) {
+        if (!text || (text->empty() && !m_settings.type().allowsEmptyTexts)) {
             options.steps = m_bounds.steps;
             options.definitions = &tmpl::builtInDefinitions();
             text = expand(field, std::string(field.standard), options);
@@ -171,8 +179,7 @@ private:
         if (field.name != type.messageOption)
             return false;
         const std::string message = withNotes(text, field.escape);
-        return type.type == "telegram" ? telegramLength(fromUtf8(message), m_settings.text("parse_mode")) > maxTelegramTextLength
-                                       : truncateMessage(message, type.type) != message;
+        return type.isTooLong ? type.isTooLong(m_settings, message) : truncateMessage(message, type) != message;
     }
 
     /// Sorting the changed alerts first would not keep them from being cut off, because most templates list resolved alerts last. Returns

@@ -3,6 +3,7 @@
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/integrations/urltemplate.h"
 #include "platform/crypto/random.h"
+#include "base/percentencoding.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,7 +23,7 @@ OutgoingNotification::OutgoingNotification(ClaimedNotification message, const In
 
 std::string OutgoingNotification::truncatedText() const
 {
-    return truncateMessage(text(), settings.type().type);
+    return truncateMessage(text(), settings.type());
 }
 
 SettingPairs OutgoingNotification::renderedPairs(std::string_view setting) const
@@ -59,9 +60,7 @@ std::string OutgoingNotification::imageUrl() const
 
 bool OutgoingNotification::wantsImage() const
 {
-    const std::string_view type = settings.type().type;
-    return (type == "email" || type == "discord" || type == "telegram" || (type == "pushover" && settings.isOn("uploadImage"))) &&
-           !imageUrl().empty();
+    return settings.ask(&IntegrationType::uploadsImage) && !imageUrl().empty();
 }
 
 EgressRequest imagePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)
@@ -85,6 +84,15 @@ EgressRequest jsonPost(std::string url, std::string body)
             .server = userText("integrations.theReceiver", u"The receiver"_s),
             .maxBody = 256u << 10, // Slack echoes the message in its response
             .publicHeaders = {"Content-Type"}};
+}
+
+EgressRequest formPost(std::string url, const SettingPairs &fields)
+{
+    EgressRequest request = jsonPost(std::move(url), {});
+    request.headers = {{"Content-Type", "application/x-www-form-urlencoded"}};
+    for (const auto &[name, value] : fields)
+        request.body += (request.body.empty() ? "" : "&") + percentEncode(name) + '=' + percentEncode(value);
+    return request;
 }
 
 } // namespace mdash

@@ -30,6 +30,7 @@ public:
     /// The rendered template of a setting.
     [[nodiscard]] std::string_view rendered(std::string_view setting) const { return payload()["rendered"][setting].string(); }
     [[nodiscard]] SettingPairs renderedPairs(std::string_view setting) const;
+    [[nodiscard]] JsonValue renderedJson(std::string_view setting) const { return payload()["rendered"][setting]; }
     /// The notes on one line. text() already starts with them.
     [[nodiscard]] std::string notes() const;
     /// The URL at which users can see the firing alerts.
@@ -44,6 +45,7 @@ public:
     const ClaimedNotification claim;
     const IntegrationSettings settings;
     std::string receipt; // SendOutcome::receipt of an earlier attempt, or of the notification that this one edits
+    bool followsAmbiguousAttempt = false; // with EarlierReceipt::Always: an attempt since that receipt may have arrived
     std::string image; // PNG; empty if it was not rendered in time
 
 private:
@@ -72,9 +74,12 @@ struct SendOutcome
 /// The response to the first request determines the outcome, and the others are copies. Empty if nothing is to be sent to the service.
 using ServiceRequests = std::vector<EgressRequest>;
 
+/// The limit for requests with an IntegrationType::exclusiveKey, so that the turn of a node that died ends soon.
+inline constexpr Millis exclusiveRequestTimeout{10'000};
 inline constexpr std::string_view senderName = "Metrics Dashboard";
 
 [[nodiscard]] EgressRequest jsonPost(std::string url, std::string body);
+[[nodiscard]] EgressRequest formPost(std::string url, const SettingPairs &fields);
 /// multipart/form-data with @p fields, and @p png as the file `panel.png` of @p fileField.
 [[nodiscard]] EgressRequest imagePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png);
 

@@ -1,27 +1,33 @@
 #include "features/alerting/integrations/receiptsstore.h"
 
-using namespace Qt::StringLiterals;
+#include "base/try.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<std::string> ReceiptsStore::find(const ClaimedNotification &message, bool mayEdit)
+Result<ReceiptsStore::Found> ReceiptsStore::find(const ClaimedNotification &message, EarlierReceipt earlier)
 {
-    if (!mayEdit && message.fence <= 1)
-        return {};
-    struct Found
-    {
-        std::string receipt;
-        bool isReminder = false;
+    Found found;
+    if (earlier == EarlierReceipt::None && message.fence <= 1)
+        return found;
+    bool isFinal = false;
+    const auto read = [&](const Row &row) {
+        if (isFinal)
+            return;
+        const QString state = row.text(2);
+        const bool isOwn = row.integer(4) == message.seq, isSent = state == "sent"_L1, isUnknown = state == "unknown"_L1;
+        found.followsAmbiguousAttempt |= !isSent && (isUnknown || row.integer(3) > 0);
+        if (!isOwn && !isSent && (!isUnknown || earlier == EarlierReceipt::Always))
+            return;
+        found.receipt = row.utf8(0);
+        const bool startsAnew = earlier == EarlierReceipt::None || (earlier == EarlierReceipt::UnlessReminder && row.text(1) == "repeat"_L1);
+        isFinal = !isOwn || startsAnew || !found.receipt.empty();
     };
-    const auto newest = m_database.select(u"SELECT receipt, kind FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq <= ?"
-                                          " AND (seq = ? OR state IN ('sent', 'unknown')) ORDER BY seq DESC LIMIT 2"_s,
-                                          {SqlValue::text(message.groupId), message.integrationUid, message.seq, message.seq},
-                                          [](const Row &row) { return Found{row.utf8(0), row.text(1) == "repeat"_L1}; });
-    return newest.map([&](const std::vector<Found> &rows) {
-        if (rows.empty())
-            return std::string();
-        return mayEdit && rows.front().receipt.empty() && !rows.front().isReminder ? rows.back().receipt : rows.front().receipt;
-    });
+    TRY(m_database.forEach(u"SELECT receipt, kind, state, amb, seq FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq <= ?"
+                           " AND (seq = ? OR amb > 0 OR state IN ('sent', 'unknown')) ORDER BY seq DESC LIMIT 50"_s,
+                           {SqlValue::text(message.groupId), message.integrationUid, message.seq, message.seq}, read));
+    return found;
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "features/alerting/outbox/claimednotification.h"
 #include "platform/storage/database.h"
+#include "features/alerting/routing/integrationtypes.h"
 
 namespace mdash {
 
@@ -11,9 +12,13 @@ class ReceiptsStore
 public:
     explicit ReceiptsStore(Database &database) : m_database(database) {}
 
-    /// Returns the notification's own receipt. If it has none, is not a reminder and @p mayEdit is true, returns that of the last delivered
-    /// notification. Empty if there is none.
-    [[nodiscard]] Result<std::string> find(const ClaimedNotification &message, bool mayEdit);
+    struct Found
+    {
+        std::string receipt; // empty if there is none
+        bool followsAmbiguousAttempt = false;
+    };
+    /// Returns the notification's own receipt. If it has none and @p earlier applies, returns that of the last delivered notification.
+    [[nodiscard]] Result<Found> find(const ClaimedNotification &message, EarlierReceipt earlier);
 
 private:
     Database &m_database;

@@ -50,7 +50,7 @@ UserTextList warningsOfTest(const ReceiverTest &test)
 {
     if (!test.message)
         return {};
-    UserTextList warnings = integrationWarnings(test.draft.integration);
+    UserTextList warnings = integrationWarnings(test.draft);
     if (const DeliveryReport &report = test.message->report; report.result == DeliveryResult::Delivered && !report.detail.isEmpty())
         warnings.append(report.detail);
     return warnings;

@@ -13,6 +13,7 @@
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/work/continuation.h"
+#include "features/alerting/integrations/configerror.h"
 
 #include <QLoggingCategory>
 #include <QPromise>
@@ -63,7 +64,7 @@ void describeRendered(ReceiverTest &test, const Integration &integration, const 
 {
     const OutgoingNotification message(test.message->claim, integration, templates);
     const std::string_view ownBody = message.rendered("payload.template");
-    const QString text = integration.type == "email" ? alertMailText(message) : fromUtf8(ownBody.empty() ? message.text() : ownBody);
+    const QString text = integrationTypeOf(integration.type).isMail() ? alertMailText(message) : fromUtf8(ownBody.empty() ? message.text() : ownBody);
     test.title = message.settings.withoutSecrets(fromUtf8(message.title()));
     test.text = message.settings.withoutSecrets(text.trimmed());
     for (const JsonValue &note : message.payload()["notes"].elements())
@@ -116,7 +117,7 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
     const auto whole = TRY(completed(draft, stored.integration(draft.integration.uid).second,
                                      {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false}));
     Integration integration{
-        .uid = whole.uid, .type = whole.type, .settings = whole.settings, .secrets = draft.secrets, .origin = whole.origin};
+        .uid = whole.uid, .type = whole.type, .settings = whole.settings, .secrets = draft.secrets, .origin = whole.origin, .isProxyApproved = whole.isProxyApproved};
     for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;
@@ -133,7 +134,7 @@ void ReceiverTests::send(const ClaimedNotification &claim, const Integration &in
     const auto message = std::make_shared<const OutgoingNotification>(claim, integration, templates);
     if (const QString problem = message->urlProblem(); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
-    if (integration.type == "email")
+    if (integrationTypeOf(integration.type).isMail())
         return sendAlertMails(
             m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; },
             [done](SendOutcome outcome) {
@@ -192,7 +193,7 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
         return readyFuture(Result<double>(tl::unexpected(integration.error())));
     if (const UserText problem = integrationConfigError(*integration, m_node.mailer.isOn()); !problem.isEmpty())
         return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
-    if (integration->type == "email")
+    if (integrationTypeOf(integration->type).isMail())
         return m_node.mailer.greet(timeout);
     const TestNotification message =
         testNotificationOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);

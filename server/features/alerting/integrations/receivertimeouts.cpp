@@ -18,7 +18,7 @@ void ReceiverTimeouts::applyTo(EgressRequest &request, const IntegrationSettings
 {
     constexpr Millis notificationLifetime = 24h;
     // An Alertmanager drops duplicates, and the next attempt goes to another member of its cluster.
-    const Millis standard = settings.type().type == "prometheus-alertmanager" ? std::min<Millis>(total, 30s) : total;
+    const Millis standard = settings.type().isAlertmanager ? std::min<Millis>(total, 30s) : total;
     const Millis own = settings.isSet("timeout") ? parseDuration(settings.text("timeout")).value_or(0ms) : 0ms;
     request.timeout = std::min(own > 0ms ? own : standard, request.timeout.value_or(notificationLifetime));
     request.connectTimeout = connect;

@@ -36,11 +36,14 @@ struct ServiceClient::Attempt
 {
     void proceed(SendOutcome outcome) const
     {
+        if (outcome.report.result == DeliveryResult::Ambiguous && beginsWithLookup && !hasStarted())
+            outcome.report.result = DeliveryResult::NotDelivered;
         if (!outcome.followUp)
             return done(std::move(outcome));
         EgressRequest &request = outcome.followUp->request;
         request.isUnwanted = isUnwanted;
-        request.gate = request.body.empty() ? nullptr : gate;
+        request.gate = request.body.empty() || request.isLookup ? nullptr : gate;
+        request.timeout = request.timeout ? request.timeout : timeout;
         setHttpConfig(request, message->settings);
         client.m_timeouts.applyTo(request, message->settings);
         whenFinished(
@@ -52,6 +55,9 @@ struct ServiceClient::Attempt
     std::shared_ptr<const OutgoingNotification> message;
     std::shared_ptr<const std::atomic<bool>> isUnwanted;
     std::shared_ptr<BodyGate> gate;
+    std::optional<Millis> timeout;
+    bool beginsWithLookup = false;
+    std::function<bool()> hasStarted;
     std::function<void(SendOutcome)> done;
 };
 
@@ -117,19 +123,22 @@ ServiceClient::ServiceClient(Egress &egress, const ReceiverTimeouts &timeouts)
 void ServiceClient::deliver(std::shared_ptr<const OutgoingNotification> message, ServiceRequests requests, std::function<bool()> hasStarted,
                             std::function<void(SendOutcome)> done) const
 {
-    const Attempt attempt{*this, std::move(message), requests.front().isUnwanted, requests.front().gate, std::move(done)};
+    EgressRequest &first = requests.front();
+    const Attempt attempt{*this, std::move(message), first.isUnwanted, first.gate, first.timeout, first.isLookup, std::move(hasStarted), std::move(done)};
+    if (first.isLookup)
+        first.gate.reset();
     const IntegrationSettings &settings = attempt.message->settings;
     for (std::size_t i = 1; i < requests.size(); ++i)
         send(std::move(requests[i]), settings, [](const Result<EgressResponse> &) {});
-    send(std::move(requests.front()), settings, [attempt, hasStarted = std::move(hasStarted)](const Result<EgressResponse> &response) {
-        attempt.proceed(serviceOutcome(*attempt.message, response, hasStarted()));
+    send(std::move(first), settings, [attempt](const Result<EgressResponse> &response) {
+        attempt.proceed(serviceOutcome(*attempt.message, response, !attempt.beginsWithLookup && attempt.hasStarted()));
     });
 }
 
 void ServiceClient::send(EgressRequest request, const IntegrationSettings &settings, Done done) const
 {
     m_timeouts.applyTo(request, settings);
-    if (settings.type().type != "webhook" || !settings.isSet("http_config.oauth2.token_url"))
+    if (!settings.type().option("http_config.oauth2.token_url") || !settings.isSet("http_config.oauth2.token_url"))
         return whenFinished(m_egress.send(std::move(request)), std::move(done));
     const auto exchange = std::make_shared<Exchange>(*this, std::move(request), settings, std::move(done));
     if (const auto token = m_tokens->find(exchange->key))

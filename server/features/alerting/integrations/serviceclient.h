@@ -16,7 +16,7 @@ public:
     explicit ServiceClient(Egress &egress, const ReceiverTimeouts &timeouts = {});
 
     /// Makes one attempt with @p requests, which must not be empty, and with any follow-up requests. @p hasStarted returns whether the body
-    /// of the first request was released. Calls @p done once, on any thread.
+    /// of the first request that is no lookup was released. Calls @p done once, on any thread.
     void deliver(std::shared_ptr<const OutgoingNotification> message, ServiceRequests requests, std::function<bool()> hasStarted,
                  std::function<void(SendOutcome)> done) const;
 

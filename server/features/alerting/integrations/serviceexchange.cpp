@@ -2,11 +2,7 @@
 
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
-#include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/httpconfig.h"
-#include "features/alerting/integrations/servicerequests.h"
-#include "features/alerting/integrations/servicetext.h"
-#include "features/alerting/routing/integrationcheck.h"
 #include "platform/crypto/digest.h"
 
 #include <QDateTime>
@@ -16,33 +12,6 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 
 namespace {
-
-struct HttpService
-{
-    std::string_view type;
-    ServiceRequests (*requests)(const OutgoingNotification &);
-    void (*readResponse)(const ServiceResponse &, SendOutcome &) = nullptr;
-};
-
-constexpr HttpService httpServices[] = {
-    {"discord", discordRequests},
-    {"googlechat", googleChatRequests},
-    {"opsgenie", opsgenieRequests, readOpsgenieResponse},
-    {"pagerduty", pagerDutyRequests},
-    {"prometheus-alertmanager", alertmanagerRequests},
-    {"pushover", pushoverRequests, readPushoverResponse},
-    {"slack", slackRequests, readSlackResponse},
-    {"teams", teamsRequests, readTeamsResponse},
-    {"telegram", telegramRequests, readTelegramResponse},
-    {"victorops", victorOpsRequests, readVictorOpsResponse},
-    {"webhook", webhookRequests},
-};
-
-const HttpService *httpServiceOf(const OutgoingNotification &message)
-{
-    const auto *found = std::ranges::find(httpServices, message.settings.type().type, &HttpService::type);
-    return found == std::end(httpServices) ? nullptr : found;
-}
 
 QString responseHeader(const EgressResponse &response, std::string_view name)
 {
@@ -92,25 +61,9 @@ DeliveryReport reportWithoutResponse(const Error &error, bool hasStarted)
             .reason = error.reason};
 }
 
-UserText problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
-{
-    const std::string text = settings.text(option.name);
-    if (text.empty())
-        return option.isRequired ? userText("validation.valueMissing", u"expected a value, got none"_s) : UserText();
-    if (option.name == "httpMethod" && text != "POST" && text != "PUT")
-        return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
-    const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);
-    if (!option.isUrl() || isExpanded || isProxySetting(option.name) || (settings.type().type == "webhook" && text == noopUrl))
-        return {};
-    const auto addresses = settings.type().type == "prometheus-alertmanager" ? commaSeparated(text) : std::vector{text};
-    return !addresses.empty() && std::ranges::all_of(addresses, isHttpUrl)
-               ? UserText()
-               : userText("integrations.invalidUrl", u"expected a URL that starts with http:// or https://"_s);
-}
-
 std::string rateLimitKeyOf(const IntegrationSettings &settings, const std::string &expandedUrl)
 {
-    if (settings.type().type == "email")
+    if (settings.type().isMail())
         return {};
     std::string identity = settings.text("username") + settings.text("basicAuthUser") + '\n';
     for (const IntegrationOption &option : settings.type().options) {
@@ -128,6 +81,26 @@ std::string rateLimitKeyOf(const IntegrationSettings &settings, const std::strin
             identity += value + '\n';
     }
     return sha256(identity).toHex().toStdString();
+}
+
+SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted, const ResponseReader &read)
+{
+    if (!response)
+        return {reportWithoutResponse(response.error(), hasStarted)};
+    const auto document = JsonDocument::parse(response->body);
+    const JsonValue json = document ? document->root() : JsonValue();
+    SendOutcome outcome{{.result = resultOfStatus(*response)}};
+    if (read)
+        read({message, response->body, json, response->status, hasStarted}, outcome);
+    if (outcome.report.result == DeliveryResult::Delivered)
+        return outcome;
+    if (const QString text = responseExcerpt(message, response->body); outcome.report.detail.isEmpty())
+        outcome.report.detail = text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
+                       : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
+    if (outcome.report.result != DeliveryResult::Rejected)
+        outcome.pause = std::max(outcome.pause, retryAfterOf(*response, json, message.claim.claimedAt));
+    outcome.report.retryAfter = std::max(outcome.report.retryAfter, outcome.pause);
+    return outcome;
 }
 
 } // namespace
@@ -148,27 +121,10 @@ QString responseExcerpt(const OutgoingNotification &message, std::string_view te
     return message.settings.withoutSecrets(fromUtf8(text), message.url()).remove(QChar()).simplified().left(maxShown);
 }
 
-UserText integrationConfigError(const Integration &integration, bool hasMailServer)
-{
-    const IntegrationSettings settings(integration);
-    if (!settings.type().isDeliverable)
-        return userText("integrations.unsupportedType", u"this version cannot send notifications of type \"%1\""_s, integration.type);
-    if (integration.type == "email")
-        return mailConfigError(settings, hasMailServer);
-    if (integration.type == "slack" && !settings.isSet("url") && !(settings.isSet("token") && settings.isSet("recipient")))
-        return userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
-    for (const IntegrationOption &option : settings.type().options) {
-        if (const UserText problem = problemOfOption(settings, option); !problem.isEmpty())
-            return fromUtf8(option.name) + u": "_s + problem;
-    }
-    const auto isFixed = checkHostIsFixed(settings);
-    return isFixed ? UserText() : isFixed.error().detail;
-}
-
 ServiceRequests serviceRequests(const OutgoingNotification &message)
 {
-    const HttpService *service = httpServiceOf(message);
-    ServiceRequests requests = service ? service->requests(message) : ServiceRequests();
+    const IntegrationType &type = message.settings.type();
+    ServiceRequests requests = type.requests ? type.requests(message) : ServiceRequests();
     for (EgressRequest &request : requests)
         setHttpConfig(request, message.settings);
     return requests;
@@ -176,23 +132,15 @@ ServiceRequests serviceRequests(const OutgoingNotification &message)
 
 SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted)
 {
-    if (!response)
-        return {reportWithoutResponse(response.error(), hasStarted)};
-    const auto document = JsonDocument::parse(response->body);
-    const JsonValue json = document ? document->root() : JsonValue();
-    SendOutcome outcome{{.result = resultOfStatus(*response)}};
-    if (const HttpService *service = httpServiceOf(message); service && service->readResponse)
-        service->readResponse({message, response->body, json, response->status}, outcome);
-    if (outcome.report.result == DeliveryResult::Delivered)
-        return outcome;
-    const QString text = responseExcerpt(message, response->body);
-    outcome.report.detail =
-        text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
-                       : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
-    if (outcome.report.result != DeliveryResult::Rejected)
-        outcome.pause = retryAfterOf(*response, json, message.claim.claimedAt);
-    outcome.report.retryAfter = std::max(outcome.report.retryAfter, outcome.pause);
-    return outcome;
+    return outcomeOfResponse(message, response, hasStarted, message.settings.type().readResponse);
+}
+
+FollowUpRequest nextRequest(const OutgoingNotification &message, EgressRequest request, ResponseReader read)
+{
+    const bool writes = !request.isLookup;
+    return {.request = std::move(request), .outcomeOf = [&message, writes, read = std::move(read)](const Result<EgressResponse> &response) {
+        return outcomeOfResponse(message, response, writes, read);
+    }};
 }
 
 } // namespace mdash

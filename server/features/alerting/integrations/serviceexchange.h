@@ -4,9 +4,22 @@
 
 namespace mdash {
 
-/// The reason why @p integration cannot send as configured, or empty if it can.
-[[nodiscard]] UserText integrationConfigError(const Integration &integration, bool hasMailServer);
-/// For every type that uses HTTP.
+struct ServiceResponse
+{
+    const OutgoingNotification &message;
+    std::string_view body;
+    JsonValue json; // the parsed body, if it is JSON
+    int status = 0;
+    bool hasStarted = false; // the request was no lookup, and its body was released
+};
+/// Corrects the outcome that follows from the status. A failure without a detail gets an excerpt of the response.
+using ResponseReader = std::function<void(const ServiceResponse &, SendOutcome &)>;
+
+/// Part of a response for an error message: short, on one line and without secrets.
+[[nodiscard]] QString responseExcerpt(const OutgoingNotification &message, std::string_view text);
+/// A request that continues the attempt, and whose response @p read interprets.
+[[nodiscard]] FollowUpRequest nextRequest(const OutgoingNotification &message, EgressRequest request, ResponseReader read);
+/// For every type but e-mail.
 [[nodiscard]] ServiceRequests serviceRequests(const OutgoingNotification &message);
 /// Interprets a response, or its absence. @p hasStarted is true if the request body was released.
 [[nodiscard]] SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted);

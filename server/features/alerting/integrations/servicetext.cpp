@@ -38,6 +38,12 @@ std::string escapedLinks(std::string_view text)
     return bytesOfText(text).replace("](", "]\\(").toStdString();
 }
 
+std::string escapedForChat(std::string_view text)
+{
+    static const QRegularExpression mention(uR"(((?<![\w/])@|<)(?=[\w!]))"_s);
+    return fromUtf8(escapedLinks(text)).replace(mention, u"\\1\u200b"_s).toStdString();
+}
+
 std::string escapedForTeams(std::string_view text)
 {
     static const QRegularExpression singleBreak(uR"((?<!\n)\n(?!\n| *(?:[-*]|\d+\.) ))"_s);
@@ -88,31 +94,11 @@ std::string truncateToBytes(std::string_view text, std::size_t limit)
     return std::string(text);
 }
 
-std::string truncateMessage(std::string_view text, std::string_view type)
+std::string truncateMessage(std::string_view text, const IntegrationType &type)
 {
-    constexpr std::pair<std::string_view, qsizetype> lengths[] = {
-        {"discord", 2'000}, {"opsgenie", 15'000}, {"pushover", 1'024}, {"slack", 8'000}, {"victorops", 20'480}};
-    // These limit the whole request: Google Chat to 32,000 bytes, and Teams to 28 KB in UTF-16.
-    constexpr std::pair<std::string_view, std::size_t> sizes[] = {{"googlechat", 26'000}, {"teams", 11'000}};
-    for (const auto &[service, limit] : lengths) {
-        if (service == type)
-            return truncateToLength(text, limit);
-    }
-    for (const auto &[service, limit] : sizes) {
-        if (service == type)
-            return truncateToBytes(text, limit);
-    }
-    return std::string(text);
-}
-
-std::vector<std::string> commaSeparated(std::string_view text)
-{
-    std::vector<std::string> parts;
-    for (const QByteArray &part : bytesOfText(text).split(',')) {
-        if (!part.trimmed().isEmpty())
-            parts.push_back(part.trimmed().toStdString());
-    }
-    return parts;
+    if (type.maxLength > 0)
+        return truncateToLength(text, type.maxLength);
+    return type.maxBytes > 0 ? truncateToBytes(text, type.maxBytes) : std::string(text);
 }
 
 } // namespace mdash

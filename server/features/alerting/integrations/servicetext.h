@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QString>
+#include "features/alerting/routing/integrationtypes.h"
 
 #include <string>
 #include <string_view>
@@ -12,7 +12,9 @@ namespace mdash {
 [[nodiscard]] std::string escapedAngles(std::string_view text);
 /// Prevents `[text](url)` from becoming a link in Discord and Teams.
 [[nodiscard]] std::string escapedLinks(std::string_view text);
-/// Also turns line breaks into empty lines, because Teams ignores single ones outside lists.
+/// Also prevents mentions such as `@all` and `<!channel>`, with a zero-width space.
+[[nodiscard]] std::string escapedForChat(std::string_view text);
+/// As escapedLinks(), and turns line breaks into empty lines, because Teams ignores single ones outside lists.
 [[nodiscard]] std::string escapedForTeams(std::string_view text);
 /// For Telegram's two kinds of Markdown.
 [[nodiscard]] std::string escapedMarkdown(std::string_view text);
@@ -24,9 +26,8 @@ namespace mdash {
 [[nodiscard]] std::string truncateToLength(std::string_view text, qsizetype limit);
 /// The same, with a limit on the bytes of the text as a JSON string.
 [[nodiscard]] std::string truncateToBytes(std::string_view text, std::size_t limit);
-/// Truncates a message to the limit of the integration type @p type, if it has one. For Telegram, see telegramtext.h.
-[[nodiscard]] std::string truncateMessage(std::string_view text, std::string_view type);
-/// Splits at commas, trims the parts and drops empty ones.
-[[nodiscard]] std::vector<std::string> commaSeparated(std::string_view text);
+
+/// Truncates a message to the limit of @p type, if that is fixed.
+[[nodiscard]] std::string truncateMessage(std::string_view text, const IntegrationType &type);
 
 } // namespace mdash

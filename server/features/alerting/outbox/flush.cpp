@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/timestamp.h"
 #include "features/alerting/outbox/equalalerts.h"
+#include "features/alerting/routing/integrationtypes.h"
 
 #include <algorithm>
 #include <array>
@@ -40,7 +41,7 @@ struct RecipientRole
 //    | queued, dead, superseded                    | the stored set                                 | the stored time  |
 //
 //    Exception: a notification that was dead from the start (its integration cannot send) counts as sent in the comparisons of
-//    table 2 and for the repeat interval, until the configuration changes. It is thus logged once, not at every flush.
+//    table 2 and for the repeat interval, until the configuration changes or it can send. It is thus logged once, not at every flush.
 //
 // 2. Each alert of the group is compared with that set. Instances of Prometheus rules with equal labels count as one alert.
 //
@@ -165,7 +166,7 @@ private:
     [[nodiscard]] bool isOwedAsMissed(quint64 hash, const ReceiverState &receiverState) const;
     void keepMissed();
     [[nodiscard]] GroupDiff diffFor(const Integration &integration, const ReceiverState &receiverState, const RecipientRole &role) const;
-    [[nodiscard]] ReceiverState receiverStateOf(const NotificationLogEntry &logEntry) const;
+    [[nodiscard]] ReceiverState receiverStateOf(const Integration &integration, const NotificationLogEntry &logEntry) const;
     void keep(const NotifiedSet &active);
     void write(IntegrationFlush &flush, const NotificationLogEntry &logEntry, NotificationContent content,
                const ReceiverState &receiverState);
@@ -215,12 +216,12 @@ QStringList FlushPlanner::acknowledgementNotes() const
     return notes;
 }
 
-FlushPlanner::ReceiverState FlushPlanner::receiverStateOf(const NotificationLogEntry &logEntry) const
+FlushPlanner::ReceiverState FlushPlanner::receiverStateOf(const Integration &integration, const NotificationLogEntry &logEntry) const
 {
     const NotifiedSet active = logEntry.activeAlerts();
     // The integration could not send it. That is logged once, not at every flush.
     if (logEntry.last && logEntry.last->state == NotificationState::Failed && logEntry.last->fence == 0 &&
-        logEntry.last->configVersion == m_input.config.version)
+        logEntry.last->configVersion == m_input.config.version && !(m_input.canSend && m_input.canSend(integration)))
         return {active, logEntry.last->notifiedSet, logEntry.last->decidedAt};
     return {active, active, logEntry.lastNotifiedAt()};
 }
@@ -324,7 +325,7 @@ IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const N
         flush.reason = FlushReason::InFlight;
         return flush;
     }
-    const ReceiverState receiverState = receiverStateOf(logEntry);
+    const ReceiverState receiverState = receiverStateOf(integration, logEntry);
     if (m_muteTiming) {
         keep(receiverState.active);
         if (logEntry.last)
@@ -362,7 +363,7 @@ IntegrationFlush FlushPlanner::retract(const Integration &integration, const Not
         flush.reason = FlushReason::InFlight;
         return flush;
     }
-    const ReceiverState receiverState = receiverStateOf(logEntry);
+    const ReceiverState receiverState = receiverStateOf(integration, logEntry);
     NotificationContent content;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
         if (receiverState.compared.has(m_hashes[i]))
@@ -450,7 +451,7 @@ bool resolvesSoon(const FlushInput &input, const IntegrationFlush &flush)
         return false;
     const Integration &integration = *findIntegration(input.config, flush.integrationUid).second;
     const auto last = logEntryOf(input, integration).last;
-    return integration.sendResolved && integration.type != "prometheus-alertmanager" && (!last || last->state != NotificationState::Failed);
+    return integration.sendResolved && !integrationTypeOf(integration.type).isAlertmanager && (!last || last->state != NotificationState::Failed);
 }
 
 } // namespace

@@ -64,6 +64,7 @@ struct FlushInput
     std::vector<Silence> acknowledgements; // including those that have ended
     std::map<quint64, TimePoint> missed{}; // MissedAlert::storedAt of ended alerts that must still be notified, by instanceHashOf()
     bool isIsolated = false; // see NotifyMode
+    std::function<bool(const Integration &)> canSend{}; // asked only after a notification that could not be sent; empty: no
 
     /// Selects the relevant silences and acknowledgements from @p all.
     void setSilences(const std::vector<Silence> &all);

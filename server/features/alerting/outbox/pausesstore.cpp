@@ -35,4 +35,19 @@ Result<void> PausesStore::extend(const std::string &target, Millis duration)
     return {};
 }
 
+Result<bool> PausesStore::reserve(const std::string &target, Millis duration)
+{
+    const SqlValue key = SqlValue::text(target);
+    TRY(m_database.execute(u"INSERT INTO alert_pause (target, ends_at) VALUES (?, DBNOW + ?) {ifabsent target}"_s, {key, qint64{-1}}));
+    const qint64 changed = TRY(m_database.execute(u"UPDATE alert_pause SET ends_at = DBNOW + ? WHERE target = ? AND ends_at <= DBNOW"_s,
+                                                  {static_cast<qint64>(duration.count()), key}));
+    return changed > 0;
+}
+
+Result<void> PausesStore::release(const std::string &target)
+{
+    TRY(m_database.execute(u"UPDATE alert_pause SET ends_at = DBNOW WHERE target = ?"_s, {SqlValue::text(target)}));
+    return {};
+}
+
 } // namespace mdash

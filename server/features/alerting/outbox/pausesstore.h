@@ -17,6 +17,9 @@ public:
     [[nodiscard]] Result<std::map<std::string, Millis>> remaining(const SqlValues &targets);
     /// Pauses @p target for at least @p duration from now.
     Result<void> extend(const std::string &target, Millis duration);
+    /// Pauses @p target for @p duration or until release(). False if it is already paused.
+    [[nodiscard]] Result<bool> reserve(const std::string &target, Millis duration);
+    Result<void> release(const std::string &target);
 
 private:
     Database &m_database;

@@ -1,6 +1,6 @@
 mdash_add_feature(
     STORE alertchange.cpp alertoriginstore.cpp confighistorystore.cpp integrationsettings.cpp integrationtypes.cpp labelmatcher.cpp
-        affectedrouting.cpp matchertext.cpp
+        affectedrouting.cpp matchertext.cpp plainsecretsstore.cpp
         integrationcheck.cpp integrationtree.cpp integrationview.cpp matcherpattern.cpp routingproblems.cpp
         notificationconfig.cpp notificationconfigstore.cpp notificationdocument.cpp policyjson.cpp policyroutes.cpp
         suppression.cpp timeinterval.cpp

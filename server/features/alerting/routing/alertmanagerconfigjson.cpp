@@ -40,7 +40,7 @@ Result<std::vector<IntegrationDraft>> readReceiver(const JsonValue &receiver, co
     const auto integrations = receiver.member("grafana_managed_receiver_configs").elements();
     for (std::size_t i = 0; i < integrations.size(); ++i) {
         BodyReader body(integrations[i], u"%1.grafana_managed_receiver_configs[%2]"_s.arg(place).arg(i));
-        drafts.push_back(readIntegrationDraft(body, true));
+        drafts.emplace_back(readIntegrationDraft(body, true)).isOneOfAll = !body.boolean("edited");
         if (!body.problem().isEmpty())
             return fail(ErrorCode::InvalidInput, userText("routing.invalidConfiguration", u"invalid configuration: %1"_s, body.problem()));
     }

@@ -43,7 +43,7 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
     TemplateLibrary templates(templateFilesOf(config.document));
     for (const auto &[name, drafts] : config.contactPoints) {
         for (const IntegrationDraft &draft : drafts)
-            config.warnings += integrationWarnings(draft.integration) + templateWarnings(draft.integration, templates);
+            config.warnings += integrationWarnings(draft) + templateWarnings(draft.integration, templates);
     }
     TRY(m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion));
     return Response::json(messageWithWarnings("configuration created", config.warnings), 202);

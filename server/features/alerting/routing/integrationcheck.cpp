@@ -15,51 +15,6 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Template settings for which the service accepts only certain values. A text without template syntax must be one of them.
-constexpr struct
-{
-    std::string_view type, name, words;
-} enumeratedTemplates[] = {
-    {"opsgenie", "priority", "P1 P2 P3 P4 P5"},
-    {"pagerduty", "severity", "critical error warning info"},
-    {"pushover", "okPriority", "-2 -1 0 1 2"},
-    {"pushover", "priority", "-2 -1 0 1 2"},
-    {"victorops", "messageType", "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
-};
-
-tl::unexpected<Error> invalidSetting(std::string_view name, const UserText &expected, std::string_view got)
-{
-    return fail(ErrorCode::InvalidInput, withLabel(name, userText("validation.expectedGotValue", u"expected %1, got \"%2\""_s, expected,
-                                                                  fromUtf8(withoutUrlCredentials(got)).left(100))));
-}
-
-Result<void> checkSettingWord(std::string_view name, std::string_view text, std::string_view words)
-{
-    const QStringList all = fromUtf8(words).split(u' ');
-    if (hasTemplate(text) || all.contains(fromUtf8(text), Qt::CaseInsensitive))
-        return {};
-    return invalidSetting(name, joinWithOr(all), text);
-}
-
-bool hasTemplatedHost(std::string_view url)
-{
-    const std::string_view fixed = url.substr(0, url.find("{{"));
-    const std::size_t scheme = fixed.find("://");
-    return hasTemplate(url) && (scheme == fixed.npos || scheme == fixed.size() - 3 || fixed[scheme + 3] == '/' ||
-                                fixed.find_first_of("/?#", scheme + 3) == fixed.npos);
-}
-
-Result<void> checkResponders(const SettingPairs &responders)
-{
-    for (const auto &[kind, name] : responders) {
-        const std::string type = kind.ends_with(" id") ? kind.substr(0, kind.size() - 3) : kind;
-        TRY(checkSettingWord("responders.type", type, "team teams user escalation schedule"));
-        if (name.empty())
-            return invalidSetting("responders", userText("expected.responder", u"an id, a name or a username"_s), name);
-    }
-    return {};
-}
-
 Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPairs &pairs)
 {
     constexpr std::size_t maxPairs = 100;
@@ -70,8 +25,8 @@ Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPai
         const QString place = fromUtf8(option.name + '.' + name);
         if (option.kind == IntegrationOption::Kind::TemplatePairs)
             TRY(checkTemplate(place, text));
-        if (option.name == "links" || option.name == "images")
-            TRY(checkSettingWord(option.name, name.substr(name.find('.') + 1), option.name == "links" ? "href text" : "src alt href"));
+        if (!option.words.empty())
+            TRY(checkSettingWord(option.name, name.substr(name.find('.') + 1), option.words));
         const bool isHeader = !name.empty() && std::ranges::all_of(name, [](char c) { return isWord(c) || c == '-' || c == '.'; }) &&
                               text.find_first_of("\r\n") == std::string::npos;
         if ((option.name == "headers" || isProxySetting(option.name)) && !isHeader)
@@ -79,7 +34,7 @@ Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPai
                 ErrorCode::InvalidInput,
                 withLabel(place, userText("routing.invalidHeader", u"expected a header name such as X-Team and a single-line value"_s)));
     }
-    return option.name == "responders" ? checkResponders(pairs) : Result<void>();
+    return {};
 }
 
 /// Describes the expected value, or is empty if @p text is valid.
@@ -114,11 +69,38 @@ Result<void> checkJsonTypeOfSetting(const IntegrationOption &option, const JsonV
                        : fail(ErrorCode::InvalidInput,
                               withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
+    if (option.kind == TemplateJson)
+        return {};
     const bool takesList = (option.kind == Lines && !option.isSecret) || option.name == "mentionUsers" || option.name == "mentionGroups";
     if (value.isObject() || (value.isArray() && !(takesList && std::ranges::all_of(value.elements(), &JsonValue::isString))))
         return fail(ErrorCode::InvalidInput,
                     withLabel(name, userText("validation.notScalar", u"expected a single value, got an object or a list"_s)));
     return {};
+}
+
+Result<void> checkTemplatesIn(const JsonValue &value, const QString &place)
+{
+    for (const auto &[name, member] : value.members())
+        TRY(checkTemplatesIn(member, place + u'.' + fromUtf8(name)));
+    for (int index = 0; const JsonValue &element : value.elements())
+        TRY(checkTemplatesIn(element, u"%1[%2]"_s.arg(place).arg(index++)));
+    return checkTemplate(place, value.string());
+}
+
+UserText problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
+{
+    const std::string text = settings.text(option.name);
+    if (text.empty())
+        return option.isRequired && !settings.isPresent(option.name) ? userText("validation.valueMissing", u"expected a value, got none"_s) : UserText();
+    if (option.name == "httpMethod" && text != "POST" && text != "PUT")
+        return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
+    const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);
+    if (!option.isUrl() || isExpanded || isProxySetting(option.name) || text == option.words)
+        return {};
+    const auto addresses = settings.type().isAlertmanager ? commaSeparated(text) : std::vector{text};
+    return !addresses.empty() && std::ranges::all_of(addresses, isHttpUrl)
+               ? UserText()
+               : userText("integrations.invalidUrl", u"expected a URL that starts with http:// or https://"_s);
 }
 
 Result<void> checkSettingValue(const IntegrationSettings &settings, const IntegrationOption &option)
@@ -131,41 +113,61 @@ Result<void> checkSettingValue(const IntegrationSettings &settings, const Integr
         return {};
     if (option.kind == Pairs || option.kind == TemplatePairs)
         return checkSettingPairs(option, settings.pairs(option.name));
-    for (const auto &each : enumeratedTemplates) {
-        if (each.type == settings.type().type && each.name == option.name && !hasTemplate(text))
-            return checkSettingWord(option.name, text, each.words);
+    if (option.kind == TemplateJson) {
+        const JsonDocument structure = TRY(settings.structure(option.name));
+        return checkTemplatesIn(structure.root(), fromUtf8(option.name));
     }
+    if (option.isTemplate() && !option.words.empty() && !hasTemplate(text))
+        return checkSettingWord(option.name, text, option.words);
     if (option.isTemplate())
         return checkTemplate(fromUtf8(option.name), settings.value(option.name).string());
     const UserText expected = expectedOfSetting(option, text);
     return expected.isEmpty() ? Result<void>() : invalidSetting(option.name, expected, text);
 }
 
-Result<void> checkWebhookSettings(const IntegrationSettings &settings)
+} // namespace
+
+tl::unexpected<Error> invalidSetting(std::string_view name, const UserText &expected, std::string_view got)
 {
-    const std::string url = settings.text("url");
-    if (url != noopUrl && !isBareHostName(url) && !hasTemplatedHost(url) && !isHttpUrl(url.substr(0, url.find("{{"))))
-        return invalidSetting("url", userText("expected.webhookUrl", u"a URL such as https://example.org/hook"_s), url);
+    return fail(ErrorCode::InvalidInput, withLabel(name, userText("validation.expectedGotValue", u"expected %1, got \"%2\""_s, expected,
+                                                                  fromUtf8(withoutUrlCredentials(got)).left(100))));
+}
+
+Result<void> checkSettingWord(std::string_view name, std::string_view text, std::string_view words)
+{
+    const QStringList all = fromUtf8(words).split(u' ');
+    if (hasTemplate(text) || all.contains(fromUtf8(text), Qt::CaseInsensitive))
+        return {};
+    return invalidSetting(name, joinWithOr(all), text);
+}
+
+bool hasTemplatedHost(std::string_view url)
+{
+    const std::string_view fixed = url.substr(0, url.find("{{"));
+    const std::size_t scheme = fixed.find("://");
+    return hasTemplate(url) && (scheme == fixed.npos || scheme == fixed.size() - 3 || fixed[scheme + 3] == '/' ||
+                                fixed.find_first_of("/?#", scheme + 3) == fixed.npos);
+}
+
+Result<void> checkSettingValues(const IntegrationSettings &settings, CheckedSettings checked)
+{
+    for (const IntegrationOption &option : settings.type().options) {
+        if (checked == CheckedSettings::All)
+            TRY(checkJsonTypeOfSetting(option, settings.value(option.name)));
+        if (settings.isSet(option.name) && (checked == CheckedSettings::All || isDeliverySetting(option.name)))
+            TRY(checkSettingValue(settings, option));
+    }
     return {};
 }
 
-} // namespace
-
-bool isBareHostName(std::string_view url)
+UserText settingsProblem(const IntegrationSettings &settings)
 {
-    return url.find('.') != url.npos && std::ranges::all_of(url, [](char c) { return isWord(c) || c == '.' || c == '-'; });
-}
-
-Result<void> checkSettingValues(const IntegrationSettings &settings)
-{
-    const IntegrationType &type = settings.type();
-    for (const IntegrationOption &option : type.options) {
-        if (type.isDeliverable)
-            TRY(checkJsonTypeOfSetting(option, settings.value(option.name)));
-        if (settings.isSet(option.name))
-            TRY(checkSettingValue(settings, option));
+    for (const IntegrationOption &option : settings.type().options) {
+        if (const UserText problem = problemOfOption(settings, option); !problem.isEmpty())
+            return fromUtf8(option.name) + u": "_s + problem;
     }
-    return type.type == "webhook" ? checkWebhookSettings(settings) : Result<void>();
+    const auto isFixed = checkHostIsFixed(settings);
+    return isFixed ? settings.ask(&IntegrationType::problem) : isFixed.error().detail;
 }
 
 Result<void> checkHostIsFixed(const IntegrationSettings &settings)
@@ -180,12 +182,6 @@ Result<void> checkHostIsFixed(const IntegrationSettings &settings)
                                    u"expected a fixed host and a / before the first template, because the integration has secrets"_s)));
     }
     return {};
-}
-
-bool isTeamsConnectorUrl(std::string_view url)
-{
-    const QUrl parsed(fromUtf8(url));
-    return parsed.host().endsWith(".office.com"_L1) || parsed.path().contains("/IncomingWebhook/"_L1);
 }
 
 } // namespace mdash

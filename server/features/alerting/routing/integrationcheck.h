@@ -4,16 +4,21 @@
 
 namespace mdash {
 
-/// Checks that each setting of a new or changed integration has a valid value and that the settings are consistent. Fails with InvalidInput
+enum class CheckedSettings { All, OfDelivery };
+
+/// Checks that each setting of a new or changed integration has a valid value. Fails with InvalidInput
 /// that names the setting and, for a template, the line.
-[[nodiscard]] Result<void> checkSettingValues(const IntegrationSettings &settings);
+[[nodiscard]] Result<void> checkSettingValues(const IntegrationSettings &settings, CheckedSettings checked);
 
 /// Fails with InvalidInput if labels could decide which host gets the integration's credentials.
 [[nodiscard]] Result<void> checkHostIsFixed(const IntegrationSettings &settings);
-/// Whether @p url belongs to an Office 365 connector rather than a workflow.
-[[nodiscard]] bool isTeamsConnectorUrl(std::string_view url);
+/// Why nothing can be sent with @p settings, or empty.
+[[nodiscard]] UserText settingsProblem(const IntegrationSettings &settings);
 
-/// Examples have such a placeholder as a webhook's URL, and Grafana stores it. Here it is stored with a warning.
-[[nodiscard]] bool isBareHostName(std::string_view url);
+// For the checks of a type:
+[[nodiscard]] tl::unexpected<Error> invalidSetting(std::string_view name, const UserText &expected, std::string_view got);
+/// Unless @p text is a template, it must be one of @p words.
+[[nodiscard]] Result<void> checkSettingWord(std::string_view name, std::string_view text, std::string_view words);
+[[nodiscard]] bool hasTemplatedHost(std::string_view url);
 
 } // namespace mdash

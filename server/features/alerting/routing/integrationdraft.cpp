@@ -82,11 +82,12 @@ bool usesSameProxyAndTokenUrl(const StoredIntegration &now, const StoredIntegrat
 /// Whether @p now, the result of @p draft, sends its requests to the same destination as @p stored.
 bool hasSameDestination(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
 {
-    constexpr std::string_view addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
+    const std::string addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
-    const bool keepsSecretUrl = draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
-    return now.type == stored.type && keepsSecretUrl && !draft.secrets.contains("url") &&
-           std::ranges::all_of(addresses, [&](std::string_view name) { return after.text(name) == before.text(name); });
+    return now.type == stored.type && std::ranges::all_of(addresses, [&](const std::string &name) {
+        const bool keepsSecret = draft.kept.contains(name) || draft.integration.secrets.contains(name) || !stored.secrets.contains(name);
+        return keepsSecret && !draft.secrets.contains(name) && after.text(name) == before.text(name);
+    });
 }
 
 /// Replaces values that were sent back in redacted form with the stored ones. Returns their names.
@@ -100,7 +101,7 @@ Result<std::set<std::string>> restoreRedactedValues(StoredIntegration &integrati
     integration.settings = changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) {
         const std::string json = value.json();
         const IntegrationOption *option = type.option(name);
-        if (json.find(redacted) == json.npos || (option && option->isTemplate()) || json == whole[name])
+        if (json.find(redacted) == json.npos || (option && option->isTemplate() && !type.wasOnlyStored()) || json == whole[name])
             return json;
         if (json != shown[name])
             lost = name;
@@ -163,21 +164,32 @@ Result<void> checkProxyIsKept(const StoredIntegration &integration, const Stored
 }
 
 /// Empty if nothing is missing.
-UserText missingSetting(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged)
+UserText missingSetting(const IntegrationSettings &settings, bool isChanged)
 {
-    const auto isGiven = [&](const std::string &name) { return integration.secrets.contains(name) || settings.isSet(name); };
+    const auto isGiven = [&](const std::string &name) { return settings.isPresent(name); };
     const std::string oauth2[] = {"http_config.oauth2.token_url", "http_config.oauth2.client_id", "http_config.oauth2.client_secret"};
     const bool hasOAuth2 = isChanged && std::ranges::any_of(oauth2, isGiven);
     for (const IntegrationOption &option : settings.type().options) {
-        if ((option.isRequired || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) && !isGiven(option.name))
+        if ((settings.type().isRequiredToSave(option) || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) && !isGiven(option.name))
             return withLabel(option.name, userText("validation.valueMissing", u"expected a value, got none"_s));
     }
-    if (integration.type == "slack" && !isGiven("url") && !isGiven("token"))
-        return userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
-    if (isChanged && integration.type == "slack" && settings.isOn("editInPlace") && !isGiven("token"))
-        return withLabel(u"editInPlace"_s,
-                         userText("routing.editNeedsToken", u"expected a token, because a webhook cannot edit its messages"_s));
     return {};
+}
+
+Result<void> checkValuesOfDraft(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged, bool hasNewSecrets)
+{
+    const IntegrationType &type = settings.type();
+    if (type.wasOnlyStored())
+        return isChanged ? checkSettingValues(settings, CheckedSettings::OfDelivery) : Result<void>();
+    for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
+        if (type.isGroup(name) && json != "null" && json != R"("")")
+            return fail(ErrorCode::InvalidInput, withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
+    }
+    if (isChanged)
+        TRY(checkSettingValues(settings, CheckedSettings::All));
+    if (type.check)
+        TRY(type.check(settings, isChanged));
+    return isChanged || hasNewSecrets ? checkHostIsFixed(settings) : Result<void>();
 }
 
 /// Lenient unless @p isChanged, because settings that an earlier release accepted must not block other changes.
@@ -191,18 +203,11 @@ Result<void> checkSettings(const StoredIntegration &integration, const Integrati
         return fail(ErrorCode::InvalidInput,
                     userText("routing.unknownIntegrationType", u"invalid object specification: type: expected one of %1, got \"%2\""_s,
                              typeNames().join(u", "_s), integration.type));
-    if (const UserText missing = missingSetting(integration, settings, isChanged); !missing.isEmpty())
+    if (const UserText missing = missingSetting(settings, isChanged); !missing.isEmpty())
         return badIntegration(integration, missing);
-    if (!isChanged && draft.secrets.empty())
-        return {};
-    for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
-        if (settings.type().isGroup(name) && json != "null" && json != R"("")")
-            return badIntegration(integration,
-                                  withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
-    }
-    return (isChanged ? checkSettingValues(settings) : Result<void>())
-        .and_then([&] { return checkHostIsFixed(settings); })
-        .map_error([&](const Error &error) { return badIntegration(integration, error.detail).value(); });
+    return checkValuesOfDraft(integration, settings, isChanged, !draft.secrets.empty()).map_error([&](const Error &error) {
+        return badIntegration(integration, error.detail).value();
+    });
 }
 
 void readSecureSettings(IntegrationDraft &draft, const IntegrationType &type, BodyReader &body, bool keepsOmittedFields)
@@ -291,8 +296,25 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
     const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
     if (!isChanged)
         integration.settings = stored->settings;
+    const bool approvesProxy = permissions.isAdministrator && (isChanged || !draft.isOneOfAll || !draft.secrets.empty());
+    integration.isProxyApproved = integrationTypeOf(integration.type).wasOnlyStored() && !proxySettingsOf(integration).empty() &&
+                                  (approvesProxy || (isSameType && stored->isProxyApproved));
     TRY(checkSettings(integration, draft, isChanged));
     return integration;
+}
+
+UserTextList integrationWarnings(const IntegrationDraft &draft)
+{
+    StoredIntegration integration = draft.integration;
+    integration.isProxyApproved = true; // only the stored integration knows
+    std::set<std::string> names = draft.kept;
+    for (const auto &[name, secret] : draft.secrets)
+        names.insert(name);
+    for (const std::string &name : names) {
+        if (integrationTypeOf(integration.type).option(name))
+            integration.secrets.try_emplace(name);
+    }
+    return integrationWarnings(integration);
 }
 
 } // namespace mdash

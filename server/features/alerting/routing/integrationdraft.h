@@ -14,6 +14,7 @@ struct IntegrationDraft
     std::map<std::string, Secret> secrets;
     std::set<std::string> kept; // secrets that keep their stored value
     bool mayHaveAnyType = false; // for files, which must not fail over a type that only a newer Grafana has
+    bool isOneOfAll = false; // sent with the whole configuration, so the user may not have looked at it
 };
 
 /// The permissions of the user who saves or tests an integration.
@@ -37,5 +38,8 @@ Result<void> encryptSecrets(NotificationConfigStore &store, OrgId orgId, Integra
 /// Forbidden if the caller may not set the proxy.
 [[nodiscard]] Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored,
                                                   const IntegrationPermissions &permissions);
+
+/// The warnings that @p draft would have if it were stored.
+[[nodiscard]] UserTextList integrationWarnings(const IntegrationDraft &draft);
 
 } // namespace mdash

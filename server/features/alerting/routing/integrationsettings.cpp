@@ -3,8 +3,10 @@
 #include "base/asciitext.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
+#include "base/commontexts.h"
 
 #include <QUrl>
+#include <span>
 
 using namespace Qt::StringLiterals;
 
@@ -83,18 +85,43 @@ bool hasCredentialPair(const SettingPairs &pairs)
 
 IntegrationSettings::IntegrationSettings(const Integration &integration)
     : m_type(&integrationTypeOf(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets),
-      m_origin(integration.origin)
+      m_origin(integration.origin), m_isProxyApproved(integration.isProxyApproved)
 {}
 
 JsonValue IntegrationSettings::value(std::string_view name) const
 {
-    return settingValueIn(m_document ? m_document->root() : JsonValue(), name);
+    const JsonValue root = m_document ? m_document->root() : JsonValue(), own = settingValueIn(root, name);
+    const IntegrationOption *option = m_type->wasOnlyStored() && (own.isObject() || settingText(own).empty()) ? m_type->option(name) : nullptr;
+    if (option && option->name != name)
+        return value(option->name);
+    for (const std::string &alias : option ? std::span(option->aliases) : std::span<const std::string>()) {
+        if (const JsonValue other = settingValueIn(root, alias); !other.isNull())
+            return other;
+    }
+    return own;
+}
+
+const Secret *IntegrationSettings::findSecret(std::string_view name) const
+{
+    auto found = m_secrets.find(std::string(name));
+    if (const IntegrationOption *option = found == m_secrets.end() && !m_secrets.empty() ? m_type->option(name) : nullptr)
+        found = std::ranges::find_if(m_secrets, [option](const auto &each) { return std::ranges::count(option->aliases, each.first) > 0; });
+    return found == m_secrets.end() ? nullptr : &found->second;
 }
 
 Secret IntegrationSettings::secret(std::string_view name) const
 {
-    const auto found = m_secrets.find(std::string(name));
-    return found != m_secrets.end() ? found->second : Secret(QByteArray::fromStdString(settingText(value(name))));
+    const Secret *found = findSecret(name);
+    return found ? *found : Secret(QByteArray::fromStdString(settingText(value(name))));
+}
+
+Result<JsonDocument> IntegrationSettings::structure(std::string_view name) const
+{
+    const JsonValue stored = value(name);
+    auto document = JsonDocument::parse(stored.isString() ? std::string(stored.string()) : stored.json());
+    if (document && (document->root().isArray() || document->root().isObject()))
+        return document;
+    return fail(ErrorCode::InvalidInput, withLabel(name, userText("integrations.notStructure", u"expected a list or an object in JSON"_s)));
 }
 
 std::string IntegrationSettings::given(std::string_view name) const
@@ -154,13 +181,13 @@ bool IntegrationSettings::hasCredentials() const
 QString IntegrationSettings::withoutSecrets(QString text, const std::string &expandedUrl) const
 {
     constexpr qsizetype minimum = 4; // a shorter secret would match ordinary words
-    const bool isUrlSecret = m_type->isSecret("url") || m_type->type == "teams"; // Teams connectors have their key in the path
+    const bool isUrlSecret = m_type->isSecret("url") || m_type->hasSecretInPath;
     QStringList parts = credentialsInUrl(expandedUrl, isUrlSecret);
     for (const IntegrationOption &option : m_type->options) {
         if (option.isSecret)
             parts << fromUtf8(given(option.name));
         if (option.isUrl())
-            parts << credentialsInUrl(given(option.name), isUrlSecret && option.name == "url");
+            parts << credentialsInUrl(given(option.name), option.isSecret || (isUrlSecret && option.name == "url"));
         for (const auto &[name, content] : option.kind == IntegrationOption::Kind::Pairs ? pairs(option.name) : SettingPairs()) {
             if (isCredentialName(name))
                 parts << fromUtf8(content);
@@ -183,6 +210,16 @@ bool isHttpUrl(std::string_view text)
 {
     const QUrl url(fromUtf8(text));
     return url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1);
+}
+
+std::vector<std::string> commaSeparated(std::string_view text)
+{
+    std::vector<std::string> parts;
+    for (const QByteArray &part : QByteArray(text.data(), std::ssize(text)).split(',')) {
+        if (!part.trimmed().isEmpty())
+            parts.push_back(part.trimmed().toStdString());
+    }
+    return parts;
 }
 
 } // namespace mdash

@@ -23,6 +23,18 @@ public:
     [[nodiscard]] const IntegrationType &type() const { return *m_type; }
     [[nodiscard]] JsonValue value(std::string_view name) const;
     [[nodiscard]] bool isSet(std::string_view name) const { return !given(name).empty(); }
+    /// Also true for a secret that has not been decrypted.
+    [[nodiscard]] bool isPresent(std::string_view name) const { return findSecret(name) || isSet(name); }
+    /// The result of one of the type's functions, or the default value if the type lacks it.
+    template<class T>
+    [[nodiscard]] T ask(IntegrationType::OfSettings<T> IntegrationType::*function) const
+    {
+        return m_type->*function ? (m_type->*function)(*this) : T();
+    }
+    /// False for a proxy that any Editor could have stored while its type sent nothing.
+    [[nodiscard]] bool mayUseProxy() const { return m_isProxyApproved || !m_type->wasOnlyStored(); }
+    /// For a setting of the kind TemplateJson. Fails with InvalidInput unless it is a list or an object.
+    [[nodiscard]] Result<JsonDocument> structure(std::string_view name) const;
     /// Also reads secrets. Trims white space, and returns a choice in its canonical spelling.
     [[nodiscard]] std::string text(std::string_view name) const;
     /// The exact bytes, untrimmed.
@@ -40,17 +52,18 @@ public:
     [[nodiscard]] QString withoutSecrets(QString text, const std::string &expandedUrl = {}) const;
 
 private:
+    [[nodiscard]] const Secret *findSecret(std::string_view name) const;
     [[nodiscard]] std::string given(std::string_view name) const;
 
     const IntegrationType *m_type;
     Result<JsonDocument> m_document;
     std::map<std::string, Secret> m_secrets;
     IntegrationOrigin m_origin;
+    bool m_isProxyApproved;
 };
 
-/// A webhook with this URL sends nothing.
-inline constexpr std::string_view noopUrl = "grafana://noop";
-
+/// Splits at commas, trims the parts and drops empty ones.
+[[nodiscard]] std::vector<std::string> commaSeparated(std::string_view text);
 [[nodiscard]] bool hasTemplate(std::string_view text);
 [[nodiscard]] bool isHttpUrl(std::string_view text);
 

@@ -6,6 +6,7 @@
 #include "features/alerting/routing/integrationsettings.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "model/principal.h"
+#include "base/commontexts.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -15,13 +16,6 @@ namespace {
 bool isEmptySetting(std::string_view json)
 {
     return json == "null" || json == R"("")" || json == "{}" || json == "[]";
-}
-
-/// Includes settings that are read under another name, and settings that request the behaviour that always applies.
-bool isKnownSetting(const IntegrationType &type, std::string_view name)
-{
-    return type.option(name) || (type.type == "telegram" && name == "disable_notification") ||
-           (type.type == "googlechat" && name == "hide_version_info");
 }
 
 void writeWithoutCredentials(JsonWriter &json, const JsonValue &value, bool isCredential)
@@ -43,17 +37,32 @@ void writeWithoutCredentials(JsonWriter &json, const JsonValue &value, bool isCr
     }
 }
 
-/// Templates are not redacted, because the notification log shows their output anyway.
-std::string settingWithoutCredentials(const IntegrationOption *option, const std::string &name, const JsonValue &value)
+/// Templates are not redacted, because the notification log shows their output anyway. Those of types that were only stored always were.
+std::string settingWithoutCredentials(const IntegrationType &type, const std::string &name, const JsonValue &value)
 {
     using enum IntegrationOption::Kind;
-    if (option && (option->isTemplate() || option->kind == TemplatePairs))
+    const IntegrationOption *option = type.option(name);
+    if (option && !type.wasOnlyStored() && (option->isTemplate() || option->kind == TemplatePairs))
         return value.json();
     const bool isPairsInText = option && option->kind == Pairs && value.isString();
     std::string text;
     JsonWriter json(text);
     writeWithoutCredentials(json, value, isPairsInText ? hasCredentialPair(settingPairsIn(value)) : !option && isCredentialName(name));
     return text;
+}
+
+/// What a save does not refuse, because earlier releases accepted it.
+UserTextList uncheckedSettingWarnings(const IntegrationSettings &settings)
+{
+    UserTextList warnings;
+    const std::string_view type = settings.type().type;
+    if (const UserText problem = settingsProblem(settings); !problem.isEmpty())
+        warnings.append(userText("routing.cannotSend", u"the %1 integration cannot send: %2"_s, type, problem));
+    else if (const auto valid = checkSettingValues(settings, CheckedSettings::All); !valid)
+        warnings.append(withLabel(type, valid.error().detail));
+    if (settings.isSet("http_config.proxy_url") && settings.type().option("http_config.proxy_url") && !settings.mayUseProxy())
+        warnings.append(withLabel(type, userText("routing.proxyNotApproved", u"the proxy is not used until an administrator saves this contact point"_s)));
+    return warnings;
 }
 
 } // namespace
@@ -84,10 +93,10 @@ std::string shownSettings(const StoredIntegration &integration, SettingsView vie
     if (view == SettingsView::Editor && !integration.provenance.isEmpty())
         view = SettingsView::Reader;
     return changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
-        if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !isKnownSetting(type, name)))
+        if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !type.isShownToViewers(name)))
             return std::nullopt;
         const bool isFull = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
-        return isFull ? value.json() : settingWithoutCredentials(type.option(name), name, value);
+        return isFull ? value.json() : settingWithoutCredentials(type, name, value);
     });
 }
 
@@ -103,23 +112,21 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
 {
     constexpr qsizetype maxWarnings = 20, maxNameLength = 100;
     const IntegrationType &type = integrationTypeOf(integration.type);
-    if (!type.isDeliverable)
+    if (!type.isDeliverable())
         return {userText("routing.integrationSendsNothing", u"integrations of type %1 are stored, but send no notifications"_s,
                          integration.type)};
     auto leaves = settingLeaves(type, integration.settings);
-    for (const auto &[name, encrypted] : integration.secrets)
+    Integration checked{.type = integration.type, .settings = integration.settings, .isProxyApproved = integration.isProxyApproved};
+    for (const auto &[name, encrypted] : integration.secrets) {
         leaves.emplace(name, "true");
-    UserTextList warnings;
-    const std::string url = IntegrationSettings({.type = integration.type, .settings = integration.settings}).text("url");
-    if (type.type == "webhook" && isBareHostName(url))
-        warnings.append(userText("routing.webhookWithoutScheme",
-                                 u"notifications to this webhook fail, because its URL does not start with http:// or https://"_s));
-    if (type.type == "teams" && isTeamsConnectorUrl(url))
-        warnings.append(
-            userText("routing.teamsConnectorRetired",
-                     u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s));
+        checked.secrets.try_emplace(name);
+    }
+    const IntegrationSettings settings(checked);
+    UserTextList warnings = type.wasOnlyStored() ? uncheckedSettingWarnings(settings) : UserTextList();
+    if (const UserText own = settings.ask(&IntegrationType::warning); !own.isEmpty())
+        warnings.append(own);
     for (const auto &[name, json] : leaves) {
-        if (!isKnownSetting(type, name) && !isEmptySetting(json) && warnings.size() < maxWarnings)
+        if (!type.isKnownSetting(name) && !isEmptySetting(json) && warnings.size() < maxWarnings)
             warnings.append(userText("routing.unknownIntegrationSetting",
                                      u"%1 integration: the setting \"%2\" is unknown and has no effect"_s, integration.type,
                                      fromUtf8(name).left(maxNameLength)));

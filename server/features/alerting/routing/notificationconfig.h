@@ -33,6 +33,7 @@ struct Integration
     std::optional<Millis> fallbackAfter; // how long a notification may stay undelivered before the fallback is notified
     QString fallbackTo; // the fallback contact point; empty: the next integration of this contact point
     IntegrationOrigin origin = IntegrationOrigin::Release2;
+    bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
 };
 
 struct ContactPoint

@@ -47,6 +47,7 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.provenance = stored.provenance;
     integration.isShadowed = stored.isShadowed;
     integration.origin = stored.origin;
+    integration.isProxyApproved = stored.isProxyApproved;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
     integration.isAtLeastOnce = lowered(settings["delivery"].string()) != "at_most_once";

@@ -17,6 +17,8 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
     json.endObject().member("tellsResolved", integration.sendResolved).member("provenance", integration.provenance);
     if (integration.isShadowed)
         json.member("withheld", true);
+    if (integration.isProxyApproved)
+        json.member("proxyApproved", true);
     if (integration.origin != IntegrationOrigin::Release2)
         json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
     json.endObject();
@@ -33,6 +35,7 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.sendResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
     integration.isShadowed = object["withheld"].boolean();
+    integration.isProxyApproved = object["proxyApproved"].boolean();
     if (const std::string_view origin = object["origin"].string(); !origin.empty())
         integration.origin = origin == "imported" ? IntegrationOrigin::Imported : IntegrationOrigin::Created;
     return integration;

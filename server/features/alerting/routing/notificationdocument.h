@@ -31,6 +31,7 @@ struct StoredIntegration
     QString provenance;
     bool isShadowed = false; // shadow mode: notifications are created but not sent
     IntegrationOrigin origin = IntegrationOrigin::Release2;
+    bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
 };

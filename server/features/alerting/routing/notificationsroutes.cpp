@@ -129,6 +129,7 @@ std::string_view formElementOf(const IntegrationOption &option)
     case Lines:
     case Pairs:
     case LongTemplate:
+    case TemplateJson:
     case TemplatePairs: return "textarea";
     default: return "input";
     }
@@ -154,7 +155,7 @@ void writeType(JsonWriter &json, const IntegrationType &type)
 {
     json.beginObject().member("type", type.type).member("name", type.name).member("heading", std::string(type.name) + " settings");
     writeUserText(json, "description", type.description).member("info", "");
-    json.member("deliverable", type.isDeliverable).member("mayRepeat", type.mayRepeat);
+    json.member("deliverable", type.isDeliverable()).member("mayRepeat", type.mayRepeat);
     writeArray(json, "options", type.options, writeTypeOption);
     json.endObject();
 }
@@ -236,7 +237,7 @@ Result<Response> NotificationsRoutes::replaceContactPoint(const Request &request
     auto sent = TRY(readContactPoint(request));
     sent.draft.integration.uid = request.param("uid");
     TRY(m_notifications.replaceIntegration(caller, sent.name, sent.draft, changeSourceOf(request)));
-    return Response::json(messageWithWarnings("contactpoint updated", integrationWarnings(sent.draft.integration)), 202);
+    return Response::json(messageWithWarnings("contactpoint updated", integrationWarnings(sent.draft)), 202);
 }
 
 Result<Response> NotificationsRoutes::removeContactPoint(const Request &request, const Principal &caller)

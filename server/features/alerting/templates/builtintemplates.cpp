@@ -52,6 +52,19 @@ constexpr std::string_view builtInTexts = R"go(
 
 {{ template "__text_alert_list" . }}{{ end }}{{ end }}
 
+{{ define "mattermost.default.color" }}{{ if .Alerts.Firing }}danger{{ else }}good{{ end }}{{ end }}
+
+{{ define "__priority_of_alerts" }}{{ $rank := 0 }}
+  {{- range . }}{{ $severity := .Labels.severity }}
+    {{- range $i, $name := stringSlice "" "info" "warning" "critical" }}
+      {{- if and (eq $name $severity) (gt $i $rank) }}{{ $rank = $i }}{{ end }}
+    {{- end }}
+  {{- end }}{{ index (stringSlice "" "Low" "Medium" "High") $rank }}
+{{- end }}
+{{ define "jira.default.priority" -}}
+  {{ or (tmpl "__priority_of_alerts" .Alerts.Firing) (tmpl "__priority_of_alerts" .Alerts.Resolved) }}
+{{- end }}
+
 {{ define "email.default.html" }}{{ safeHtml "<pre>" }}{{ template "default.message" . }}{{ safeHtml "</pre>" }}{{ end }}
 {{ define "webhook.default.payload.state" }}{{ if .Alerts.Firing }}alerting{{ else }}ok{{ end }}{{ end }}
 {{ define "webhook.default.payload" }}{{ dict "receiver" .Receiver "status" .Status "alerts" .Alerts "groupLabels" .GroupLabels
@@ -64,15 +77,20 @@ constexpr std::string_view builtInTexts = R"go(
 constexpr std::pair<const char *, const char *> builtInAliases[] = {
     {"__subject", "default.title slack.default.title slack.default.fallback pagerduty.default.description opsgenie.default.message"
                   " victorops.default.entity_display_name pushover.default.title discord.default.title email.default.subject"
-                  " msteams.default.title msteams.default.summary msteamsv2.default.title sns.default.subject"},
+                  " msteams.default.title msteams.default.summary msteamsv2.default.title sns.default.subject"
+" jira.default.summary mattermost.default.title mattermost.default.fallback rocketchat.default.title"},
     {"default.message", "slack.default.text opsgenie.default.description victorops.default.state_message pushover.default.message"
                         " telegram.default.message discord.default.message teams.default.message msteams.default.text"
-                        " msteamsv2.default.text webex.default.message wechat.default.message sns.default.message"},
+                        " msteamsv2.default.text webex.default.message wechat.default.message sns.default.message"
+" jira.default.description mattermost.default.text rocketchat.default.text"},
     {"__text_alert_list", "pagerduty.default.instances __text_alert_list_markdown __teams_text_alert_list"},
-    {"__alertmanager", "slack.default.username pagerduty.default.client victorops.default.monitoring_tool"},
-    {"__alertmanagerURL", "slack.default.titlelink pagerduty.default.clientURL opsgenie.default.source pushover.default.url"},
+    {"__alertmanager", "slack.default.username pagerduty.default.client victorops.default.monitoring_tool"
+" mattermost.default.username rocketchat.default.alias"},
+    {"__alertmanagerURL", "slack.default.titlelink pagerduty.default.clientURL opsgenie.default.source pushover.default.url"
+" mattermost.default.titlelink rocketchat.default.titlelink"},
     {"__description", "slack.default.pretext slack.default.iconemoji slack.default.iconurl slack.default.footer slack.default.color"
-                      " slack.default.callbackid discord.default.content"},
+                      " slack.default.callbackid discord.default.content rocketchat.default.emoji rocketchat.default.iconurl"
+" wechat.default.to_user wechat.default.to_party wechat.default.to_tag wechat.default.agent_id"},
 };
 
 } // namespace

@@ -129,6 +129,7 @@ constexpr Function numberTable[] = {
     {"toDuration", 1, 1, [](const Call &call) { return Value{Duration{integerOf(call.number(0) * 1e9)}}; }},
     {"parseDuration", 1, 1, [](const Call &call) { return Value{secondsIn(call)}; }},
     {"parseDurationTime", 1, 1, [](const Call &call) { return Value{Duration{integerOf(secondsIn(call) * 1e9)}}; }},
+    {"addDuration", 2, 2, [](const Call &call) { return Value{call.time(1).millis + qRound64(secondsIn(call) * 1e3)}; }},
     {"now", 0, 0, present},
     {"time.Now", 0, 0, present},
     {"since", 1, 1, timeSince},

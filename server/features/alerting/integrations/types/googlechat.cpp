@@ -1,8 +1,21 @@
-#include "features/alerting/integrations/servicerequests.h"
+#include "features/alerting/integrations/typesupport.h"
 
-#include "features/alerting/integrations/servicetext.h"
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+namespace {
+
+std::vector<IntegrationOption> googleChatOptions()
+{
+    using enum IntegrationOption::Kind;
+    return {
+    secretWebhookOption(), titleOption(), messageOption(), {"hide_open_button", Switch, userText("integrationOptions.hideLinkButton", u"Hide the link button"_s)}};
+}
+
+
+
+
 
 ServiceRequests googleChatRequests(const OutgoingNotification &message)
 {
@@ -28,6 +41,18 @@ ServiceRequests googleChatRequests(const OutgoingNotification &message)
 
     json.endArray().endObject().endArray().endObject().endObject().endArray().endObject();
     return {jsonPost(message.url(), std::move(body))};
+}
+
+} // namespace
+
+IntegrationType googleChatIntegration()
+{
+    return {
+.type = "googlechat", .name = "Google Chat", .description = userText("integrationTypes.googleChat", u"Sends notifications to a Google Chat space"_s),
+.options = googleChatOptions(),
+.toleratedSettings = "hide_version_info", .titleOption = "title", .messageOption = "message", .maxBytes = 26'000, // the whole request may have 32,000
+.escape = always<escapedAngles>, .requests = googleChatRequests,
+};
 }
 
 } // namespace mdash

@@ -1,14 +1,31 @@
-#include "features/alerting/integrations/servicerequests.h"
-
 #include "api/jsonmembers.h"
-#include "base/utf8.h"
-#include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/integrations/typesupport.h"
 
 #include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
+
+std::vector<IntegrationOption> discordOptions()
+{
+    using enum IntegrationOption::Kind;
+    return {
+    secretWebhookOption(),
+    titleOption(),
+    messageOption(),
+    {"avatar_url", Template, userText("integrationOptions.avatarUrl", u"Avatar URL"_s)},
+    {"use_discord_username", Switch, userText("integrationOptions.useDiscordUsername", u"Use the webhook's Discord username"_s)},
+    {"use_embed_description", Switch, userText("integrationOptions.messageInEmbed", u"Put the message in the embed"_s)},
+};
+}
+
+
+
+
+
 
 /// Without `wait=true`, Discord reports success even if it does not save the message.
 std::string confirmingDiscordUrl(std::string_view url)
@@ -28,7 +45,6 @@ std::string discordLink(std::string_view url)
     return std::string(QUrl(fromUtf8(url)).host().contains(u'.') ? url : "");
 }
 
-} // namespace
 
 ServiceRequests discordRequests(const OutgoingNotification &message)
 {
@@ -54,6 +70,17 @@ ServiceRequests discordRequests(const OutgoingNotification &message)
     if (!message.image.empty())
         return {imagePost(confirmingDiscordUrl(message.url()), {{"payload_json", body}}, "files[0]", message.image)};
     return {jsonPost(confirmingDiscordUrl(message.url()), std::move(body))};
+}
+
+} // namespace
+
+IntegrationType discordIntegration()
+{
+    return {
+.type = "discord", .name = "Discord", .description = userText("integrationTypes.discord", u"Sends notifications to a Discord channel"_s),
+.options = discordOptions(),
+.titleOption = "title", .messageOption = "message", .maxLength = 2'000, .escape = always<escapedLinks>, .uploadsImage = always<true>, .requests = discordRequests, .import = {{"discord"}, "webhook_url:url title message avatar_url"},
+};
 }
 
 } // namespace mdash

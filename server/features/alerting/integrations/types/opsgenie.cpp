@@ -1,18 +1,61 @@
-#include "features/alerting/integrations/servicerequests.h"
-
 #include "api/jsonmembers.h"
 #include "base/asciitext.h"
 #include "base/percentencoding.h"
-#include "base/utf8.h"
-#include "features/alerting/integrations/servicetext.h"
+#include "base/try.h"
+#include "features/alerting/integrations/typesupport.h"
 
 #include <QUrl>
 
-using namespace Qt::StringLiterals;
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
+
+std::vector<IntegrationOption> opsgenieOptions()
+{
+    using enum IntegrationOption::Kind;
+    return {
+    {"apiKey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+    {"apiUrl", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.opsgenie.com/v2/alerts"},
+    {"message", Template, userText("integrationOptions.message", u"Message"_s), defaultTitleTemplate},
+    descriptionOption(),
+    {"autoClose", Switch, userText("integrationOptions.autoClose", u"Close the alert when it resolves"_s), "true"},
+    {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), "",
+     userText("integrationOptions.opsgeniePriorityHelp", u"P1 to P5."_s), "P1 P2 P3 P4 P5"},
+    {"overridePriority", Switch, userText("integrationOptions.overridePriority", u"Override the priority with the label og_priority"_s),
+     "true"},
+    {"sendTagsAs", Choice, userText("integrationOptions.sendLabelsAs", u"Send labels as"_s), "tags", {}, "tags details both"},
+    {"responders", TemplatePairs, userText("integrationOptions.responders", u"Responders"_s), "",
+     userText("integrationOptions.respondersHelp",
+              u"One per line, such as team: ops. The types are team, user, escalation and schedule."_s)},
+    matchReOption(),
+};
+}
+
+Result<void> checkOpsgenieResponders(const IntegrationSettings &settings, bool isChanged)
+{
+    for (const auto &[kind, name] : isChanged ? settings.pairs("responders") : SettingPairs()) {
+        const std::string type = kind.ends_with(" id") ? kind.substr(0, kind.size() - 3) : kind;
+        TRY(checkSettingWord("responders.type", type, "team teams user escalation schedule"));
+        if (name.empty())
+            return invalidSetting("responders", userText("expected.responder", u"an id, a name or a username"_s), name);
+    }
+    return {};
+}
+
+Result<void> adaptOpsgenieImport(ReceiverImport::Texts &settings)
+{
+if (settings.contains(u"apiUrl"_s))
+settings.insert(u"apiUrl"_s, fromUtf8(urlWithPath(settings.value(u"apiUrl"_s).toStdString(), "v2/alerts")));
+settings.insert(u"sendTagsAs"_s, u"details"_s);
+    return {};
+}
+
+
+
+
+
 
 void writeOpsgenieLabels(JsonWriter &json, const OutgoingNotification &message)
 {
@@ -112,7 +155,6 @@ FollowUpRequest opsgenieStatusRequest(const OutgoingNotification &message, const
     return {std::move(request), delay, outcomeOf};
 }
 
-} // namespace
 
 ServiceRequests opsgenieRequests(const OutgoingNotification &message)
 {
@@ -142,6 +184,17 @@ void readOpsgenieResponse(const ServiceResponse &result, SendOutcome &outcome)
     constexpr Millis firstDelay{100};
     if (const std::string requestId(result.json["requestId"].string()); result.status == 202 && !requestId.empty())
         outcome.followUp = opsgenieStatusRequest(result.message, requestId, firstDelay);
+}
+
+} // namespace
+
+IntegrationType opsgenieIntegration()
+{
+    return {
+.type = "opsgenie", .name = "OpsGenie", .description = userText("integrationTypes.opsgenie", u"Creates and closes alerts in OpsGenie"_s),
+.options = opsgenieOptions(),
+.check = checkOpsgenieResponders, .titleOption = "message", .messageOption = "description", .maxLength = 15'000, .mayRepeat = false, .hasIncidents = true, .requests = opsgenieRequests, .readResponse = readOpsgenieResponse, .import = {{"opsgenie"}, "api_key:apiKey api_url:apiUrl message description priority responders", true, adaptOpsgenieImport}, .terraformNames = {{"apiUrl", "url"}},
+};
 }
 
 } // namespace mdash

@@ -1,13 +1,40 @@
-#include "features/alerting/integrations/servicerequests.h"
-
 #include "base/asciitext.h"
-#include "base/utf8.h"
-#include "features/alerting/integrations/servicetext.h"
-#include "features/alerting/routing/integrationcheck.h"
+#include "features/alerting/integrations/typesupport.h"
+
+#include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
+
+std::vector<IntegrationOption> teamsOptions()
+{
+    using enum IntegrationOption::Kind;
+    return {
+    {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+     userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)},
+    titleOption(),
+    {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
+    {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},
+};
+}
+
+/// Whether @p url belongs to an Office 365 connector rather than a workflow.
+bool isTeamsConnectorUrl(std::string_view url)
+{
+    const QUrl parsed(fromUtf8(url));
+    return parsed.host().endsWith(".office.com"_L1) || parsed.path().contains("/IncomingWebhook/"_L1);
+}
+
+UserText teamsWarning(const IntegrationSettings &settings)
+{
+return isTeamsConnectorUrl(settings.text("url")) ? userText("routing.teamsConnectorRetired", u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s) : UserText();
+}
+
+
+
 
 /// A connector confirms only with `1`, and a workflow with status 202. Behind another URL, there may also be a relay with its own response.
 bool isTeamsConfirmation(const ServiceResponse &result)
@@ -19,7 +46,6 @@ bool isTeamsConfirmation(const ServiceResponse &result)
     return result.status != 200 || std::ranges::count(confirmations, text) > 0 || (result.json.isObject() && result.json["error"].isNull());
 }
 
-} // namespace
 
 ServiceRequests teamsRequests(const OutgoingNotification &message)
 {
@@ -57,6 +83,18 @@ void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome)
         outcome.report.result = contains("HTTP error 429") ? NotDelivered : contains("HTTP error 4") ? Rejected : Ambiguous;
     else if (!isTeamsConfirmation(result))
         outcome.report.result = Rejected;
+}
+
+} // namespace
+
+IntegrationType teamsIntegration()
+{
+    return {
+.type = "teams", .name = "Microsoft Teams", .description = userText("integrationTypes.teams", u"Sends notifications to a Microsoft Teams channel"_s),
+.options = teamsOptions(),
+.hasSecretInPath = true, .warning = teamsWarning, .titleOption = "title", .messageOption = "message", .maxBytes = 11'000, // the whole request may have 28 KB in UTF-16
+.escape = always<escapedForTeams>, .requests = teamsRequests, .readResponse = readTeamsResponse, .import = {{"msteams", "msteamsv2"}, "webhook_url:url title text:message"}, .terraformNames = {{"sectiontitle", "section_title"}},
+};
 }
 
 } // namespace mdash

@@ -1,0 +1,62 @@
+#include "features/alerting/integrations/alertmanagerformat.h"
+#include "features/alerting/integrations/typesupport.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+std::vector<IntegrationOption> incidentIoOptions()
+{
+    using enum IntegrationOption::Kind;
+    return {
+{"url!", Url, u"URL"_s}, {"alert_source_token*", Text, userText("integrationOptions.token", u"Token"_s)}, {"max_alerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0", userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)}, {"metadata", TemplatePairs, userText("integrationOptions.metadata", u"Metadata"_s), "", userText("integrationOptions.headersHelp", u"One name: value per line."_s)}, matchReOption(),
+};
+}
+
+/// Alertmanager's webhook body, with as many alerts as fit.
+std::string incidentIoBody(const OutgoingNotification &message)
+{
+    constexpr std::size_t maxBytes = (512u << 10) - 64; // leaves room for the count
+    const auto webhook = JsonDocument::parse(alertmanagerWebhookBody(message.payload()));
+    const JsonValue data = webhook ? webhook->root() : JsonValue();
+    std::string body;
+    JsonWriter json(body);
+    json.beginObject().member("version", "1");
+    for (const char *name : {"receiver", "status", "groupKey", "groupLabels", "commonLabels", "commonAnnotations", "externalURL"})
+        json.rawMember(name, data[name].json());
+    if (const SettingPairs metadata = message.renderedPairs("metadata"); !metadata.empty())
+        json.rawMember("metadata", writeLabels({metadata.begin(), metadata.end()}));
+    qint64 omitted = data["truncatedAlerts"].integer();
+    json.key("alerts").beginArray();
+    for (bool isFirst = true; const JsonValue &alert : data["alerts"].elements()) {
+        if (const std::string text = alert.json(); std::exchange(isFirst, false) || body.size() + text.size() < maxBytes)
+            json.raw(text);
+        else
+            ++omitted;
+    }
+    json.endArray().member("truncatedAlerts", omitted).endObject();
+    return body;
+}
+
+ServiceRequests incidentIoRequests(const OutgoingNotification &message)
+{
+    EgressRequest request = jsonPost(message.settings.text("url"), incidentIoBody(message));
+    setDeliveryHeaders(request, message.claim);
+    if (message.settings.isSet("alert_source_token")) // it may also be in the URL
+        request.headers.emplace_back("Authorization", "Bearer " + message.settings.text("alert_source_token"));
+    return {std::move(request)};
+}
+
+} // namespace
+
+IntegrationType incidentIoIntegration()
+{
+    return {
+.type = "incidentio", .name = "incident.io", .description = sendsTo("incident.io"), .options = incidentIoOptions(), .aliases = "maxAlerts:max_alerts", .toleratedSettings = "http_config.authorization.type", .formerOptions = "url max_alerts",
+.mayRepeat = false, .hasAlertmanagerFormat = always<true>, .requests = incidentIoRequests, .readResponse = rejectErrorInSuccess, .import = {{"incidentio"}, "url alert_source_token ~authorization.credentials:alert_source_token max_alerts metadata"},
+};
+}
+
+} // namespace mdash
