@@ -50,8 +50,8 @@ Reply PasswordResetsRoutes::reset(const Request &request, const Principal &)
     if (const auto good = UsersService::checkPassword(password, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
         !good)
         return refused(good.error());
-    return continueOn(m_worker, m_hasher.hash(password), [this, code, address = request.clientAddress](const Result<QString> &hash) -> Result<Response> {
-        return hash.and_then([&](const QString &phc) { return m_resets.reset(code, phc, address); }).map([] {
+    return continueOn(m_worker, m_hasher.hash(password), [this, code](const Result<QString> &hash) -> Result<Response> {
+        return hash.and_then([&](const QString &phc) { return m_resets.reset(code, phc); }).map([] {
             return Response::message("User password changed");
         });
     });

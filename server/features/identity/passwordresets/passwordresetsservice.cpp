@@ -100,7 +100,7 @@ Result<void> PasswordResetsService::check(const QString &code)
     });
 }
 
-Result<void> PasswordResetsService::reset(const QString &code, const QString &passwordHash, const std::string &address)
+Result<void> PasswordResetsService::reset(const QString &code, const QString &passwordHash)
 {
     const auto userId = m_store.find(hashOf(code));
     if (!userId)
@@ -110,7 +110,7 @@ Result<void> PasswordResetsService::reset(const QString &code, const QString &pa
         return tl::unexpected(isDone.error());
     if (!*userId || !*isDone)
         return badCode();
-    return m_users.find(**userId).and_then([&](const User &user) { return m_throttle.forget({user.login, user.email}, address); });
+    return {};
 }
 
 } // namespace mdash

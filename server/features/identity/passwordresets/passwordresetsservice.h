@@ -39,8 +39,8 @@ public:
 
     // These fail with InvalidInput "Invalid or expired reset password code".
     [[nodiscard]] Result<void> check(const QString &code);
-    /// Ends all sessions of the user, and lets him sign in from @p address however often he tried before.
-    Result<void> reset(const QString &code, const QString &passwordHash, const std::string &address);
+    /// Ends all sessions of the user.
+    Result<void> reset(const QString &code, const QString &passwordHash);
 
 private:
     Result<void> mailCode(const User &user);

@@ -64,16 +64,6 @@ Result<bool> LoginThrottle::admitReset(const QString &loginOrEmail, const std::s
     return m_store.admit(buckets);
 }
 
-Result<void> LoginThrottle::forget(const QStringList &logins, const std::string &address)
-{
-    QStringList buckets;
-    for (const QString &login : logins) {
-        const Names names = namesOf(login, address);
-        buckets << names.pair << names.login;
-    }
-    return m_store.succeed(buckets, {});
-}
-
 Result<void> LoginThrottle::onSuccess(const QString &login, const std::string &address)
 {
     ++m_counters.loginsGood;

@@ -22,8 +22,6 @@ public:
     /// Counts an e-mail with which a new password can be set: 3 in 15 minutes for a name, and as a try for its network.
     /// False: send none.
     [[nodiscard]] Result<bool> admitReset(const QString &loginOrEmail, const std::string &address);
-    /// What was tried with these names counts no more, from @p address or, where only the name counted, from anywhere.
-    Result<void> forget(const QStringList &logins, const std::string &address);
     Result<void> onSuccess(const QString &login, const std::string &address);
     Result<void> onFailure(const QString &login);
     /// Takes back an admitted attempt whose password could not be checked.

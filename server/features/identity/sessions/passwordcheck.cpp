@@ -6,6 +6,16 @@
 
 namespace mdash {
 
+namespace {
+
+/// Attempts count against one password, so a new one works at once, however it was set.
+QString throttledName(const QString &login, const std::optional<QString> &phc)
+{
+    return phc ? login.trimmed() + u'\n' + *phc : login;
+}
+
+} // namespace
+
 Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const Secret &password, OrgId wantedOrg,
                                                     const std::string &address, std::optional<VerifiedPasswords::Instant> signInStart)
 {
@@ -26,7 +36,7 @@ Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const 
         stored = TRY(m_store.findCredentials(external.userId, wantedOrg));
     const bool comesIn = verdict->matches && stored && !stored->identity.isDisabled;
     if (phc || !external.isOutage)
-        TRY(count(*verdict, comesIn, login, address));
+        TRY(count(*verdict, comesIn, throttledName(login, phc), address));
     else if (verdict->isFresh)
         TRY(m_throttle.refund(login, address));
     if (external.refusal)
@@ -66,7 +76,7 @@ Result<PasswordCheck::Outcome> PasswordCheck::later(const QByteArray &key, const
     outcome.wait = m_passwords.join(key);
     if (outcome.wait)
         return outcome;
-    const auto admitted = m_throttle.admit(attempt.login, attempt.address);
+    const auto admitted = m_throttle.admit(throttledName(attempt.login, phc), attempt.address);
     if (!admitted) {
         m_passwords.abandon(key, admitted.error());
         return tl::unexpected(admitted.error());

@@ -2,6 +2,8 @@
 
 #include "platform/crypto/random.h"
 
+#include <QDebug>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -28,6 +30,8 @@ Result<void> FirstStart::run(Database &database)
     const auto isSetUp = OrganisationsStore(database).hasAny();
     if (!isSetUp)
         return tl::unexpected(isSetUp.error());
+    if (*isSetUp && !m_madePassword && !m_options.password.isEmpty())
+        qInfo() << "[security] admin_password applies only to a new database; to change the password, run: admin reset-password";
     if (*isSetUp)
         return {};
     prepare();
