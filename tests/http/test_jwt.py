@@ -100,6 +100,7 @@ def test_a_header_without_a_subject_is_left_to_other_methods(node):
     for token in ("garbage", "a.b.c", key_of().sign(claims_of(sub=None))):
         assert not Visitor(node, {HEADER: token}).is_signed_in()
         assert node.api()("GET", "/api/user", headers={HEADER: token}).json()["login"] == "admin"
+    assert "it has no claim sub" in node.text()
 
 
 def test_the_token_reaches_no_data_source_or_log(node):

@@ -73,10 +73,15 @@ Result<HeaderAuthentication> HeaderSignInWorker::byJwt(const Request &request, O
     const MethodSettings *settings = all->usable(u"jwt"_s);
     if (!settings)
         return {};
+    Caller caller{{{settings->method()}}, fromUtf8(request.clientAddress), wantedOrg};
+    if (token->claims()["sub"].string().empty()) { // as in Grafana, other methods may still succeed
+        m_accounts.recordRefusal(caller.user, {ErrorCode::Unauthenticated, u"The token is ignored, because it has no claim sub."_s},
+                                 caller.address);
+        return {};
+    }
     if (request.path == "/api/login/code")
         return fail(ErrorCode::Forbidden,
                     userText("signIn.noSessionForJwt", u"A JWT cannot be exchanged for a session, which would outlive it."_s));
-    Caller caller{{{settings->method()}}, fromUtf8(request.clientAddress), wantedOrg};
     return authenticateJwt(*token, *settings, caller).map_error([&](const Error &error) { return audited(caller, error); });
 }
 

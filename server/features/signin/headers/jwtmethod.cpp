@@ -44,8 +44,7 @@ std::optional<Jwt> JwtMethod::tokenOf(const Request &request) const
     if (text.empty() && m_acceptsUrl)
         text = request.query("auth_token").value_or(fromUtf8(request.header(urlTokenHeader))).toStdString();
     constexpr std::string_view scheme = "Bearer ";
-    const auto token = Jwt::parse(std::string_view(text).substr(text.starts_with(scheme) ? scheme.size() : 0));
-    return token && !token->claims()["sub"].string().empty() ? token : std::nullopt;
+    return Jwt::parse(std::string_view(text).substr(text.starts_with(scheme) ? scheme.size() : 0));
 }
 
 void JwtMethod::strip(Request &request) const

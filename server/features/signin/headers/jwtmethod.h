@@ -14,7 +14,7 @@ public:
     JwtMethod(const MethodSettings &settings, ProviderConnections &connections);
     void stop();
 
-    /// Empty unless the method is enabled and the request has a JWT with a subject.
+    /// Empty unless the method is enabled and the request has a JWT.
     [[nodiscard]] std::optional<Jwt> tokenOf(const Request &request) const;
     void strip(Request &request) const;
 

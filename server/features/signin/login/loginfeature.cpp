@@ -99,7 +99,8 @@ Result<Response> ExternalSignInWorker::signInPageFor(const Request &request, Res
     const std::string returnPath = m_cookies.returnPath(request);
     if (caller->identity) {
         const HeaderSignInNode &methods = m_deps.get<HeaderSignInNode>();
-        if (methods.jwt.tokenOf(request) || !methods.proxy.settings().boolean("enable_login_token"))
+        const auto jwt = methods.jwt.tokenOf(request);
+        if ((jwt && !jwt->claims()["sub"].string().empty()) || !methods.proxy.settings().boolean("enable_login_token"))
             return m_cookies.continueTo(returnPath, {});
         const SessionCookies &sessionCookies = m_deps.get<SessionsNode>().cookies;
         if (const auto deliverable = sessionCookies.checkDeliverable(request); !deliverable) {
