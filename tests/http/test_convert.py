@@ -155,3 +155,11 @@ def test_folder_permissions_apply(client, node):
     assert yaml.safe_load(client("GET").text) == {}
     assert {client(method, "/prod", group_of(FULL)).status_code for method in ("GET", "POST", "DELETE")} == {403}
     assert client("POST", "/editors", group_of(FULL), folder_uid="").status_code == 202
+
+
+@on_sqlite
+@pytest.mark.parametrize("fields", [{}, {"interval": "1m", "query_offset": "30s", "labels": {"team": "db"}}])
+def test_the_fields_of_a_group_are_read_back_as_they_were_sent(client, fields):
+    group = {"name": "hosts", "rules": [DOWN], **fields}
+    assert client("POST", "/prod", group).ok
+    assert yaml.safe_load(client("GET", "/prod/hosts").text) == group

@@ -18,7 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr char postedRuleSetting[] = "prometheus_rule";
+constexpr char postedRuleSetting[] = "prometheus_rule", postedGroupSetting[] = "prometheus_group";
 
 void applyConversionOptions(AlertRule &rule, const ConversionOptions &options)
 {
@@ -40,6 +40,18 @@ void applyConversionOptions(AlertRule &rule, const ConversionOptions &options)
     rule.otherSettings = withMembersOfObject(rule.otherSettings, settings);
 }
 
+/// mimirtool compares these with its file, so they are read back as they were sent.
+Result<std::string> postedGroupFields(const YamlValue &yaml)
+{
+    RawMembers fields;
+    for (const char *name : {"interval", "query_offset", "labels"}) {
+        const std::string value = TRY(yaml[name].textual().json());
+        if (yaml[name].exists())
+            fields.emplace_back(name, value);
+    }
+    return withMembersOfObject("{}", fields);
+}
+
 QString uidAtPosition(OrgId orgId, const AlertRuleGroup &group, std::size_t position)
 {
     static const QUuid oidNamespace(u"6ba7b812-9dad-11d1-80b4-00c04fd430c8"); // RFC 9562
@@ -55,6 +67,7 @@ Result<AlertRuleGroup> convertPrometheusGroup(const YamlValue &yaml, const Conve
     ImportedGroup read = TRY(readWholePrometheusGroup(yaml));
     const auto interval = std::chrono::ceil<std::chrono::seconds>(read.interval == Millis(0) ? std::chrono::minutes(1) : read.interval);
     const auto offset = yaml["query_offset"].exists() ? std::chrono::seconds(0) : options.queryOffset;
+    const std::string groupFields = TRY(postedGroupFields(yaml));
     AlertRuleGroup group{{}, {}, read.name, interval, {}};
     for (const YamlValue &posted : yaml["rules"].elements()) {
         AlertRule rule = std::move(read.rules.at(group.rules.size()).value);
@@ -65,8 +78,10 @@ Result<AlertRuleGroup> convertPrometheusGroup(const YamlValue &yaml, const Conve
         readDashboardLink(rule);
         if (!options.isEditable) {
             const std::string original = TRY(posted.textual().json());
-            rule.otherSettings =
-                withMembersOfObject(rule.otherSettings, {{"metadata", withMembersOfObject("{}", {{postedRuleSetting, original}})}});
+            RawMembers metadata{{postedRuleSetting, original}};
+            if (group.rules.empty())
+                metadata.emplace_back(postedGroupSetting, groupFields);
+            rule.otherSettings = withMembersOfObject(rule.otherSettings, {{"metadata", withMembersOfObject("{}", metadata)}});
         }
         TRY(memory.add(3 * definitionOf(rule).size())); // with its copies of what the group and the request set
         group.rules.push_back(std::move(rule));
@@ -103,7 +118,16 @@ void assignConvertedUids(OrgId orgId, AlertRuleGroup &group, const std::vector<A
 
 void writePrometheusGroup(JsonWriter &json, const AlertRuleGroup &group)
 {
-    json.beginObject().member("name", group.name).member("interval", formatPrometheusDuration(group.interval)).key("rules").beginArray();
+    json.beginObject().member("name", group.name);
+    const auto posted = JsonDocument::parse(
+        group.rules.empty() ? "" : rawMember(rawMember(group.rules.front().otherSettings, "metadata"), postedGroupSetting));
+    if (!posted || posted->root()["interval"].exists() || group.interval != std::chrono::minutes(1))
+        json.member("interval", formatPrometheusDuration(group.interval));
+    for (const auto &[name, value] : posted ? posted->root().members() : std::vector<JsonMember>()) {
+        if (name != "interval")
+            json.rawMember(name, value.json());
+    }
+    json.key("rules").beginArray();
     for (const AlertRule &rule : group.rules)
         json.raw(rawMember(rawMember(rule.otherSettings, "metadata"), postedRuleSetting));
     json.endArray().endObject();
