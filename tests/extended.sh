@@ -20,6 +20,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
+  receivers       requests compared with those of Alertmanager 0.35, and SNS on moto; builds the first, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
@@ -183,6 +184,20 @@ part_thanos() {
     MD_TEST_THANOS=$MDASH_EXTENDED/thanos /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_thanos.py
 }
 
+# The module lacks the built UI that it embeds.
+build_alertmanager() (
+    module=github.com/prometheus/alertmanager@v0.35.0 source=$MDASH_EXTENDED/alertmanager-source
+    go mod download "$module" && mkdir -p "$source/ui/app/dist" && cp -RT --no-preserve=mode "$(go env GOMODCACHE)/$module" "$source" &&
+        cd "$source" && touch ui/app/dist/index.html && go build -o "$MDASH_EXTENDED/alertmanager/" ./cmd/alertmanager
+)
+
+part_receivers() {
+    install_packages python3-aiosmtpd python3-pip python3-pytest python3-requests
+    [ -x "$MDASH_EXTENDED/alertmanager/alertmanager" ] || build_alertmanager || return 1
+    [ -d "$MDASH_EXTENDED/moto" ] || /usr/bin/python3 -m pip install -q --target "$MDASH_EXTENDED/moto" 'moto[server]==5.2.5' || return 1
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_receivers.py
+}
+
 part_pods() {
     install_packages postgresql mariadb-server python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_pods.py
@@ -261,11 +276,12 @@ part_upgrade() {
         mkdir -p "$old" && git archive e63f81ea | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
-    install_packages haproxy ldap-utils mariadb-server postgresql python3-cryptography python3-pytest python3-requests slapd
+    install_packages haproxy ldap-utils mariadb-server postgresql python3-aiosmtpd python3-cryptography python3-pytest python3-requests slapd
     for database in postgres mysql; do
         MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=$database \
             /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py tests/http/extended/try_restart_upgrade.py \
-            tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py || return 1
+            tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py \
+            tests/http/extended/try_receiver_upgrade.py || return 1
     done
 }
 

@@ -14140,6 +14140,86 @@
         <source>Colour code</source>
         <translation>Farbcode</translation>
     </message>
+    <message id="browse.noneAtTop">
+        <source>Nothing at the top level</source>
+        <translation>Nichts auf der obersten Ebene</translation>
+    </message>
+    <message id="browse.noneAtTopDo">
+        <source>What is shared with you is in subfolders. Choose one in the folder tree, or search.</source>
+        <translation>Was für Sie freigegeben ist, liegt in Unterordnern. Wählen Sie einen im Ordnerbaum, oder suchen Sie.</translation>
+    </message>
+    <message id="alerting.treeNameHelp">
+        <source>Lower-case letters, digits and hyphens. Rules choose the tree by this name.</source>
+        <translation>Kleinbuchstaben, Ziffern und Bindestriche. Regeln wählen den Baum über diesen Namen.</translation>
+    </message>
+    <message id="alerting.treeRules">
+        <source>Rules that choose it</source>
+        <translation>Regeln, die ihn wählen</translation>
+    </message>
+    <message id="alerting.exampleAlert">
+        <source>Example alert</source>
+        <translation>Beispielalarm</translation>
+    </message>
+    <message id="alerting.newTree">
+        <source>New policy tree</source>
+        <translation>Neuer Richtlinienbaum</translation>
+    </message>
+    <message id="alerting.treeNamed">
+        <source>Policy tree %1</source>
+        <translation>Richtlinienbaum %1</translation>
+    </message>
+    <message id="alerting.midnightWithDates">
+        <source>A range over midnight works only with weekdays, such as monday:friday. With days, months or years, end it at 24:00 and add an interval for the next day.</source>
+        <translation>Ein Zeitraum über Mitternacht geht nur mit Wochentagen wie monday:friday. Mit Tagen, Monaten oder Jahren beenden Sie ihn um 24:00 und fügen ein Intervall für den Folgetag hinzu.</translation>
+    </message>
+    <message id="alerting.silenceStart">
+        <source>Start (%1)</source>
+        <translation>Beginn (%1)</translation>
+    </message>
+    <message id="alerting.silenceStartHint">
+        <source>Now, or a time such as %1</source>
+        <translation>Jetzt, oder eine Zeit wie %1</translation>
+    </message>
+    <message id="alerting.silenceStartExpected">
+        <source>Expected a future time such as 2030-01-31 22:00 or now+2h.</source>
+        <translation>Erwartet wird eine künftige Zeit wie 2030-01-31 22:00 oder now+2h.</translation>
+    </message>
+    <message id="alerting.unreadableMatcher">
+        <source>The matcher “%1” cannot be read. Expected a form such as team=core.</source>
+        <translation>Der Matcher „%1“ ist nicht lesbar. Erwartet wird eine Form wie team=core.</translation>
+    </message>
+    <message id="alerting.exportFile">
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message id="alerting.exportAs">
+        <source>Provisioning file (%1)</source>
+        <translation>Provisionierungsdatei (%1)</translation>
+    </message>
+    <message id="alerting.policyTree">
+        <source>Policy tree</source>
+        <translation>Richtlinienbaum</translation>
+    </message>
+    <message id="alerting.oauthSettings">
+        <source>OAuth2</source>
+        <translation>OAuth2</translation>
+    </message>
+    <message id="alerting.proxySettings">
+        <source>Proxy and redirects</source>
+        <translation>Proxy und Weiterleitungen</translation>
+    </message>
+    <message id="alerting.tlsSettings">
+        <source>TLS certificates</source>
+        <translation>TLS-Zertifikate</translation>
+    </message>
+    <message id="alerting.signatureSettings">
+        <source>Signature</source>
+        <translation>Signatur</translation>
+    </message>
+    <message id="alerting.useTemplate">
+        <source>Use a template</source>
+        <translation>Vorlage verwenden</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -17608,6 +17688,10 @@ Browser: %3</translation>
         <source>Active timings</source>
         <translation>Aktive Zeiten</translation>
     </message>
+    <message>
+        <source>Name of the tree</source>
+        <translation>Name des Baums</translation>
+    </message>
 </context>
 <context>
     <name>ProfileRows</name>
@@ -18078,6 +18162,10 @@ Browser: %3</translation>
     <message>
         <source>Changes: %1.</source>
         <translation>Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Policy tree %1</source>
+        <translation>Richtlinienbaum %1</translation>
     </message>
 </context>
 <context>
@@ -29799,6 +29887,506 @@ Browser: %3</translation>
         <comment>ruleProposal.queryFailed</comment>
         <translation>Eine Abfrage des Panels ist fehlgeschlagen, daher können der Regel Überschreibungen, die Auswahl der Felder und die richtigen Prozentwerte fehlen.</translation>
     </message>
+    <message>
+        <source>a region such as eu-central-1</source>
+        <comment>expected.awsRegion</comment>
+        <translation>eine Region wie eu-central-1</translation>
+    </message>
+    <message>
+        <source>a URL that starts with tcp:// or ssl://</source>
+        <comment>expected.brokerUrl</comment>
+        <translation>eine URL, die mit tcp:// oder ssl:// beginnt</translation>
+    </message>
+    <message>
+        <source>a topic without + and #</source>
+        <comment>expected.mqttTopic</comment>
+        <translation>ein Topic ohne + und #</translation>
+    </message>
+    <message>
+        <source>8 characters that start with *</source>
+        <comment>expected.threemaGateway</comment>
+        <translation>8 Zeichen, die mit * beginnen</translation>
+    </message>
+    <message>
+        <source>8 characters</source>
+        <comment>expected.threemaId</comment>
+        <translation>8 Zeichen</translation>
+    </message>
+    <message>
+        <source>there is no policy tree &quot;%1&quot;: the default tree applies until you import or create it</source>
+        <comment>import.treeMissing</comment>
+        <translation>es gibt keinen Richtlinienbaum „%1“: Der Standardbaum gilt, bis Sie ihn importieren oder anlegen</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <comment>integrationOptions.accessKey</comment>
+        <translation>Zugriffsschlüssel</translation>
+    </message>
+    <message>
+        <source>Agent ID</source>
+        <comment>integrationOptions.agentId</comment>
+        <translation>Agent-ID</translation>
+    </message>
+    <message>
+        <source>API secret</source>
+        <comment>integrationOptions.apiSecret</comment>
+        <translation>API-Geheimnis</translation>
+    </message>
+    <message>
+        <source>API version</source>
+        <comment>integrationOptions.apiVersion</comment>
+        <translation>API-Version</translation>
+    </message>
+    <message>
+        <source>Attachments</source>
+        <comment>integrationOptions.attachments</comment>
+        <translation>Anhänge</translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <comment>integrationOptions.attributes</comment>
+        <translation>Attribute</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <comment>integrationOptions.author</comment>
+        <translation>Autor</translation>
+    </message>
+    <message>
+        <source>Author icon</source>
+        <comment>integrationOptions.authorIcon</comment>
+        <translation>Symbol des Autors</translation>
+    </message>
+    <message>
+        <source>Author link</source>
+        <comment>integrationOptions.authorLink</comment>
+        <translation>Link des Autors</translation>
+    </message>
+    <message>
+        <source>Broker URL</source>
+        <comment>integrationOptions.brokerUrl</comment>
+        <translation>Broker-URL</translation>
+    </message>
+    <message>
+        <source>Buttons</source>
+        <comment>integrationOptions.buttons</comment>
+        <translation>Schaltflächen</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <comment>integrationOptions.channel</comment>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>integrationOptions.check</comment>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <comment>integrationOptions.clientId</comment>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>If set, notifications are sent one at a time.</source>
+        <comment>integrationOptions.clientIdHelp</comment>
+        <translation>Wenn gesetzt, werden Benachrichtigungen einzeln gesendet.</translation>
+    </message>
+    <message>
+        <source>Cluster ID (v3)</source>
+        <comment>integrationOptions.clusterId</comment>
+        <translation>Cluster-ID (v3)</translation>
+    </message>
+    <message>
+        <source>Company ID</source>
+        <comment>integrationOptions.corporationId</comment>
+        <translation>Unternehmens-ID</translation>
+    </message>
+    <message>
+        <source>Departments</source>
+        <comment>integrationOptions.departments</comment>
+        <translation>Abteilungen</translation>
+    </message>
+    <message>
+        <source>Edition</source>
+        <comment>integrationOptions.edition</comment>
+        <translation>Edition</translation>
+    </message>
+    <message>
+        <source>Entity</source>
+        <comment>integrationOptions.entity</comment>
+        <translation>Entität</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <comment>integrationOptions.fields</comment>
+        <translation>Felder</translation>
+    </message>
+    <message>
+        <source>Footer</source>
+        <comment>integrationOptions.footer</comment>
+        <translation>Fußzeile</translation>
+    </message>
+    <message>
+        <source>Footer icon</source>
+        <comment>integrationOptions.footerIcon</comment>
+        <translation>Symbol der Fußzeile</translation>
+    </message>
+    <message>
+        <source>Gateway ID</source>
+        <comment>integrationOptions.gatewayId</comment>
+        <translation>Gateway-ID</translation>
+    </message>
+    <message>
+        <source>Handler</source>
+        <comment>integrationOptions.handler</comment>
+        <translation>Handler</translation>
+    </message>
+    <message>
+        <source>Image URL</source>
+        <comment>integrationOptions.imageUrl</comment>
+        <translation>Bild-URL</translation>
+    </message>
+    <message>
+        <source>Issue type</source>
+        <comment>integrationOptions.issueType</comment>
+        <translation>Vorgangstyp</translation>
+    </message>
+    <message>
+        <source>Password or API token</source>
+        <comment>integrationOptions.jiraPassword</comment>
+        <translation>Passwort oder API-Token</translation>
+    </message>
+    <message>
+        <source>JSON with templates, for example %1</source>
+        <comment>integrationOptions.jsonExample</comment>
+        <translation>JSON mit Vorlagen, zum Beispiel %1</translation>
+    </message>
+    <message>
+        <source>Custom field for the incident key</source>
+        <comment>integrationOptions.keyField</comment>
+        <translation>Eigenes Feld für den Schlüssel des Vorfalls</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <comment>integrationOptions.labels</comment>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Metadata</source>
+        <comment>integrationOptions.metadata</comment>
+        <translation>Metadaten</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <comment>integrationOptions.namespace</comment>
+        <translation>Namensraum</translation>
+    </message>
+    <message>
+        <source>Repeat urgent notifications</source>
+        <comment>integrationOptions.persistent</comment>
+        <translation>Dringende Benachrichtigungen wiederholen</translation>
+    </message>
+    <message>
+        <source>Personal access token</source>
+        <comment>integrationOptions.personalToken</comment>
+        <translation>Persönliches Zugriffstoken</translation>
+    </message>
+    <message>
+        <source>Phone number</source>
+        <comment>integrationOptions.phoneNumber</comment>
+        <translation>Telefonnummer</translation>
+    </message>
+    <message>
+        <source>Text above the message</source>
+        <comment>integrationOptions.pretext</comment>
+        <translation>Text über der Nachricht</translation>
+    </message>
+    <message>
+        <source>Project key</source>
+        <comment>integrationOptions.project</comment>
+        <translation>Projektschlüssel</translation>
+    </message>
+    <message>
+        <source>Text of push notifications</source>
+        <comment>integrationOptions.pushText</comment>
+        <translation>Text von Push-Mitteilungen</translation>
+    </message>
+    <message>
+        <source>With 0, a broker does not report a forbidden topic.</source>
+        <comment>integrationOptions.qosHelp</comment>
+        <translation>Bei 0 meldet ein Broker ein verbotenes Topic nicht.</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <comment>integrationOptions.region</comment>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>If empty, that of the ARN.</source>
+        <comment>integrationOptions.regionHelp</comment>
+        <translation>Wenn leer, die des ARN.</translation>
+    </message>
+    <message>
+        <source>Transition to reopen</source>
+        <comment>integrationOptions.reopenTransition</comment>
+        <translation>Übergang zum Wiedereröffnen</translation>
+    </message>
+    <message>
+        <source>Reopen only within</source>
+        <comment>integrationOptions.reopenWithin</comment>
+        <translation>Nur wiedereröffnen innerhalb von</translation>
+    </message>
+    <message>
+        <source>Post updates in the thread of the first message</source>
+        <comment>integrationOptions.replyInThread</comment>
+        <translation>Änderungen im Thread der ersten Nachricht senden</translation>
+    </message>
+    <message>
+        <source>Request an acknowledgement</source>
+        <comment>integrationOptions.requestAck</comment>
+        <translation>Bestätigung anfordern</translation>
+    </message>
+    <message>
+        <source>Transition when resolved</source>
+        <comment>integrationOptions.resolveTransition</comment>
+        <translation>Übergang bei Entwarnung</translation>
+    </message>
+    <message>
+        <source>Retain the message</source>
+        <comment>integrationOptions.retain</comment>
+        <translation>Nachricht aufbewahren</translation>
+    </message>
+    <message>
+        <source>Room ID</source>
+        <comment>integrationOptions.roomId</comment>
+        <translation>Raum-ID</translation>
+    </message>
+    <message>
+        <source>Secret key</source>
+        <comment>integrationOptions.secretKey</comment>
+        <translation>Geheimer Schlüssel</translation>
+    </message>
+    <message>
+        <source>Show fields side by side</source>
+        <comment>integrationOptions.shortFields</comment>
+        <translation>Felder nebeneinander anzeigen</translation>
+    </message>
+    <message>
+        <source>Text in the sidebar</source>
+        <comment>integrationOptions.sidebarText</comment>
+        <translation>Text in der Seitenleiste</translation>
+    </message>
+    <message>
+        <source>Set either this, a target ARN or a phone number.</source>
+        <comment>integrationOptions.snsTargetHelp</comment>
+        <translation>Geben Sie entweder dies, einen Ziel-ARN oder eine Telefonnummer an.</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <comment>integrationOptions.tags</comment>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Target ARN</source>
+        <comment>integrationOptions.targetArn</comment>
+        <translation>Ziel-ARN</translation>
+    </message>
+    <message>
+        <source>Thumbnail URL</source>
+        <comment>integrationOptions.thumbnailUrl</comment>
+        <translation>URL des Vorschaubilds</translation>
+    </message>
+    <message>
+        <source>Title link</source>
+        <comment>integrationOptions.titleLink</comment>
+        <translation>Link des Titels</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <comment>integrationOptions.topic</comment>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Topic ARN</source>
+        <comment>integrationOptions.topicArn</comment>
+        <translation>Topic-ARN</translation>
+    </message>
+    <message>
+        <source>Update the description</source>
+        <comment>integrationOptions.updateDescription</comment>
+        <translation>Beschreibung aktualisieren</translation>
+    </message>
+    <message>
+        <source>Update the summary</source>
+        <comment>integrationOptions.updateSummary</comment>
+        <translation>Zusammenfassung aktualisieren</translation>
+    </message>
+    <message>
+        <source>User ID</source>
+        <comment>integrationOptions.userId</comment>
+        <translation>Benutzer-ID</translation>
+    </message>
+    <message>
+        <source>For a group robot. An application needs the next three settings instead.</source>
+        <comment>integrationOptions.weComUrlHelp</comment>
+        <translation>Für einen Gruppenroboter. Eine Anwendung braucht stattdessen die nächsten drei Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Never reopen with the resolution</source>
+        <comment>integrationOptions.wontFix</comment>
+        <translation>Nie wiedereröffnen bei der Lösung</translation>
+    </message>
+    <message>
+        <source>Creates, updates and resolves issues in Jira</source>
+        <comment>integrationTypes.jira</comment>
+        <translation>Erstellt, aktualisiert und schließt Vorgänge in Jira</translation>
+    </message>
+    <message>
+        <source>Sends notifications to %1</source>
+        <comment>integrationTypes.sendsTo</comment>
+        <translation>Sendet Benachrichtigungen an %1</translation>
+    </message>
+    <message>
+        <source>the broker closed the connection without a confirmation</source>
+        <comment>integrations.brokerClosed</comment>
+        <translation>der Broker hat die Verbindung ohne Bestätigung geschlossen</translation>
+    </message>
+    <message>
+        <source>there is no open issue to resolve</source>
+        <comment>integrations.noOpenIssue</comment>
+        <translation>es gibt keinen offenen Vorgang, der zu schließen wäre</translation>
+    </message>
+    <message>
+        <source>the issue %1 has no transition &quot;%2&quot;, only: %3</source>
+        <comment>integrations.noTransition</comment>
+        <translation>der Vorgang %1 hat keinen Übergang „%2“, nur: %3</translation>
+    </message>
+    <message>
+        <source>expected a list or an object in JSON</source>
+        <comment>integrations.notStructure</comment>
+        <translation>erwartet wird eine Liste oder ein Objekt in JSON</translation>
+    </message>
+    <message>
+        <source>expected static keys; roles, profiles and the node&apos;s own identity are not supported</source>
+        <comment>integrations.snsNeedsKeys</comment>
+        <translation>erwartet werden feste Schlüssel; Rollen, Profile und die eigene Identität des Knotens werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>these recipients were not reached: %1</source>
+        <comment>integrations.unknownRecipients</comment>
+        <translation>diese Empfänger wurden nicht erreicht: %1</translation>
+    </message>
+    <message>
+        <source>notifications of type &quot;%1&quot; are sent once these nodes are upgraded: %2</source>
+        <comment>notifications.awaitsUpgrade</comment>
+        <translation>Benachrichtigungen vom Typ „%1“ werden gesendet, sobald diese Knoten aktualisiert sind: %2</translation>
+    </message>
+    <message>
+        <source>A sign-in provider sets this user&apos;s organisations. The next sign-in removes this membership unless the provider&apos;s mapping grants it.</source>
+        <comment>orgs.membershipIsSynced</comment>
+        <translation>Ein Anmeldeanbieter legt die Organisationen dieses Benutzers fest. Die nächste Anmeldung entfernt diese Mitgliedschaft, sofern die Zuordnung des Anbieters sie nicht gewährt.</translation>
+    </message>
+    <message>
+        <source>Give &quot;%1&quot; a real address, or choose another contact point.</source>
+        <comment>placeholder.advice</comment>
+        <translation>Geben Sie „%1“ eine echte Adresse, oder wählen Sie einen anderen Kontaktpunkt.</translation>
+    </message>
+    <message>
+        <source>A policy of organisation %1 leads to the placeholder address, which notifies nobody.</source>
+        <comment>placeholder.policy</comment>
+        <translation>Eine Richtlinie der Organisation %1 führt zur Platzhalteradresse, die niemanden benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>An import into organisation %1 renamed Grafana&apos;s &quot;%2&quot; to &quot;%3&quot;. Files and tools that use the old name notify nobody.</source>
+        <comment>placeholder.renamed</comment>
+        <translation>Ein Import in die Organisation %1 hat Grafanas „%2“ in „%3“ umbenannt. Dateien und Werkzeuge mit dem alten Namen benachrichtigen niemanden.</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot; and give it the settings of &quot;%2&quot;.</source>
+        <comment>placeholder.renamedAdvice</comment>
+        <translation>Bearbeiten Sie „%1“ und übernehmen Sie die Einstellungen von „%2“.</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; of organisation %2 leads to the placeholder address, which notifies nobody.</source>
+        <comment>placeholder.rule</comment>
+        <translation>Die Regel „%1“ der Organisation %2 führt zur Platzhalteradresse, die niemanden benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>this key has no effect, so the policy matches every alert</source>
+        <comment>provisioning.matchesEverything</comment>
+        <translation>dieser Schlüssel ist wirkungslos, deshalb passt die Richtlinie auf jeden Alarm</translation>
+    </message>
+    <message>
+        <source>the name &quot;%1&quot; has no effect, because files set only the default tree; a policy without a name takes precedence</source>
+        <comment>provisioning.namedPolicy</comment>
+        <translation>der Name „%1“ ist wirkungslos, weil Dateien nur den Standardbaum festlegen; eine Richtlinie ohne Namen hat Vorrang</translation>
+    </message>
+    <message>
+        <source>the %1 integration cannot send: %2</source>
+        <comment>routing.cannotSend</comment>
+        <translation>die Integration %1 kann nicht senden: %2</translation>
+    </message>
+    <message>
+        <source>name of a policy tree: expected lower-case letters, digits and inner - or ., other than &quot;default&quot;, got &quot;%1&quot;</source>
+        <comment>routing.invalidTreeName</comment>
+        <translation>Name eines Richtlinienbaums: erwartet werden Kleinbuchstaben, Ziffern und innen - oder ., außer „default“, erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>policy tree &quot;%1&quot;</source>
+        <comment>routing.namedTree</comment>
+        <translation>Richtlinienbaum „%1“</translation>
+    </message>
+    <message>
+        <source>the proxy is not used until an administrator saves this contact point</source>
+        <comment>routing.proxyNotApproved</comment>
+        <translation>der Proxy wird erst verwendet, wenn ein Administrator diesen Kontaktpunkt speichert</translation>
+    </message>
+    <message>
+        <source>expected a token, because a webhook cannot reply to its messages</source>
+        <comment>routing.threadNeedsToken</comment>
+        <translation>erwartet wird ein Token, weil ein Webhook nicht auf seine Nachrichten antworten kann</translation>
+    </message>
+    <message>
+        <source>the policy tree &quot;%1&quot; already exists</source>
+        <comment>routing.treeExists</comment>
+        <translation>der Richtlinienbaum „%1“ existiert bereits</translation>
+    </message>
+    <message>
+        <source>there is no policy tree &quot;%1&quot;</source>
+        <comment>routing.treeNotFound</comment>
+        <translation>es gibt keinen Richtlinienbaum „%1“</translation>
+    </message>
+    <message>
+        <source>named policy trees can be created once these nodes are upgraded: %1</source>
+        <comment>routing.treesAwaitUpgrade</comment>
+        <translation>benannte Richtlinienbäume lassen sich anlegen, sobald diese Knoten aktualisiert sind: %1</translation>
+    </message>
+    <message>
+        <source>expected either policy or receiver, got both</source>
+        <comment>rules.policyAndReceiver</comment>
+        <translation>erwartet wird entweder policy oder receiver, erhalten: beides</translation>
+    </message>
+    <message>
+        <source>%1; did you mean %2?</source>
+        <comment>yaml.didYouMean</comment>
+        <translation>%1; ist %2 gemeint?</translation>
+    </message>
+    <message>
+        <source>this key is written twice, and only one value is used</source>
+        <comment>yaml.repeatedKey</comment>
+        <translation>dieser Schlüssel steht doppelt, und nur ein Wert wird verwendet</translation>
+    </message>
+    <message>
+        <source>this key is unknown and has no effect</source>
+        <comment>yaml.unknownKey</comment>
+        <translation>dieser Schlüssel ist unbekannt und wirkungslos</translation>
+    </message>
+    <message>
+        <source>%1 (line %2)</source>
+        <comment>yaml.withLine</comment>
+        <translation>%1 (Zeile %2)</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35276,6 +35864,14 @@ Browser: %3</translation>
         <source>%1 is required.</source>
         <translation>%1 ist erforderlich.</translation>
     </message>
+    <message>
+        <source>Policy tree</source>
+        <translation>Richtlinienbaum</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>Standardrichtlinie</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NodeCharts</name>
@@ -36276,6 +36872,14 @@ Browser: %3</translation>
     <message>
         <source>The policy tree has changed in the meantime, so nothing was deleted.</source>
         <translation>Der Richtlinienbaum wurde inzwischen geändert, daher wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>New policy tree</source>
+        <translation>Neuer Richtlinienbaum</translation>
+    </message>
+    <message>
+        <source>New tree</source>
+        <translation>Neuer Baum</translation>
     </message>
 </context>
 <context>

@@ -14079,6 +14079,86 @@
         <source>Colour code</source>
         <translation>颜色代码</translation>
     </message>
+    <message id="browse.noneAtTop">
+        <source>Nothing at the top level</source>
+        <translation>顶层没有内容</translation>
+    </message>
+    <message id="browse.noneAtTopDo">
+        <source>What is shared with you is in subfolders. Choose one in the folder tree, or search.</source>
+        <translation>与您共享的内容位于子文件夹中。请在文件夹树中选择，或进行搜索。</translation>
+    </message>
+    <message id="alerting.treeNameHelp">
+        <source>Lower-case letters, digits and hyphens. Rules choose the tree by this name.</source>
+        <translation>小写字母、数字和连字符。规则通过此名称选择策略树。</translation>
+    </message>
+    <message id="alerting.treeRules">
+        <source>Rules that choose it</source>
+        <translation>选择此树的规则</translation>
+    </message>
+    <message id="alerting.exampleAlert">
+        <source>Example alert</source>
+        <translation>示例告警</translation>
+    </message>
+    <message id="alerting.newTree">
+        <source>New policy tree</source>
+        <translation>新建策略树</translation>
+    </message>
+    <message id="alerting.treeNamed">
+        <source>Policy tree %1</source>
+        <translation>策略树 %1</translation>
+    </message>
+    <message id="alerting.midnightWithDates">
+        <source>A range over midnight works only with weekdays, such as monday:friday. With days, months or years, end it at 24:00 and add an interval for the next day.</source>
+        <translation>跨午夜的时段只能与星期（如 monday:friday）一起使用。使用日、月或年时，请在 24:00 结束，并为次日添加一个时段。</translation>
+    </message>
+    <message id="alerting.silenceStart">
+        <source>Start (%1)</source>
+        <translation>开始时间（%1）</translation>
+    </message>
+    <message id="alerting.silenceStartHint">
+        <source>Now, or a time such as %1</source>
+        <translation>现在，或如 %1 的时间</translation>
+    </message>
+    <message id="alerting.silenceStartExpected">
+        <source>Expected a future time such as 2030-01-31 22:00 or now+2h.</source>
+        <translation>应为将来的时间，如 2030-01-31 22:00 或 now+2h。</translation>
+    </message>
+    <message id="alerting.unreadableMatcher">
+        <source>The matcher “%1” cannot be read. Expected a form such as team=core.</source>
+        <translation>无法解析匹配器“%1”。应为 team=core 这样的形式。</translation>
+    </message>
+    <message id="alerting.exportFile">
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message id="alerting.exportAs">
+        <source>Provisioning file (%1)</source>
+        <translation>预配文件（%1）</translation>
+    </message>
+    <message id="alerting.policyTree">
+        <source>Policy tree</source>
+        <translation>策略树</translation>
+    </message>
+    <message id="alerting.oauthSettings">
+        <source>OAuth2</source>
+        <translation>OAuth2 认证</translation>
+    </message>
+    <message id="alerting.proxySettings">
+        <source>Proxy and redirects</source>
+        <translation>代理和重定向</translation>
+    </message>
+    <message id="alerting.tlsSettings">
+        <source>TLS certificates</source>
+        <translation>TLS 证书</translation>
+    </message>
+    <message id="alerting.signatureSettings">
+        <source>Signature</source>
+        <translation>签名</translation>
+    </message>
+    <message id="alerting.useTemplate">
+        <source>Use a template</source>
+        <translation>使用模板</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -17547,6 +17627,10 @@ IP 地址：%2
         <source>Active timings</source>
         <translation>生效时段</translation>
     </message>
+    <message>
+        <source>Name of the tree</source>
+        <translation>策略树名称</translation>
+    </message>
 </context>
 <context>
     <name>ProfileRows</name>
@@ -18017,6 +18101,10 @@ IP 地址：%2
     <message>
         <source>Changes: %1.</source>
         <translation>更改：%1。</translation>
+    </message>
+    <message>
+        <source>Policy tree %1</source>
+        <translation>策略树 %1</translation>
     </message>
 </context>
 <context>
@@ -29738,6 +29826,506 @@ IP 地址：%2
         <comment>ruleProposal.queryFailed</comment>
         <translation>面板的某个查询失败，因此规则可能缺少覆盖、字段选择和正确的百分比。</translation>
     </message>
+    <message>
+        <source>a region such as eu-central-1</source>
+        <comment>expected.awsRegion</comment>
+        <translation>区域，例如 eu-central-1</translation>
+    </message>
+    <message>
+        <source>a URL that starts with tcp:// or ssl://</source>
+        <comment>expected.brokerUrl</comment>
+        <translation>以 tcp:// 或 ssl:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>a topic without + and #</source>
+        <comment>expected.mqttTopic</comment>
+        <translation>不含 + 和 # 的主题</translation>
+    </message>
+    <message>
+        <source>8 characters that start with *</source>
+        <comment>expected.threemaGateway</comment>
+        <translation>以 * 开头的 8 个字符</translation>
+    </message>
+    <message>
+        <source>8 characters</source>
+        <comment>expected.threemaId</comment>
+        <translation>8 个字符</translation>
+    </message>
+    <message>
+        <source>there is no policy tree &quot;%1&quot;: the default tree applies until you import or create it</source>
+        <comment>import.treeMissing</comment>
+        <translation>不存在策略树“%1”：导入或创建之前使用默认策略树</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <comment>integrationOptions.accessKey</comment>
+        <translation>访问密钥</translation>
+    </message>
+    <message>
+        <source>Agent ID</source>
+        <comment>integrationOptions.agentId</comment>
+        <translation>应用 ID</translation>
+    </message>
+    <message>
+        <source>API secret</source>
+        <comment>integrationOptions.apiSecret</comment>
+        <translation>API 机密</translation>
+    </message>
+    <message>
+        <source>API version</source>
+        <comment>integrationOptions.apiVersion</comment>
+        <translation>API 版本</translation>
+    </message>
+    <message>
+        <source>Attachments</source>
+        <comment>integrationOptions.attachments</comment>
+        <translation>附件</translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <comment>integrationOptions.attributes</comment>
+        <translation>属性</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <comment>integrationOptions.author</comment>
+        <translation>作者</translation>
+    </message>
+    <message>
+        <source>Author icon</source>
+        <comment>integrationOptions.authorIcon</comment>
+        <translation>作者图标</translation>
+    </message>
+    <message>
+        <source>Author link</source>
+        <comment>integrationOptions.authorLink</comment>
+        <translation>作者链接</translation>
+    </message>
+    <message>
+        <source>Broker URL</source>
+        <comment>integrationOptions.brokerUrl</comment>
+        <translation>代理 URL</translation>
+    </message>
+    <message>
+        <source>Buttons</source>
+        <comment>integrationOptions.buttons</comment>
+        <translation>按钮</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <comment>integrationOptions.channel</comment>
+        <translation>频道</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>integrationOptions.check</comment>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <comment>integrationOptions.clientId</comment>
+        <translation>客户端 ID</translation>
+    </message>
+    <message>
+        <source>If set, notifications are sent one at a time.</source>
+        <comment>integrationOptions.clientIdHelp</comment>
+        <translation>设置后，通知将逐条发送。</translation>
+    </message>
+    <message>
+        <source>Cluster ID (v3)</source>
+        <comment>integrationOptions.clusterId</comment>
+        <translation>集群 ID (v3)</translation>
+    </message>
+    <message>
+        <source>Company ID</source>
+        <comment>integrationOptions.corporationId</comment>
+        <translation>企业 ID</translation>
+    </message>
+    <message>
+        <source>Departments</source>
+        <comment>integrationOptions.departments</comment>
+        <translation>部门</translation>
+    </message>
+    <message>
+        <source>Edition</source>
+        <comment>integrationOptions.edition</comment>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Entity</source>
+        <comment>integrationOptions.entity</comment>
+        <translation>实体</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <comment>integrationOptions.fields</comment>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Footer</source>
+        <comment>integrationOptions.footer</comment>
+        <translation>页脚</translation>
+    </message>
+    <message>
+        <source>Footer icon</source>
+        <comment>integrationOptions.footerIcon</comment>
+        <translation>页脚图标</translation>
+    </message>
+    <message>
+        <source>Gateway ID</source>
+        <comment>integrationOptions.gatewayId</comment>
+        <translation>网关 ID</translation>
+    </message>
+    <message>
+        <source>Handler</source>
+        <comment>integrationOptions.handler</comment>
+        <translation>处理程序</translation>
+    </message>
+    <message>
+        <source>Image URL</source>
+        <comment>integrationOptions.imageUrl</comment>
+        <translation>图片 URL</translation>
+    </message>
+    <message>
+        <source>Issue type</source>
+        <comment>integrationOptions.issueType</comment>
+        <translation>事务类型</translation>
+    </message>
+    <message>
+        <source>Password or API token</source>
+        <comment>integrationOptions.jiraPassword</comment>
+        <translation>密码或 API 令牌</translation>
+    </message>
+    <message>
+        <source>JSON with templates, for example %1</source>
+        <comment>integrationOptions.jsonExample</comment>
+        <translation>可含模板的 JSON，例如 %1</translation>
+    </message>
+    <message>
+        <source>Custom field for the incident key</source>
+        <comment>integrationOptions.keyField</comment>
+        <translation>事件键的自定义字段</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <comment>integrationOptions.labels</comment>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Metadata</source>
+        <comment>integrationOptions.metadata</comment>
+        <translation>元数据</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <comment>integrationOptions.namespace</comment>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Repeat urgent notifications</source>
+        <comment>integrationOptions.persistent</comment>
+        <translation>重复发送紧急通知</translation>
+    </message>
+    <message>
+        <source>Personal access token</source>
+        <comment>integrationOptions.personalToken</comment>
+        <translation>个人访问令牌</translation>
+    </message>
+    <message>
+        <source>Phone number</source>
+        <comment>integrationOptions.phoneNumber</comment>
+        <translation>电话号码</translation>
+    </message>
+    <message>
+        <source>Text above the message</source>
+        <comment>integrationOptions.pretext</comment>
+        <translation>消息上方的文本</translation>
+    </message>
+    <message>
+        <source>Project key</source>
+        <comment>integrationOptions.project</comment>
+        <translation>项目键</translation>
+    </message>
+    <message>
+        <source>Text of push notifications</source>
+        <comment>integrationOptions.pushText</comment>
+        <translation>推送通知的文本</translation>
+    </message>
+    <message>
+        <source>With 0, a broker does not report a forbidden topic.</source>
+        <comment>integrationOptions.qosHelp</comment>
+        <translation>为 0 时，代理不会报告被禁止的主题。</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <comment>integrationOptions.region</comment>
+        <translation>区域</translation>
+    </message>
+    <message>
+        <source>If empty, that of the ARN.</source>
+        <comment>integrationOptions.regionHelp</comment>
+        <translation>留空则使用 ARN 中的区域。</translation>
+    </message>
+    <message>
+        <source>Transition to reopen</source>
+        <comment>integrationOptions.reopenTransition</comment>
+        <translation>重新打开的转换</translation>
+    </message>
+    <message>
+        <source>Reopen only within</source>
+        <comment>integrationOptions.reopenWithin</comment>
+        <translation>仅在此时长内重新打开</translation>
+    </message>
+    <message>
+        <source>Post updates in the thread of the first message</source>
+        <comment>integrationOptions.replyInThread</comment>
+        <translation>在首条消息的话题中发布更新</translation>
+    </message>
+    <message>
+        <source>Request an acknowledgement</source>
+        <comment>integrationOptions.requestAck</comment>
+        <translation>请求确认</translation>
+    </message>
+    <message>
+        <source>Transition when resolved</source>
+        <comment>integrationOptions.resolveTransition</comment>
+        <translation>恢复时的转换</translation>
+    </message>
+    <message>
+        <source>Retain the message</source>
+        <comment>integrationOptions.retain</comment>
+        <translation>保留消息</translation>
+    </message>
+    <message>
+        <source>Room ID</source>
+        <comment>integrationOptions.roomId</comment>
+        <translation>房间 ID</translation>
+    </message>
+    <message>
+        <source>Secret key</source>
+        <comment>integrationOptions.secretKey</comment>
+        <translation>私有密钥</translation>
+    </message>
+    <message>
+        <source>Show fields side by side</source>
+        <comment>integrationOptions.shortFields</comment>
+        <translation>并排显示字段</translation>
+    </message>
+    <message>
+        <source>Text in the sidebar</source>
+        <comment>integrationOptions.sidebarText</comment>
+        <translation>侧边栏文本</translation>
+    </message>
+    <message>
+        <source>Set either this, a target ARN or a phone number.</source>
+        <comment>integrationOptions.snsTargetHelp</comment>
+        <translation>请设置此项、目标 ARN 或电话号码之一。</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <comment>integrationOptions.tags</comment>
+        <translation>标记</translation>
+    </message>
+    <message>
+        <source>Target ARN</source>
+        <comment>integrationOptions.targetArn</comment>
+        <translation>目标 ARN</translation>
+    </message>
+    <message>
+        <source>Thumbnail URL</source>
+        <comment>integrationOptions.thumbnailUrl</comment>
+        <translation>缩略图 URL</translation>
+    </message>
+    <message>
+        <source>Title link</source>
+        <comment>integrationOptions.titleLink</comment>
+        <translation>标题链接</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <comment>integrationOptions.topic</comment>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Topic ARN</source>
+        <comment>integrationOptions.topicArn</comment>
+        <translation>主题 ARN</translation>
+    </message>
+    <message>
+        <source>Update the description</source>
+        <comment>integrationOptions.updateDescription</comment>
+        <translation>更新描述</translation>
+    </message>
+    <message>
+        <source>Update the summary</source>
+        <comment>integrationOptions.updateSummary</comment>
+        <translation>更新摘要</translation>
+    </message>
+    <message>
+        <source>User ID</source>
+        <comment>integrationOptions.userId</comment>
+        <translation>用户 ID</translation>
+    </message>
+    <message>
+        <source>For a group robot. An application needs the next three settings instead.</source>
+        <comment>integrationOptions.weComUrlHelp</comment>
+        <translation>用于群机器人。应用则需要接下来的三项设置。</translation>
+    </message>
+    <message>
+        <source>Never reopen with the resolution</source>
+        <comment>integrationOptions.wontFix</comment>
+        <translation>此解决结果不重新打开</translation>
+    </message>
+    <message>
+        <source>Creates, updates and resolves issues in Jira</source>
+        <comment>integrationTypes.jira</comment>
+        <translation>在 Jira 中创建、更新和解决事务</translation>
+    </message>
+    <message>
+        <source>Sends notifications to %1</source>
+        <comment>integrationTypes.sendsTo</comment>
+        <translation>向 %1 发送通知</translation>
+    </message>
+    <message>
+        <source>the broker closed the connection without a confirmation</source>
+        <comment>integrations.brokerClosed</comment>
+        <translation>代理未确认即关闭了连接</translation>
+    </message>
+    <message>
+        <source>there is no open issue to resolve</source>
+        <comment>integrations.noOpenIssue</comment>
+        <translation>没有需要解决的未关闭事务</translation>
+    </message>
+    <message>
+        <source>the issue %1 has no transition &quot;%2&quot;, only: %3</source>
+        <comment>integrations.noTransition</comment>
+        <translation>事务 %1 没有转换“%2”，只有：%3</translation>
+    </message>
+    <message>
+        <source>expected a list or an object in JSON</source>
+        <comment>integrations.notStructure</comment>
+        <translation>应为 JSON 列表或对象</translation>
+    </message>
+    <message>
+        <source>expected static keys; roles, profiles and the node&apos;s own identity are not supported</source>
+        <comment>integrations.snsNeedsKeys</comment>
+        <translation>应为静态密钥；不支持角色、配置文件和节点自身的身份</translation>
+    </message>
+    <message>
+        <source>these recipients were not reached: %1</source>
+        <comment>integrations.unknownRecipients</comment>
+        <translation>未送达以下收件人：%1</translation>
+    </message>
+    <message>
+        <source>notifications of type &quot;%1&quot; are sent once these nodes are upgraded: %2</source>
+        <comment>notifications.awaitsUpgrade</comment>
+        <translation>升级以下节点后才会发送“%1”类型的通知：%2</translation>
+    </message>
+    <message>
+        <source>A sign-in provider sets this user&apos;s organisations. The next sign-in removes this membership unless the provider&apos;s mapping grants it.</source>
+        <comment>orgs.membershipIsSynced</comment>
+        <translation>此用户的组织由登录提供方设置。除非提供方的映射授予此成员资格，否则下次登录时会将其移除。</translation>
+    </message>
+    <message>
+        <source>Give &quot;%1&quot; a real address, or choose another contact point.</source>
+        <comment>placeholder.advice</comment>
+        <translation>请为“%1”设置真实地址，或选择其他联络点。</translation>
+    </message>
+    <message>
+        <source>A policy of organisation %1 leads to the placeholder address, which notifies nobody.</source>
+        <comment>placeholder.policy</comment>
+        <translation>组织 %1 的某条策略指向占位地址，不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>An import into organisation %1 renamed Grafana&apos;s &quot;%2&quot; to &quot;%3&quot;. Files and tools that use the old name notify nobody.</source>
+        <comment>placeholder.renamed</comment>
+        <translation>导入到组织 %1 时，Grafana 的“%2”被重命名为“%3”。使用旧名称的文件和工具不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot; and give it the settings of &quot;%2&quot;.</source>
+        <comment>placeholder.renamedAdvice</comment>
+        <translation>请编辑“%1”，填入“%2”的设置。</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; of organisation %2 leads to the placeholder address, which notifies nobody.</source>
+        <comment>placeholder.rule</comment>
+        <translation>组织 %2 的规则“%1”指向占位地址，不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>this key has no effect, so the policy matches every alert</source>
+        <comment>provisioning.matchesEverything</comment>
+        <translation>此键不起作用，因此该策略匹配所有告警</translation>
+    </message>
+    <message>
+        <source>the name &quot;%1&quot; has no effect, because files set only the default tree; a policy without a name takes precedence</source>
+        <comment>provisioning.namedPolicy</comment>
+        <translation>名称“%1”不起作用，因为文件只设置默认策略树；没有名称的策略优先</translation>
+    </message>
+    <message>
+        <source>the %1 integration cannot send: %2</source>
+        <comment>routing.cannotSend</comment>
+        <translation>%1 集成无法发送：%2</translation>
+    </message>
+    <message>
+        <source>name of a policy tree: expected lower-case letters, digits and inner - or ., other than &quot;default&quot;, got &quot;%1&quot;</source>
+        <comment>routing.invalidTreeName</comment>
+        <translation>策略树名称：应为小写字母、数字及中间的 - 或 .，且不能是“default”，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>policy tree &quot;%1&quot;</source>
+        <comment>routing.namedTree</comment>
+        <translation>策略树“%1”</translation>
+    </message>
+    <message>
+        <source>the proxy is not used until an administrator saves this contact point</source>
+        <comment>routing.proxyNotApproved</comment>
+        <translation>管理员保存此联络点后才会使用代理</translation>
+    </message>
+    <message>
+        <source>expected a token, because a webhook cannot reply to its messages</source>
+        <comment>routing.threadNeedsToken</comment>
+        <translation>需要令牌，因为 Webhook 无法回复自己的消息</translation>
+    </message>
+    <message>
+        <source>the policy tree &quot;%1&quot; already exists</source>
+        <comment>routing.treeExists</comment>
+        <translation>策略树“%1”已存在</translation>
+    </message>
+    <message>
+        <source>there is no policy tree &quot;%1&quot;</source>
+        <comment>routing.treeNotFound</comment>
+        <translation>不存在策略树“%1”</translation>
+    </message>
+    <message>
+        <source>named policy trees can be created once these nodes are upgraded: %1</source>
+        <comment>routing.treesAwaitUpgrade</comment>
+        <translation>升级以下节点后才能创建命名策略树：%1</translation>
+    </message>
+    <message>
+        <source>expected either policy or receiver, got both</source>
+        <comment>rules.policyAndReceiver</comment>
+        <translation>应为 policy 或 receiver 之一，实际两者都有</translation>
+    </message>
+    <message>
+        <source>%1; did you mean %2?</source>
+        <comment>yaml.didYouMean</comment>
+        <translation>%1；是否指 %2？</translation>
+    </message>
+    <message>
+        <source>this key is written twice, and only one value is used</source>
+        <comment>yaml.repeatedKey</comment>
+        <translation>此键出现了两次，只使用其中一个值</translation>
+    </message>
+    <message>
+        <source>this key is unknown and has no effect</source>
+        <comment>yaml.unknownKey</comment>
+        <translation>此键未知，不起作用</translation>
+    </message>
+    <message>
+        <source>%1 (line %2)</source>
+        <comment>yaml.withLine</comment>
+        <translation>%1（第 %2 行）</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35215,6 +35803,14 @@ IP 地址：%2
         <source>%1 is required.</source>
         <translation>%1为必填项。</translation>
     </message>
+    <message>
+        <source>Policy tree</source>
+        <translation>策略树</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>默认策略</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NodeCharts</name>
@@ -36215,6 +36811,14 @@ IP 地址：%2
     <message>
         <source>The policy tree has changed in the meantime, so nothing was deleted.</source>
         <translation>策略树已被更改，因此未删除任何内容。</translation>
+    </message>
+    <message>
+        <source>New policy tree</source>
+        <translation>新建策略树</translation>
+    </message>
+    <message>
+        <source>New tree</source>
+        <translation>新建树</translation>
     </message>
 </context>
 <context>

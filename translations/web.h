@@ -339,3 +339,7 @@ qtTrId("palette.panels");
 qtTrId("browse.panelTitles");
 //% "The panel uses the time zone %1, and Explore %2. Dates in the query and daily steps can differ."
 qtTrId("explore.otherZone");
+//% "Nothing at the top level"
+qtTrId("browse.noneAtTop");
+//% "What is shared with you is in subfolders. Choose one in the folder tree, or search."
+qtTrId("browse.noneAtTopDo");

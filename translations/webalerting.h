@@ -1351,3 +1351,37 @@ qtTrId("alerting.ungrouped");
 qtTrId("alerting.unknownAlertmanager");
 //% "The panel has no red threshold, so enter the value at which the rule fires."
 qtTrId("alerting.noRedStep");
+//% "Lower-case letters, digits and hyphens. Rules choose the tree by this name."
+qtTrId("alerting.treeNameHelp");
+//% "Rules that choose it"
+qtTrId("alerting.treeRules");
+//% "Example alert"
+qtTrId("alerting.exampleAlert");
+//% "New policy tree"
+qtTrId("alerting.newTree");
+//% "Policy tree %1"
+qtTrId("alerting.treeNamed");
+//% "A range over midnight works only with weekdays, such as monday:friday. With days, months or years, end it at 24:00 and add an interval for the next day."
+qtTrId("alerting.midnightWithDates");
+//% "Start (%1)"
+qtTrId("alerting.silenceStart");
+//% "Now, or a time such as %1"
+qtTrId("alerting.silenceStartHint");
+//% "Expected a future time such as 2030-01-31 22:00 or now+2h."
+qtTrId("alerting.silenceStartExpected");
+//% "The matcher “%1” cannot be read. Expected a form such as team=core."
+qtTrId("alerting.unreadableMatcher");
+//% "Export"
+qtTrId("alerting.exportFile");
+//% "Provisioning file (%1)"
+qtTrId("alerting.exportAs");
+//% "OAuth2"
+qtTrId("alerting.oauthSettings");
+//% "Proxy and redirects"
+qtTrId("alerting.proxySettings");
+//% "TLS certificates"
+qtTrId("alerting.tlsSettings");
+//% "Signature"
+qtTrId("alerting.signatureSettings");
+//% "Use a template"
+qtTrId("alerting.useTemplate");

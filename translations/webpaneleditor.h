@@ -1584,3 +1584,5 @@ qtTrId("query.isCounter");
 qtTrId("query.showRate");
 //% "Colour code"
 qtTrId("option.colourCode");
+//% "Policy tree"
+qtTrId("alerting.policyTree");

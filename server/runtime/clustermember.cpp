@@ -7,13 +7,13 @@
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
 #include "platform/cluster/clusterwatch.h"
+#include "platform/cluster/featurelevel.h"
 #include "platform/cluster/nodesettings.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/periodicjobs.h"
 #include "runtime/publishedsettings.h"
-#include "platform/cluster/featurelevel.h"
 
 #include <QLoggingCategory>
 

@@ -69,8 +69,6 @@ Result<std::unique_ptr<Database>> setUpNewDatabase(NodeBase &node, const NodeOpt
     auto database = TRY(openForDbMigration(options.database, options.database.statementTimeout));
     if (const auto migrated = migrate(*database, clusterMigration(options.instanceName, {})); !migrated)
         return tl::unexpected(explainRefusal(migrated.error(), *database));
-    if (options.database.path != ":memory:"_L1)
-        node.notifyOperator = [](const QString &text) { QTextStream(stderr) << text << '\n'; };
     TRY(UsersNode(node).onSchema(*database));
     SchemaStore schema(*database);
     const SchemaState state = TRY(schema.state());
@@ -114,9 +112,13 @@ Result<void> runOnCommandNode(const NodeOptions &options, OrgId orgId, const Com
     return runCommandInPool(options, orgId, open, work);
 }
 
-Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work)
+Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work, QString &passwordNotice)
 {
-    return runCommandInPool(options, {}, setUpNewDatabase, work);
+    const auto open = [&](NodeBase &node, const NodeOptions &served) {
+        node.notifyOperator = [&](const QString &text) { passwordNotice = text; };
+        return setUpNewDatabase(node, served);
+    };
+    return runCommandInPool(options, {}, open, work);
 }
 
 } // namespace mdash

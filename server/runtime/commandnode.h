@@ -12,6 +12,7 @@ using CommandWork = std::function<Result<void>(WorkerFeatureParts &, Database &)
 [[nodiscard]] Result<void> runOnCommandNode(const NodeOptions &options, OrgId orgId, const CommandWork &work);
 
 /// The same, but first does what the first start of a node does: creates the schema, the main organisation and the administrator.
-[[nodiscard]] Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work);
+/// Sets @p passwordNotice if it has generated a password.
+[[nodiscard]] Result<void> runOnNewCommandNode(const NodeOptions &options, const CommandWork &work, QString &passwordNotice);
 
 } // namespace mdash

@@ -1,7 +1,10 @@
 #include "runtime/confignotices.h"
 
+#include "features/alerting/files/alertrulefiles.h"
+#include "features/alerting/files/notificationfiles.h"
 #include "features/datasources/datasources/settingwarnings.h"
 #include "features/operations/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/unusedfiles.h"
 #include "panels/capabilities.h"
 #include "platform/config/unsupportedsettings.h"
 #include "platform/crypto/truststore.h"
@@ -64,14 +67,30 @@ void addSourceNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, co
     }
 }
 
+UnreadItems itemsReportedTo(ConfigNotices &notices)
+{
+    const auto add = [&notices](const QString &fault) { // without the value, which may be a misplaced secret
+        notices.push_back({ConfigNotice::Level::LostFunction, {}, fault.section(u", got \""_s, 0, 0)});
+    };
+    return UnreadItems({.publish = add, .report = add, .reportFile = add});
+}
+
+void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings)
+{
+    const QString root = settings.path(u"paths"_s, u"provisioning"_s);
+    UnreadItems unread = itemsReportedTo(notices);
+    const auto files = readProvisioningFiles(root + u"/alerting"_s, NotificationFiles::sections() + AlertRuleFiles::sections(),
+                                             settings.environment(), unread, unread.rules());
+    NotificationFiles::check(files, unread);
+    AlertRuleFiles::check(files, unread);
+    std::ranges::for_each(unusedFileWarnings(root, settings.environment(), {u"alerting"_s}), unread.rules().publish);
+}
+
 void addProvisioningNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, const Settings &settings)
 {
     using Level = ConfigNotice::Level;
     const QString root = settings.path(u"paths"_s, u"provisioning"_s);
-    const auto addFault = [&](const QString &fault) { // without the value, which may be a misplaced secret
-        loggedElsewhere.push_back({Level::LostFunction, {}, fault.section(u", got \""_s, 0, 0)});
-    };
-    UnreadItems unread(ProvisioningRules{.report = addFault, .reportFile = addFault}), unreported;
+    UnreadItems unread = itemsReportedTo(loggedElsewhere), unreported;
     static_cast<void>(readDashboardProviders(root, settings.environment(), unread));
     for (const DataSourcesFile &file : readDataSourceFiles(root, settings.environment(), unread)) {
         for (const ProvisionedSource &each : file.sources)
@@ -107,6 +126,7 @@ ConfigNotices configNoticesOf(const Settings &settings)
 {
     ConfigNotices others;
     ConfigNotices notices = startupNoticesOf(settings, others);
+    addAlertingFileNotices(others, settings);
     std::ranges::move(others, std::back_inserter(notices));
     return notices;
 }

@@ -13,6 +13,7 @@
 #include "features/alerting/integrations/clusterreceivertests.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/legacy/legacyalertingfeature.h"
+#include "features/alerting/placeholderfeature.h"
 #include "features/alerting/routing/routingfeature.h"
 #include "features/alerting/shadow/alertshadowfeature.h"
 #include "features/alerting/simulation/simulationfeature.h"
@@ -56,9 +57,9 @@ namespace mdash {
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode,
                ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, IntegrationsNode,
-               EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, AlertDeliveryNode, AlertingMonitorNode, BacktestNode,
-               AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
-               ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode,
+               EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, PlaceholderNode, AlertDeliveryNode, AlertingMonitorNode,
+               BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode,
+               LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode,
                ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode,
                OutageNode, MaintenanceNode>
 {

@@ -13,6 +13,7 @@
 #include "runtime/secretkey.h"
 
 #include <QFile>
+#include <QTextStream>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -109,10 +110,14 @@ Result<void> runDatabaseImport(const NodeOptions &options, const Secret &from, c
     };
     if (target != ImportTarget::New)
         return runOnCommandNode(options, {}, work);
+    QString passwordNotice;
     if (!wanted.applies)
-        return runOnNewCommandNode(withDatabaseInMemory(options), work);
+        return runOnNewCommandNode(withDatabaseInMemory(options), work, passwordNotice);
     TRY(openImportSource(from).and_then([&](const auto &source) { return checkGrafanaDatabase(*source, key, wanted); }));
-    return runOnNewCommandNode(options, work);
+    auto done = runOnNewCommandNode(options, work, passwordNotice);
+    if (!passwordNotice.isEmpty() && !report.tookAdminPassword)
+        QTextStream(stderr) << passwordNotice << '\n';
+    return done;
 }
 
 } // namespace

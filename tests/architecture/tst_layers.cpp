@@ -241,6 +241,23 @@ private Q_SLOTS:
             QVERIFY2(path.contains("/outbox/outbox"_L1) || !textOf(path).contains(write), qPrintable(path + u": use OutboxStore"_s));
     }
 
+    void integrationTypes_areNamedOnlyInTheirOwnFile()
+    {
+        static const QRegularExpression declaration(uR"(\.type = ("[\w-]+"))"_s), comment(u"// .*"_s);
+        const QStringList ordinaryWords{uR"("email")"_s, uR"("teams")"_s};
+        QHash<QString, QString> fileOf;
+        for (const QString &path : sources().filter(u"/integrations/types/"_s)) {
+            if (const QString name = declaration.match(textOf(path)).captured(1); !name.isEmpty() && !ordinaryWords.contains(name))
+                fileOf.insert(name, path);
+        }
+        QVERIFY(fileOf.size() > 20);
+        const QRegularExpression names(fileOf.keys().join(u'|'));
+        for (const QString &path : sources().filter(u"server/"_s)) {
+            for (const QRegularExpressionMatch &match : names.globalMatch(textOf(path).remove(comment)))
+                QCOMPARE(path, fileOf[match.captured()]);
+        }
+    }
+
     void classNames_areGivenOnce()
     {
         static const QRegularExpression definition(u"^(?:class|struct|enum class) (\\w+)(?: final)?(?: :[^;]*)?\\n?\\s*\\{"_s,

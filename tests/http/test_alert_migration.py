@@ -49,7 +49,7 @@ route:
     - {match: {code: 500}, match_re: {team: a|b}, matchers: ['env != "dev"'], continue: yes, mute_time_intervals: [past]}
 receivers:
   - name: ops
-    slack_configs: [{channel: "#ops", pretext: bye}]
+    slack_configs: [{channel: "#ops", fallback: bye}]
     opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/", timeout: 45s}]
     sns_configs: [{topic_arn: topic, http_config: {basic_auth: {password: not-to-be-shown}}}]
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
@@ -127,7 +127,7 @@ def test_an_import_converts_supported_items_and_reports_the_rest(org):
     report = org.import_files(FILES)
     assert counts(report) == COUNTS
     assert set(notes(report)) == {"document 1: groups[0]", "document 1: groups[0].limit", "document 1: groups[0].rules[2]",
-                                  "global.smtp_from", "receivers[0].slack_configs[0].pretext", "receivers[0].sns_configs[0]"}
+                                  "global.smtp_from", "receivers[0].slack_configs[0].fallback", "receivers[0].sns_configs[0]"}
     rules, config = org.everything()
     second = rules["DiskFull (2)"]
     assert (second["title"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
@@ -216,7 +216,8 @@ def test_an_export_can_be_imported(node, org):
 
     org.import_files({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
-    assert list(notes(other.import_files(exports(org))).values()) == ["integrations of type sns are stored, but send no notifications"]
+    [note] = notes(other.import_files(exports(org))).values()
+    assert "sns" in note and "sigv4.access_key" in note
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 
@@ -237,7 +238,7 @@ def test_the_command_imports_a_directory_while_a_node_runs(node, org, tmp_path):
     words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
     assert "would be imported: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
     done = node.run(*words)
-    assert done.returncode == 0 and "sns_configs[0]: integrations of type sns are stored" in done.stdout and len(org.rules()) == 3, (
+    assert done.returncode == 0 and "sigv4.access_key" in done.stdout and len(org.rules()) == 3, (
         done.stderr
     )
     assert "not-to-be-shown" in org.request("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text

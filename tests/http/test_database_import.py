@@ -8,6 +8,7 @@ import sqlite3
 import time
 
 import pytest
+from alertingresources import AlertingResources
 import requests
 
 from conftest import fresh_database, run_sql
@@ -382,15 +383,11 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
     assert reasons(report, "P") == "jsonData.keepCookies is not supported and has no effect"
     assert "type mssql cannot be queried" in reasons(report, "M") and "type tempo cannot be queried" in reasons(report, "T")
-    assert (
-        "payments" in reasons(report, "Cards")
-        and "Alertmanager" in reasons(report, "theirs")
-        and "without an e-mail address" in reasons(report, "operator")
-    )
+    assert "Alertmanager" in reasons(report, "theirs") and "without an e-mail address" in reasons(report, "operator")
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
-    assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["labels"]["policy_tree"] == "payments"
-    tree, _ = api("GET", "/api/v1/provisioning/policies").json()["routes"]
-    assert (tree["receiver"], tree["object_matchers"], tree["group_wait"]) == ("pay", [["policy_tree", "=", "payments"]], "1s")
+    assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["notification_settings"] == {"policy": "payments"}
+    tree = AlertingResources(api, "RoutingTree")("GET", "payments")["spec"]["defaults"]
+    assert (tree["receiver"], tree["group_wait"]) == ("pay", "1s")
 
 
 @pytest.mark.only_on("sqlite")

@@ -199,3 +199,9 @@ def test_groups_are_deleted_with_their_team_or_organisation(node, admin, team):
     assert stored() == 1
     admin("DELETE", f"/api/orgs/{org}")
     assert stored() == 0
+
+
+def test_a_membership_that_the_next_sign_in_removes_is_accepted_with_a_warning(admin, visitor):
+    org = admin("POST", "/api/orgs", {"name": "Not mapped"})["orgId"]
+    [warning] = admin("POST", f"/api/orgs/{org}/users", {"loginOrEmail": visitor.user()["login"], "role": "Viewer"})["warnings"]
+    assert "next sign-in removes" in warning

@@ -83,6 +83,7 @@ def incident(node, services):
     integrations = [services.integration(kind, kind) for kind in SERVICES] + [
         *(services.integration(kind, name) for name, (kind, _) in BUSY.items()),
         *(services.integration("slack", name, editInPlace=True) for name in ("edited", "deleted")),
+        services.integration("slack", "thread", replyInThread=True),
         services.integration("telegram", "markup", message="<b>{{ .Status }}"),
         services.integration("opsgenie", "open", autoClose=False),
         {"uid": "each", "type": "email", "settings": {"addresses": "early@example.org; late@example.org", "singleEmail": False}}]
@@ -121,6 +122,18 @@ def incident(node, services):
     ("telegram", lambda body: body["text"].split()[0], ["**Firing**", "**Resolved**"]),
     ("pushover", lambda body: body["title"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
     ("googlechat", lambda body: body["fallbackText"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
+    ("oncall", lambda body: body["state"], ["alerting", "ok"]),
+    ("incidentio", lambda body: body["status"], ["firing", "resolved"]),
+    ("webex", lambda body: "Resolved" in body["markdown"], [False, True]),
+    ("mattermost", lambda body: body["attachments"][0]["color"], ["danger", "good"]),
+    ("rocketchat", lambda body: body["attachments"][0]["color"], ["red", "green"]),
+    ("sns", lambda body: body["Subject"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
+    ("dingding", lambda body: body["link"]["title"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
+    ("wecom", lambda body: "RESOLVED" in body["markdown"]["content"], [False, True]),
+    ("wechat", lambda body: body and "Resolved" in body["text"]["content"], [None, False, None, True]),  # a token for each process
+    ("kafka", lambda body: body["records"][0]["value"]["alert_state"], ["alerting", "ok"]),
+    ("sensugo", lambda body: body["check"]["status"], [2, 0]),
+    ("threema", lambda body: body["text"].split()[1], ["[FIRING:1]", "[RESOLVED]"]),
 ])
 def test_each_service_gets_one_firing_and_one_resolved_notification(incident, kind, read, expected):
     assert [read(call.body) for call in incident[kind]] == expected
@@ -144,6 +157,22 @@ def test_a_slack_message_is_edited_by_another_process_or_posted_again(incident):
     posted, edited = incident["edited"]
     assert (edited.path, edited.body["ts"]) == ("/chat.update", str(posted.at))
     assert [call.path for call in incident["deleted"]] == ["/chat.postMessage", "/chat.update", "/chat.postMessage"]
+
+
+def test_another_process_replies_in_the_slack_thread(incident):
+    posted, reply = incident["thread"]
+    assert (reply.path, reply.body["channel"], reply.body["thread_ts"]) == ("/chat.postMessage", "C1", str(posted.at))
+
+
+@pytest.mark.parametrize("kind, body", [
+    ("dingding", {"errcode": 310000, "errmsg": "refused"}), ("wecom", {"errcode": 93000, "errmsg": "refused"}),
+    ("wechat", {"errcode": 40013, "errmsg": "refused"}), ("rocketchat", {"success": False, "error": "refused"}),
+    ("kafka", {"offsets": [{"error_code": 1, "error": "refused"}]}), ("sns", "<Code>Denied</Code><Message>refused</Message>"),
+    *((kind, {"error": "refused"}) for kind in ("oncall", "incidentio", "webex", "mattermost", "sensugo", "threema"))])
+def test_an_error_inside_status_200_is_a_failure(node, services, kind, body):
+    services.responses[f"{kind}-200", 0] = 200, body
+    [result] = send_test(node, services.integration(kind, f"{kind}-200")).json()["receivers"][0]["grafana_managed_receiver_configs"]
+    assert result["status"] == "failed" and "refused" in result["error"] and KEY not in result["error"]
 
 
 def test_markup_that_telegram_rejects_arrives_as_plain_text(incident):

@@ -200,7 +200,8 @@ def test_a_new_database_takes_the_password_of_grafanas_administrator(make_node, 
     node, source = make_node(), source_at(tmp_path, True)
     del node.settings["security.admin_password"]
     source.user("admin", {1: "Admin"}, "their password", is_admin=True)
-    report_of(node, source.commit(), "--apply")
+    done = node.run("import-database", "--from", source.commit().place, "--apply")
+    assert done.returncode == 0 and "shown this once" not in done.stdout + done.stderr
     assert node.start().api("admin", "their password")("GET", "/api/admin/stats").ok
 
 

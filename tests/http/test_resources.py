@@ -42,10 +42,12 @@ def each(api, request):
 
 def test_discovery_lists_the_served_resources(api):
     groups = api("GET", "/apis").json()["groups"]
-    assert {one["name"].split(".")[0]: sorted(version["version"] for version in one["versions"]) for one in groups} == VERSIONS
+    versions = VERSIONS | {"rules": ["v0alpha1"], "notifications": ["v0alpha1", "v1beta1"]}
+    assert {one["name"].split(".")[0]: sorted(version["version"] for version in one["versions"]) for one in groups} == versions
     for group in groups:
         assert api("GET", "/apis/" + group["name"]).json()["preferredVersion"] in group["versions"]
-        assert "watch" in api("GET", "/apis/" + group["versions"][1]["groupVersion"]).json()["resources"][0]["verbs"]
+        verbs = api("GET", "/apis/" + group["versions"][-1]["groupVersion"]).json()["resources"][0]["verbs"]
+        assert ("watch" in verbs) == ("alerting" not in group["name"])
     assert api("GET", "/bootdata").json() == {"settings": {"namespace": "default"}}
     assert api("GET", "/api").status_code == 404
 

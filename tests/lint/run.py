@@ -16,7 +16,7 @@ MAY_USE_JSON_DEFAULTS = (
     # documents that a node has written
     "delivery/", "routing/notificationdocument.cpp", "rules/alertruledefinition.cpp", "integrations/urltemplate.cpp",
     # responses of notification services
-    "integrations/pushover.cpp", "integrations/serviceexchange.cpp", "integrations/slack.cpp", "integrations/telegram.cpp",
+    "integrations/serviceexchange.cpp", "integrations/types/", "integrations/typesupport.cpp", "integrations/wecomapi.cpp",
     # accessors of the same name that return an error (YAML) or no value (templates)
     "files/", "import/", "templates/templateprint.cpp",
     # already validated by a BodyReader

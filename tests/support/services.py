@@ -115,6 +115,61 @@ def webhook(call):
     return 200, ""
 
 
+def incidentio(call):
+    assert call.headers["Authorization"] == f"Bearer {KEY}" and call.body["version"] == "1" and len(call.raw) <= 512 << 10
+    return 202, {"status": "success"}
+
+
+def webex(call):
+    assert call.headers["Authorization"] == f"Bearer {KEY}" and call.body["roomId"] and 0 < len(call.body["markdown"].encode()) <= 7439
+    return 200, {"id": "1"}
+
+
+def mattermost(call):
+    assert fits(call.body["attachments"][0]["text"], 16383)
+    return 200, "ok"
+
+
+def rocketchat(call):
+    assert call.path == "/api/v1/chat.postMessage" and (call.headers["X-Auth-Token"], call.headers["X-User-Id"]) == (KEY, KEY)
+    assert call.body["channel"] and fits(call.body["attachments"][0]["title"], 1024)
+    return 200, {"success": True}
+
+
+def sns(call):
+    assert re.match(r"AWS4-HMAC-SHA256 Credential=AKID/\d+/eu-west-1/sns/", call.headers["Authorization"])
+    assert call.body["Action"] == "Publish" and fits(call.body["Subject"], 100) and len(call.body["Message"].encode()) <= 256 << 10
+    return 200, "<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>"
+
+
+def dingding(call):
+    assert len(call.raw) <= 20_000 and call.body[call.body["msgtype"]]["text"]
+    return 200, {"errcode": 0}
+
+
+def wecom(call):
+    if call.path == f"/gettoken?corpid=corp&corpsecret={KEY}":
+        return 200, {"errcode": 0, "access_token": KEY, "expires_in": 7200}
+    limit = {f"/?key={KEY}": 4096, f"/message/send?access_token={KEY}": 2048}[call.path]
+    assert 0 < len(call.body[call.body["msgtype"]]["content"].encode()) <= limit
+    return 200, {"errcode": 0}
+
+
+def kafka(call):
+    assert call.path == "/topics/alerts" and call.headers["Content-Type"] == "application/vnd.kafka.json.v2+json"
+    return 200, {"offsets": [{"partition": 0, "offset": 1, "error_code": None, "error": None}]}
+
+
+def sensugo(call):
+    assert call.path == "/api/core/v2/namespaces/default/events" and call.headers["Authorization"] == f"Key {KEY}"
+    return 201, ""
+
+
+def threema(call):
+    assert call.body["secret"] == KEY and 0 < len(call.body["text"].encode()) <= 3500
+    return 200, "0123456789abcdef"
+
+
 # By integration type: its contract, the name of its URL setting, the path of that URL, and its other required settings.
 SERVICES = {
     "slack": (slack, "endpointUrl", "/chat.postMessage", {"token": KEY, "recipient": "#ops"}),
@@ -128,6 +183,18 @@ SERVICES = {
     "victorops": (victorops, "url", f"/{KEY}", {}),
     "googlechat": (googlechat, "url", f"/?key={KEY}", {}),
     "webhook": (webhook, "url", "", {}),
+    "oncall": (webhook, "url", "", {}),
+    "incidentio": (incidentio, "url", "", {"alert_source_token": KEY}),
+    "webex": (webex, "api_url", "", {"bot_token": KEY, "room_id": "room"}),
+    "mattermost": (mattermost, "webhook_url", f"/{KEY}", {}),
+    "rocketchat": (rocketchat, "api_url", "", {"token": KEY, "token_id": KEY, "channel": "#ops"}),
+    "sns": (sns, "api_url", "", {"topic_arn": "arn:aws:sns:eu-west-1:1:ops", "sigv4": {"access_key": "AKID", "secret_key": KEY}}),
+    "dingding": (dingding, "url", f"/?access_token={KEY}", {}),
+    "wecom": (wecom, "url", f"/?key={KEY}", {}),
+    "wechat": (wecom, "api_url", "/", {"corp_id": "corp", "agent_id": "1", "api_secret": KEY, "to_user": "@all"}),
+    "kafka": (kafka, "kafkaRestProxy", "", {"kafkaTopic": "alerts"}),
+    "sensugo": (sensugo, "url", "", {"apikey": KEY}),
+    "threema": (threema, "apiUrl", "", {"gateway_id": "*GATEWAY", "recipient_id": "RECEIVER", "api_secret": KEY}),
 }
 
 
@@ -144,9 +211,9 @@ def body_of(kind, raw):
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):  # noqa: N802, the library's name
         kind, name, path = re.fullmatch("/([^/]+)/([^/]+)(.*)", self.path).groups()
-        call = Call(path, self.headers, self.rfile.read(int(self.headers["Content-Length"])), time.time())
+        call = Call(path, self.headers, self.rfile.read(int(self.headers["Content-Length"] or 0)), time.time())
         try:
-            call.body = body_of(self.headers["Content-Type"], call.raw)
+            call.body = body_of(self.headers["Content-Type"], call.raw) if call.raw else None
             response = SERVICES[kind][0](call)
         except (AssertionError, LookupError, ValueError) as error:
             call.problem = f"against the contract of {kind}: {error!r}"
@@ -160,6 +227,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.send_header(*header)
         self.end_headers()
         self.wfile.write(data)
+
+    do_GET = do_POST  # noqa: N815, the library's name
 
 
 class Services(http.server.ThreadingHTTPServer):

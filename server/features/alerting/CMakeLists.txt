@@ -2,4 +2,4 @@ foreach(part IN ITEMS states templates routing rules alerts files outbox integra
                       editing history events backtest legacy import convert received shadow simulation external)
     add_subdirectory(${part})
 endforeach()
-mdash_add_feature(ROUTES alertingfeature.cpp alertingreferences.cpp)
+mdash_add_feature(ROUTES alertingfeature.cpp placeholderfeature.cpp alertingreferences.cpp)

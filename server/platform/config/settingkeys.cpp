@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/try.h"
 #include "platform/config/inifile.h"
+#include "platform/config/spelling.h"
 
 #include <QFile>
 #include <QHostAddress>
@@ -95,31 +96,6 @@ Result<void> readAlias(SettingKey &key, const SettingKey *standard)
 }
 
 /// How many letters to change, whatever their case.
-int distance(const QString &one, const QString &other)
-{
-    const QString a = one.toLower(), b = other.toLower();
-    std::vector<int> row(static_cast<std::size_t>(b.size()) + 1);
-    for (std::size_t j = 0; j < row.size(); ++j)
-        row[j] = static_cast<int>(j);
-    for (qsizetype i = 1; i <= a.size(); ++i) {
-        int diagonal = row[0];
-        row[0] = static_cast<int>(i);
-        for (qsizetype j = 1; j <= b.size(); ++j) {
-            const auto column = static_cast<std::size_t>(j);
-            const int changed = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
-            diagonal = row[column];
-            row[column] = std::min({row[column] + 1, row[column - 1] + 1, changed});
-        }
-    }
-    return row.back();
-}
-
-/// Up to a third of the letters are others, or two of a short word, or one of three.
-bool isMistyped(const QString &written, const QString &meant)
-{
-    return distance(written, meant) <= std::max(meant.size() > 3 ? 2 : 1, static_cast<int>(meant.size()) / 3);
-}
-
 bool isSame(const QString &one, const QString &other)
 {
     return one.compare(other, Qt::CaseInsensitive) == 0;
@@ -363,7 +339,7 @@ const SettingKey *SettingKeys::nearest(const QString &section, const QString &ke
                                         : isKnownSection && isUnique && key.contains(u'_') && isSame(known.key, key);
         if (!isNear)
             continue;
-        const int away = distance(section, known.section) + distance(key, known.key);
+        const int away = editDistance(section, known.section) + editDistance(key, known.key);
         if (!best || away < bestDistance) {
             bestDistance = away;
             best = &known;
@@ -390,7 +366,7 @@ const SettingKey *SettingKeys::nearestVariable(const QString &name) const
     constexpr int typingError = 2;
     const auto away = [&](const SettingKey &known) {
         const bool isFar = std::abs(known.section.size() + 1 + known.key.size() - name.size()) > typingError;
-        return isFar ? typingError + 1 : distance(name, known.variable());
+        return isFar ? typingError + 1 : editDistance(name, known.variable());
     };
     if (const auto nearest = std::ranges::min_element(m_keys, {}, away); away(*nearest) <= typingError)
         return &*nearest;

@@ -116,7 +116,7 @@ Dispatcher::Dispatcher(const HttpOptions &options, std::string subUrl, HttpMetri
 Response Dispatcher::toSignIn(const Request &request) const
 {
     Response response = Response::redirect(m_subUrl + "/login");
-    std::string target = m_subUrl + request.rawPath;
+    std::string target = m_subUrl + request.rawPath.substr(request.rawPath.starts_with("//") ? 1 : 0); // as after .ExternalURL
     if (!request.rawQuery.empty())
         target += "?" + request.rawQuery;
     if (request.path != "/" && target.size() < 2048) {

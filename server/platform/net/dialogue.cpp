@@ -51,7 +51,8 @@ CURLcode Dialogue::sendReplies()
 void Dialogue::abort()
 {
     const linger atOnce{.l_onoff = 1, .l_linger = 0};
-    if (curl_socket_t socket = CURL_SOCKET_BAD; curl_easy_getinfo(m_easy, CURLINFO_ACTIVESOCKET, &socket) == CURLE_OK && socket != CURL_SOCKET_BAD)
+    if (curl_socket_t socket = CURL_SOCKET_BAD;
+        curl_easy_getinfo(m_easy, CURLINFO_ACTIVESOCKET, &socket) == CURLE_OK && socket != CURL_SOCKET_BAD)
         setsockopt(socket, SOL_SOCKET, SO_LINGER, &atOnce, sizeof atOnce);
 }
 

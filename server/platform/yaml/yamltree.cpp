@@ -62,12 +62,29 @@ private:
     bool m_hadEvent = false;
 };
 
+/// In the order of the text, which is valid JSON. Empty if it has only one line.
+std::deque<int> linesOfJsonKeys(std::string_view text, int line)
+{
+    std::deque<int> lines;
+    bool isInString = false;
+    for (std::size_t at = text.find('\n') == text.npos ? text.size() : 0; at < text.size(); ++at) {
+        isInString ^= text[at] == '"';
+        line += text[at] == '\n' ? 1 : 0;
+        if (text[at] == ':' && !isInString)
+            lines.push_back(line);
+        at += text[at] == '\\' ? 1 : 0;
+    }
+    return lines;
+}
+
 } // namespace
 
 class YamlTree::Builder final : public YAML::EventHandler
 {
 public:
-    Builder(YamlTree &tree, std::string_view text) : m_tree(tree), m_input(text, tree.m_budget, m_charged) {}
+    Builder(YamlTree &tree, std::string_view text, int firstLine)
+        : m_tree(tree), m_firstLine(firstLine), m_input(text, tree.m_budget, m_charged)
+    {}
 
     Result<const YamlNode *> run()
     {
@@ -93,9 +110,9 @@ private:
         append({}, YAML::NullAnchor); // charged as a node, since it is read as one
         m_open.back()->children.back() = m_anchors.at(anchor);
     }
-    void OnScalar(const YAML::Mark &, const std::string &tag, YAML::anchor_t anchor, const std::string &value) override
+    void OnScalar(const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor, const std::string &value) override
     {
-        append({YamlNode::Kind::Scalar, tag == "!", value}, anchor);
+        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = m_firstLine + mark.line, .text = value}, anchor);
     }
     void OnSequenceStart(const YAML::Mark &, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
     {
@@ -117,12 +134,17 @@ private:
         }
         m_input.recordEvent();
         m_open.back()->children.push_back(*added);
-        if (anchor != YAML::NullAnchor)
+        if (anchor != YAML::NullAnchor) {
             m_anchors[anchor] = *added;
+            (*added)->hasAnchor = true;
+            for (YamlNode *parent : m_open)
+                parent->hasAnchor = true;
+        }
         return *added;
     }
 
     YamlTree &m_tree;
+    const int m_firstLine;
     Result<void> m_charged;
     ChargedYamlInput m_input;
     YamlNode m_document;
@@ -130,12 +152,14 @@ private:
     std::map<YAML::anchor_t, const YamlNode *> m_anchors;
 };
 
-Result<const YamlNode *> YamlTree::parse(std::string_view text)
+Result<const YamlNode *> YamlTree::parse(std::string_view text, int firstLine)
 {
     // JSON bypasses yaml-cpp, which rejects escaped surrogate pairs.
-    if (const auto json = JsonDocument::parse(text))
-        return addJson(json->root());
-    return Builder(*this, text).run();
+    if (const auto json = JsonDocument::parse(text)) {
+        std::deque<int> keyLines = linesOfJsonKeys(text, firstLine);
+        return addJson(json->root(), keyLines);
+    }
+    return Builder(*this, text, firstLine).run();
 }
 
 void YamlTree::finish()
@@ -149,22 +173,43 @@ Result<YamlNode *> YamlTree::add(YamlNode node)
     return &m_nodes.emplace_back(std::move(node));
 }
 
-Result<const YamlNode *> YamlTree::addJson(const JsonValue &json)
+Result<const YamlNode *> YamlTree::addJson(const JsonValue &json, std::deque<int> &keyLines)
 {
     using enum YamlNode::Kind;
     YamlNode node{json.isNull() ? Null : json.isArray() ? List : json.isObject() ? Mapping : Scalar, json.isString()};
     if (node.kind == Scalar)
         node.text = json.isString() ? std::string(json.string()) : json.json();
     for (const JsonValue &element : json.elements()) {
-        const auto child = TRY(addJson(element));
+        const auto child = TRY(addJson(element, keyLines));
         node.children.push_back(child);
     }
     for (const JsonMember &field : json.members()) {
-        const YamlNode *const key = TRY(add({Scalar, true, std::string(field.key)}));
-        const auto child = TRY(addJson(field.value));
+        const YamlNode *const key =
+            TRY(add({.kind = Scalar, .isQuoted = true, .line = keyLines.empty() ? 0 : keyLines.front(), .text = std::string(field.key)}));
+        if (!keyLines.empty())
+            keyLines.pop_front();
+        const auto child = TRY(addJson(field.value, keyLines));
         node.children.insert(node.children.end(), {key, child});
     }
     return add(std::move(node));
+}
+
+void YamlTree::recordKey(const YamlNode &mapping, std::string_view key)
+{
+    const auto known = m_keyNames.find(key);
+    const std::string *name = &*(known == m_keyNames.end() ? m_keyNames.emplace(key).first : known);
+    if (auto &keys = m_recordedKeys[&mapping]; std::ranges::count(keys, name) == 0)
+        keys.push_back(name);
+}
+
+QStringList YamlTree::recordedKeys(const YamlNode &mapping) const
+{
+    QStringList keys;
+    if (const auto found = m_recordedKeys.find(&mapping); found != m_recordedKeys.end()) {
+        for (const std::string *name : found->second)
+            keys.append(QString::fromStdString(*name));
+    }
+    return keys;
 }
 
 } // namespace mdash

@@ -4,6 +4,8 @@
 #include "base/memorybudget.h"
 
 #include <deque>
+#include <set>
+#include <unordered_map>
 
 namespace mdash {
 
@@ -14,6 +16,8 @@ struct YamlNode
 
     Kind kind = Kind::Null;
     bool isQuoted = false; // a quoted scalar is always a string
+    bool hasAnchor = false; // on itself or below
+    int line = 0; // of a key, from 1; 0 in JSON that has only one line
     std::string text{}; // of a scalar
     std::vector<const YamlNode *> children{}; // for a mapping: key, value, key, value, …
 };
@@ -26,19 +30,25 @@ public:
 
     /// The root of the first document in @p text, which may also be JSON. Fails if the budget is exceeded. Throws YAML::Exception for a
     /// syntax error.
-    [[nodiscard]] Result<const YamlNode *> parse(std::string_view text);
+    [[nodiscard]] Result<const YamlNode *> parse(std::string_view text, int firstLine);
     /// Ends parsing. Until then, each node is also charged for the memory that its readers will need, which limits the number of nodes.
     void finish();
+
+    /// Records that a reader has asked @p mapping for @p key.
+    void recordKey(const YamlNode &mapping, std::string_view key);
+    [[nodiscard]] QStringList recordedKeys(const YamlNode &mapping) const;
 
 private:
     class Builder;
 
     [[nodiscard]] Result<YamlNode *> add(YamlNode node);
-    [[nodiscard]] Result<const YamlNode *> addJson(const JsonValue &json);
+    [[nodiscard]] Result<const YamlNode *> addJson(const JsonValue &json, std::deque<int> &keyLines);
 
     const MemoryBudget m_budget;
     const MemoryCharge m_memory;
     std::deque<YamlNode> m_nodes;
+    std::set<std::string, std::less<>> m_keyNames;
+    std::unordered_map<const YamlNode *, std::vector<const std::string *>> m_recordedKeys;
 };
 
 } // namespace mdash

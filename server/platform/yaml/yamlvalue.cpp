@@ -5,6 +5,7 @@
 #include "base/textfile.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "platform/config/spelling.h"
 #include "platform/yaml/references.h"
 #include "platform/yaml/yamltree.h"
 
@@ -63,7 +64,7 @@ const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
     return nullptr;
 }
 
-using YamlMembers = std::vector<std::pair<std::string_view, const YamlNode *>>;
+using YamlMembers = std::vector<std::pair<const YamlNode *, const YamlNode *>>; // key and value
 
 /// Adds the entries of @p node, a mapping or a list of mappings, whose keys are not in @p taken. Then adds the entries that they merge in.
 void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, const YamlNode &node, int &visits)
@@ -82,10 +83,10 @@ void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, con
         if (key == "<<" && node.children[i + 1]->kind != YamlNode::Kind::Scalar)
             merged.push_back(node.children[i + 1]);
         else if (!taken.contains(key))
-            members.emplace_back(key, node.children[i + 1]);
+            members.emplace_back(node.children[i], node.children[i + 1]);
     }
     for (std::size_t i = first; i < members.size(); ++i)
-        taken.insert(members[i].first);
+        taken.insert(members[i].first->text);
     for (const YamlNode *each : merged)
         addYamlMembers(members, taken, *each, visits);
 }
@@ -173,17 +174,20 @@ Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, Docu
         std::make_shared<YamlTree>(MemoryBudget(document.path.isEmpty() ? MemoryBudget::Owner::Request : MemoryBudget::Owner::Node));
     const auto shared = std::make_shared<const Document>(document);
     std::vector<YamlValue> all;
+    int firstLine = 1;
     for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
         end = endOfYamlDocument(text, begin);
         try {
-            const auto node = document.tree->parse(std::string_view(text).substr(begin, end - begin));
+            const std::string_view part = std::string_view(text).substr(begin, end - begin);
+            const auto node = document.tree->parse(part, firstLine);
+            firstLine += static_cast<int>(std::ranges::count(part, '\n'));
             if (!node)
                 return fail(node.error().code, (document.path.isEmpty() ? QString() : document.path + u": "_s) + node.error().detail,
                             node.error().messageId);
             if ((*node)->kind != YamlNode::Kind::Null)
                 all.push_back({shared, **node, {}});
         } catch (const YAML::Exception &error) {
-            const auto line = std::ranges::count(std::string_view(text).substr(0, begin), '\n') + error.mark.line + 1;
+            const auto line = firstLine + error.mark.line;
             const UserText reason = withLikelyCause(QString::fromStdString(error.msg), text);
             return fail(ErrorCode::InvalidInput, document.path.isEmpty()
                                                      ? userText("templates.errorAtLine", u"%1line %2: %3"_s, QString(), line, reason)
@@ -224,6 +228,8 @@ bool YamlValue::exists() const
 YamlValue YamlValue::operator[](const char *key) const
 {
     int visits = 64;
+    if (isMapping())
+        m_document->tree->recordKey(*m_node, key);
     const YamlNode *found = yamlMember(*m_node, key, visits);
     return {m_document, found ? *found : absentYamlNode, yamlFieldOf(m_field, QString::fromLatin1(key))};
 }
@@ -262,8 +268,9 @@ std::vector<YamlValue> YamlValue::elements() const
 std::vector<std::pair<QString, YamlValue>> YamlValue::members() const
 {
     std::vector<std::pair<QString, YamlValue>> values;
-    for (const auto &[name, node] : yamlMembersOf(*m_node))
-        values.emplace_back(fromUtf8(name), YamlValue{m_document, *node, yamlFieldOf(m_field, fromUtf8(name))});
+    for (const auto &[key, node] : yamlMembersOf(*m_node))
+        values.emplace_back(fromUtf8(key->text), YamlValue{m_document, *node, yamlFieldOf(m_field, fromUtf8(key->text))}).second.m_key =
+            key;
     return values;
 }
 
@@ -370,7 +377,7 @@ Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t large
         const YamlMembers fields = yamlMembersOf(*m_node);
         for (std::size_t i = 0; i < (isMap ? fields.size() : m_node->children.size()); ++i) {
             out += i == 0 ? "" : ",";
-            const QString key = isMap ? fromUtf8(fields[i].first) : QString();
+            const QString key = isMap ? fromUtf8(fields[i].first->text) : QString();
             if (isMap) {
                 JsonWriter(out).value(key);
                 out += ':';
@@ -382,6 +389,60 @@ Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t large
         out += isMap ? '}' : ']';
     }
     return {};
+}
+
+void YamlValue::accept(std::string_view keys) const
+{
+    for (std::string_view key; isMapping() && !keys.empty(); keys.remove_prefix(std::min(keys.size(), key.size() + 1))) {
+        key = keys.substr(0, keys.find(' '));
+        m_document->tree->recordKey(*m_node, key);
+    }
+}
+
+UnreadKey YamlValue::asUnread(const QStringList &known) const
+{
+    return m_key ? UnreadKey{m_field, m_key->line, nearestName(fromUtf8(m_key->text), known)} : UnreadKey{m_field};
+}
+
+void YamlValue::addUnreadKeys(std::vector<UnreadKey> &found, std::set<const YamlNode *> &seen, int levels) const
+{
+    constexpr std::size_t maxFound = 100;
+    if (levels < 0 || (m_node->hasAnchor && !seen.insert(m_node).second))
+        return;
+    for (const YamlValue &element : elements())
+        element.addUnreadKeys(found, seen, levels - 1);
+    const QStringList known = isMapping() ? m_document->tree->recordedKeys(*m_node) : QStringList();
+    std::set<QString> written;
+    for (const auto &[name, value] : known.isEmpty() ? decltype(members())() : members()) {
+        if (found.size() >= maxFound)
+            return;
+        if (!written.insert(name.toLower()).second)
+            found.push_back({.field = value.m_field, .line = value.m_key->line, .isRepeated = true});
+        else if (known.contains(name, Qt::CaseInsensitive))
+            value.addUnreadKeys(found, seen, levels - 1);
+        else if (UnreadKey key = value.asUnread(known); !value.m_node->hasAnchor || !key.nearest.isEmpty()) // or it only holds anchors
+            found.push_back(std::move(key));
+    }
+}
+
+std::vector<UnreadKey> YamlValue::unreadKeys(int levels) const
+{
+    std::vector<UnreadKey> found;
+    std::set<const YamlNode *> seen;
+    addUnreadKeys(found, seen, levels);
+    return found;
+}
+
+UserText UnreadKey::text() const
+{
+    return withDetails(isRepeated ? userText("yaml.repeatedKey", u"this key is written twice, and only one value is used"_s)
+                                  : userText("yaml.unknownKey", u"this key is unknown and has no effect"_s));
+}
+
+UserText UnreadKey::withDetails(const UserText &problem) const
+{
+    const UserText located = line > 0 ? userText("yaml.withLine", u"%1 (line %2)"_s, problem, line) : problem;
+    return nearest.isEmpty() ? located : userText("yaml.didYouMean", u"%1; did you mean %2?"_s, located, nearest);
 }
 
 } // namespace mdash

@@ -6,6 +6,7 @@
 #include <QString>
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,7 +14,22 @@ namespace mdash {
 
 struct YamlNode;
 
-/// A value in a provisioning file, with its location for error messages. Copies share the document.
+/// A key that no reader has asked for, or that is written twice.
+struct UnreadKey
+{
+    QString field; // its path
+    int line = 0; // 0: unknown
+    QString nearest; // the known key that is probably meant, or empty
+    bool isRepeated = false;
+
+    /// What is wrong, without the field.
+    [[nodiscard]] UserText text() const;
+    /// @p problem with the line and the nearest key.
+    [[nodiscard]] UserText withDetails(const UserText &problem) const;
+};
+
+/// A value in a provisioning file, with its location for error messages. Copies share the document, which records the keys that are read,
+/// so use them on one thread.
 class YamlValue
 {
 public:
@@ -44,6 +60,13 @@ public:
     /// Includes the entries merged in with `<<`. Empty unless the value is a mapping.
     [[nodiscard]] std::vector<std::pair<QString, YamlValue>> members() const;
 
+    /// Records @p keys, separated by spaces, as read. For keys that are read from json(), or that are ignored on purpose.
+    void accept(std::string_view keys) const;
+    /// The first hundred in this value, down to @p levels below it. A mapping that was never asked for a key, such as labels, has none.
+    [[nodiscard]] std::vector<UnreadKey> unreadKeys(int levels = 128) const;
+    /// Describes this value, an entry of members(), as one that is not among @p known.
+    [[nodiscard]] UnreadKey asUnread(const QStringList &known) const;
+
     // Getters fail with InvalidInput "<file>: <field>: expected …, got …" for a value of the wrong kind.
     /// Empty if the value is absent.
     [[nodiscard]] Result<std::vector<YamlValue>> list() const;
@@ -63,11 +86,13 @@ private:
     YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field);
     [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, Document document);
     [[nodiscard]] Result<std::string> scalar() const;
+    void addUnreadKeys(std::vector<UnreadKey> &found, std::set<const YamlNode *> &seen, int levels) const;
     Result<void> writeScalar(std::string &out) const;
     Result<void> writeJson(std::string &out, int depth, std::size_t largest) const;
 
     std::shared_ptr<const Document> m_document;
     const YamlNode *m_node; // owned by the document
+    const YamlNode *m_key = nullptr; // for an entry of members()
     QString m_field; // "datasources[0].url"
 };
 

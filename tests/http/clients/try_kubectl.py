@@ -2,6 +2,7 @@
 import json
 
 import pytest
+from alertingresources import SPECS, AlertingResources
 from certificates import make_certificates
 from installed import CLIENTS, run
 from node import PASSWORD
@@ -36,3 +37,14 @@ def test_object_lifecycle(kubectl, kind, version):
     kubectl("wait", kinds, "one", "--for=jsonpath={.spec.title}=replace")
     kubectl("delete", kinds, "one")
     assert "(NotFound)" in kubectl("get", kinds, "one", status=1)
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_alerting_lifecycle(kubectl, kind):
+    kubectl("apply", "-f", "-", stdin=json.dumps(Resources(None, "folder").draft(name="ops")))
+    for words, change in (["apply"], {}), (["apply"], SPECS[kind][1]), (["replace"], {}), (["apply", "--server-side"], SPECS[kind][1]):
+        draft = AlertingResources(None, kind).draft(**change)
+        kubectl(*words, "-f", "-", stdin=json.dumps(draft))
+        assert json.loads(kubectl("get", kind, draft["metadata"]["name"], "-o=json"))["spec"] == draft["spec"]
+    kubectl("delete", "-f", "-", stdin=json.dumps(draft))
+    assert "NotFound" in kubectl("get", kind, draft["metadata"]["name"], status=1)

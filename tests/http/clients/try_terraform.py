@@ -20,7 +20,8 @@ def test_everything_is_created_changed_and_destroyed_without_drift(make_node, tm
         return {hit["title"] for hit in node.api()("GET", "/api/search").json()}
 
     before = titles()
-    shutil.copy(HERE / "main.tf", tmp_path)
+    for path in HERE.glob("*.tf"):
+        shutil.copy(path, tmp_path)
     terraform("init", f"-plugin-dir={CLIENTS}/conda/plugins")
     for number in (1, 2):
         terraform("apply", "-auto-approve", f"-var=round={number}")

@@ -115,7 +115,7 @@ private Q_SLOTS:
         const Principal editor = fixture.caller(ada, OrgRole::Editor);
         QCOMPARE(organisations.service.addMember(editor, other, u"ada"_s, OrgRole::Admin).error().code, ErrorCode::Forbidden);
         QCOMPARE(organisations.service.addMember(editor, other, u"eve"_s, OrgRole::Viewer).error().detail, u"User not found"_s);
-        QCOMPARE(*organisations.service.addMember(editor, other, u"ada@example.org"_s, OrgRole::Viewer), ada);
+        QCOMPARE(organisations.service.addMember(editor, other, u"ada@example.org"_s, OrgRole::Viewer)->id, ada);
         const auto twice = organisations.service.addMember(editor, other, u"ada"_s, OrgRole::Viewer);
         QCOMPARE(twice.error().code, ErrorCode::Conflict);
         QCOMPARE(twice.error().extra, "\"userId\":" + std::to_string(ada.value));

@@ -11,6 +11,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/queryjson.h"
@@ -251,7 +252,9 @@ Result<Labels> PreviewRoutes::labelsToRoute(const JsonValue &body, const Princip
 Result<Response> PreviewRoutes::routes(const Request &request, const Principal &caller)
 {
     const auto body = TRY(request.json());
-    const auto labels = TRY(labelsToRoute(body.root(), caller));
+    auto labels = TRY(labelsToRoute(body.root(), caller));
+    if (const JsonValue tree = body.root()["notification_settings"]["policy"]; tree.isString())
+        labels[namedTreeLabel] = tree.string();
     const auto own = TRY(settingsOf({.otherSettings = body.root().json()}));
     const auto config = TRY(configWith(body.root()["policies"], caller));
     RoutePreview preview;

@@ -171,7 +171,7 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
                      .now = group.now,
                      .flushAt = group.flushAt,
                      .isIsolated = m_node.mode() == NotifyMode::Isolated,
- .canSend = [this](const Integration &integration) { return m_node.unsendableReason(integration).isEmpty(); }};
+                     .canSend = [this](const Integration &integration) { return m_node.unsendableReason(integration).isEmpty(); }};
     input.setSilences(organisation.silences);
     TRY(missed.addTo(input, group.id));
     return writer.add(group, input, decide(input));

@@ -1,9 +1,9 @@
 #include "features/alerting/delivery/incidentkeys.h"
 
 #include "base/json.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/batchwrite.h"
-#include "features/alerting/routing/integrationtypes.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -3,8 +3,8 @@
 #include "base/failpoint.h"
 #include "features/alerting/delivery/attemptrecorder.h"
 #include "features/alerting/integrations/alertmail.h"
-#include "features/alerting/integrations/serviceexchange.h"
 #include "features/alerting/integrations/configerror.h"
+#include "features/alerting/integrations/serviceexchange.h"
 
 #include <QLoggingCategory>
 

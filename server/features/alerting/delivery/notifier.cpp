@@ -2,10 +2,10 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/journalrecord.h"
-#include "features/alerting/states/outagerecovery.h"
-#include "platform/storage/backoff.h"
 #include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
+#include "platform/storage/backoff.h"
 
 #include <QLoggingCategory>
 #include <QScopeGuard>
@@ -61,7 +61,8 @@ QString Notifier::unsendableReason(const Integration &integration)
     }
     if (m_olderNodes.isEmpty())
         return {};
-    return userText("notifications.awaitsUpgrade", u"notifications of type \"%1\" are sent once these nodes are upgraded: %2"_s, integration.type, m_olderNodes.join(u", "_s));
+    return userText("notifications.awaitsUpgrade", u"notifications of type \"%1\" are sent once these nodes are upgraded: %2"_s,
+                    integration.type, m_olderNodes.join(u", "_s));
 }
 
 bool Notifier::takeSlot(OrgId orgId, const Integration &integration)

@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/try.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/operations/provisioning/yamlfields.h"
@@ -34,6 +35,22 @@ std::string yamlLabelsJson(YamlFields &fields, const char *name, bool isVerbatim
         json.member(key.toStdString(), fields.take(isVerbatim ? value.verbatim().text() : value.templateText(), QString()));
     json.endObject();
     return text;
+}
+
+/// The keys that readProvisionedRule() takes from the JSON, and those that the API only returns.
+void acceptRuleKeys(const YamlValue &rule)
+{
+    rule.accept(
+        "condition noDataState execErrState missing_series_evals_to_resolve alert_name metadata panelId id orgID folderUID ruleGroup updated provenance");
+    rule["record"].accept("metric from target_datasource_uid");
+    for (const YamlValue &query : rule["data"].elements()) {
+        query.accept("refId queryType");
+        query["relativeTimeRange"].accept("from to");
+    }
+    std::vector<YamlValue> routes = rule["notification_routes"].elements();
+    routes.push_back(rule[rule["notificationSettings"].exists() ? "notificationSettings" : "notification_settings"]);
+    for (const YamlValue &route : routes)
+        route.accept("policy receiver group_by group_wait group_interval repeat_interval mute_time_intervals active_time_intervals");
 }
 
 /// Converts the rule to the API format. Annotations and queries keep their dollar signs, which elsewhere refer to environment variables.
@@ -72,6 +89,7 @@ Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
 Result<std::string> yamlPolicyJson(const YamlValue &route)
 {
     const auto whole = TRY(yamlObjectWith(route.textual(), {})); // bounds the depth
+    route.accept(yamlPolicyKeys);
     YamlFields fields(route);
     std::string routes;
     JsonWriter json(routes);
@@ -82,10 +100,21 @@ Result<std::string> yamlPolicyJson(const YamlValue &route)
     return fields.finish(withMembersOfObject(whole, {{"routes", routes}, {"continue", fields.boolean("continue") ? "true" : "false"}}));
 }
 
+std::optional<YamlValue> yamlSettingAt(const YamlValue &settings, const QString &path)
+{
+    for (const auto &[name, value] : settings.members()) {
+        if (path == name || path.startsWith(name + u'.'))
+            return path == name ? value : yamlSettingAt(value, path.mid(name.size() + 1));
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
 {
+    if (replaced.empty())
+        acceptRuleKeys(yaml);
     const std::string json = TRY(yamlRuleJson(yaml, behaviour));
     const auto document = TRY(JsonDocument::parse(withMembersOfObject(json, replaced)));
     auto rule = TRY(readProvisionedRule(document.root()));
@@ -107,6 +136,12 @@ Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml)
 
 Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml)
 {
+    yaml.accept("name time_intervals version provenance");
+    for (const YamlValue &interval : yaml["time_intervals"].elements()) {
+        interval.accept("times weekdays days_of_month months years location");
+        for (const YamlValue &range : interval["times"].elements())
+            range.accept("start_time end_time");
+    }
     const JsonDocument json = TRY(yaml.textual().json().and_then(parsedYamlJson));
     MuteTiming muteTiming = TRY(readMuteTiming(json.root()));
     return checkTimeIntervals(muteTiming.intervals).map([&] { return std::move(muteTiming); });
@@ -115,6 +150,7 @@ Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml)
 Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml)
 {
     YamlFields fields(yaml);
+    yaml.accept("version provenance");
     return fields.finish(
         NotificationTemplate{fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
 }
@@ -122,9 +158,25 @@ Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml)
 Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml)
 {
     YamlFields fields(yaml);
+    yaml.accept("type settings secureSettings secureFields name provenance version");
     const RawMembers members{{"uid", fields.take(yaml["uid"].textual().json(), std::string("null"))},
                              {"disableResolveMessage", fields.boolean("disableResolveMessage") ? "true" : "false"}};
     return fields.finish(fields.take(yamlObjectWith(yaml, members), std::string())).and_then(readIntegrationText);
+}
+
+UserTextList yamlIntegrationWarnings(const IntegrationDraft &draft, const YamlValue &yaml)
+{
+    QStringList known;
+    for (const IntegrationOption &option : integrationTypeOf(draft.integration.type).options)
+        known += QString::fromStdString(option.name).split(u'.');
+    UserTextList warnings = integrationWarnings(draft);
+    for (UserText &warning : warnings) {
+        const auto setting = warning.id() == "routing.unknownIntegrationSetting"_L1
+                                 ? yamlSettingAt(yaml["settings"], warning.arguments().value(1))
+                                 : std::nullopt;
+        warning = setting ? setting->asUnread(known).withDetails(warning) : warning;
+    }
+    return warnings;
 }
 
 Result<IntegrationDraft> readIntegrationText(const std::string &json)
@@ -149,6 +201,14 @@ Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback)
 QString derivedUid(const QStringList &parts)
 {
     return QString::fromLatin1(sha256Hex(parts.join(QChar(0)).toUtf8()).first(24));
+}
+
+void keepListedSecrets(IntegrationDraft &draft, const YamlValue &yaml)
+{
+    for (const auto &[name, isSet] : yaml["secureFields"].members()) {
+        if (isSet.boolean(false).value_or(false) && !draft.secrets.contains(name.toStdString()))
+            draft.kept.insert(name.toStdString());
+    }
 }
 
 } // namespace mdash

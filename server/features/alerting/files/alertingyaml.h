@@ -11,13 +11,21 @@ namespace mdash {
 /// Field names with their JSON values.
 using RawMembers = std::vector<std::pair<std::string, std::string>>;
 
-/// The fields in @p replaced override those in @p yaml.
+inline constexpr std::string_view yamlPolicyKeys =
+    "receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
+    " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId";
+
+/// The fields in @p replaced override those in @p yaml, which then has another format.
 [[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour,
                                              const RawMembers &replaced = {});
 [[nodiscard]] Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml);
 [[nodiscard]] Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml);
 [[nodiscard]] Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml);
 [[nodiscard]] Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml);
+/// The secrets in `secureFields` keep their stored values.
+void keepListedSecrets(IntegrationDraft &draft, const YamlValue &yaml);
+/// integrationWarnings(), with the line and the nearest name of each unknown setting.
+[[nodiscard]] UserTextList yamlIntegrationWarnings(const IntegrationDraft &draft, const YamlValue &yaml);
 [[nodiscard]] Result<IntegrationDraft> readIntegrationText(const std::string &json);
 [[nodiscard]] Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback);
 

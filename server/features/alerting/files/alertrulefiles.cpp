@@ -29,7 +29,7 @@ struct AlertRuleFiles::Group
 class AlertRuleFiles::Reader
 {
 public:
-    Reader(AlertGroupsService &service, Behaviour behaviour, UnreadItems &unread, const ProvisioningRules &rules)
+    Reader(AlertGroupsService *service, Behaviour behaviour, UnreadItems &unread, const ProvisioningRules &rules)
         : m_service(service), m_behaviour(behaviour), m_unread(unread), m_rules(rules)
     {}
 
@@ -47,6 +47,8 @@ public:
             else
                 hasUnreadGroup = true;
         }
+        for (const QString &section : sections())
+            m_unread.warnAboutKeys(file.path, file.content[qPrintable(section)]);
     }
 
     std::vector<Group> groups;
@@ -74,7 +76,9 @@ private:
         auto rule = TRY(readYamlRule(yaml, group.group.name, m_behaviour));
         if (rule.uid.isEmpty())
             return yaml["uid"].failExpecting(userText("expected.ruleUid", u"a string that identifies the rule"_s));
-        return m_service.checkAlone(provisioner(group.orgId), rule).map([&] { return std::move(rule); });
+        if (m_service)
+            TRY(m_service->checkAlone(provisioner(group.orgId), rule));
+        return rule;
     }
 
     void readRules(Group group, const YamlValue &yaml)
@@ -96,16 +100,23 @@ private:
             std::ranges::move(group.group.rules, std::back_inserter(same->group.rules));
     }
 
-    AlertGroupsService &m_service;
+    AlertGroupsService *m_service; // null without a database
     const Behaviour m_behaviour;
     UnreadItems &m_unread;
     const ProvisioningRules &m_rules;
 };
 
+void AlertRuleFiles::check(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
+{
+    Reader reader(nullptr, Behaviour::Current, unread, unread.rules());
+    for (const ProvisioningFile &file : files)
+        reader.read(file);
+}
+
 Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
     const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
-    Reader wanted(m_groups, behaviour, unread, rules);
+    Reader wanted(&m_groups, behaviour, unread, rules);
     for (const ProvisioningFile &file : files)
         wanted.read(file);
     bool isComplete = true;

@@ -17,7 +17,10 @@ public:
     {}
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
-    [[nodiscard]] QStringList keys() const override { return {QStringLiteral("groups"), QStringLiteral("deleteRules")}; }
+    [[nodiscard]] QStringList keys() const override { return sections(); }
+    [[nodiscard]] static QStringList sections() { return {QStringLiteral("groups"), QStringLiteral("deleteRules")}; }
+    /// Reads the files as apply() does, without a database.
+    static void check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:

@@ -8,6 +8,7 @@
 #include "features/alerting/routing/integrationtree.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertruledefinition.h"
 
 #include <algorithm>
@@ -157,7 +158,7 @@ Result<Response> ExportRoutes::policies(const Request &request, const Principal 
 {
     const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
     ExportedFile file(request, "policies");
-    const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, document.policies); });
+    const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, defaultTreeOf(document.policies)); });
     file.json().raw(withMembersOfObject(file.escaped(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
     return file.finish();
 }

@@ -1,10 +1,10 @@
 #include "features/alerting/files/hcltext.h"
 
+#include "api/describedjson.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/routing/integrationtypes.h"
-#include "api/describedjson.h"
 
 #include <algorithm>
 #include <map>
@@ -80,8 +80,8 @@ private:
 
     void members(const std::string &owner, const JsonValue &object)
     {
-        static const std::set<std::string_view> maps{"labels",          "annotations",         "details", "headers", "vars", "fields",
-                                                     "endpoint_params", "proxy_connect_header"};
+        static const std::set<std::string_view> maps{"labels", "annotations", "details",         "headers",
+                                                     "vars",   "fields",      "endpoint_params", "proxy_connect_header"};
         for (const auto &[key, value] : object.members()) {
             const std::string name = hclSettingName(owner, key);
             const std::vector<JsonValue> elements = value.elements();

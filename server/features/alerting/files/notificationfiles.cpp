@@ -8,6 +8,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "features/operations/provisioning/provisionedkind.h"
 #include "features/operations/provisioning/yamlfields.h"
@@ -26,7 +27,7 @@ struct FileNotifications
     QStringList contactPoints; // includes those without an integration, which send no notifications
     QStringList sendingContactPoints; // those that list an integration, even an invalid one
     std::optional<NotificationPolicy> policies;
-    bool resetsPolicies = false, hasUnreadPolicies = false;
+    bool resetsPolicies = false, hasUnreadPolicies = false, hasUnnamedPolicies = false;
     std::vector<MuteTiming> muteTimings;
     std::vector<NotificationTemplate> templates;
     QStringList deletedIntegrations, deletedMuteTimings, deletedTemplates; // by uid, name, name
@@ -45,12 +46,8 @@ public:
     {
         for (const auto &[wanted, yaml] : items("contactPoints"))
             readContactPoint(*wanted, yaml);
-        for (const auto &[wanted, yaml] : items("policies")) {
-            if (auto tree = take(readYamlPolicy(yaml), yaml, "receiver"))
-                wanted->policies = std::move(tree);
-            else
-                wanted->hasUnreadPolicies = true;
-        }
+        for (const auto &[wanted, yaml] : items("policies"))
+            readPolicies(*wanted, yaml);
         for (const auto &[wanted, yaml] : items("muteTimes"))
             append(wanted->muteTimings, take(readYamlMuteTiming(yaml), yaml));
         for (const auto &[wanted, yaml] : items("templates"))
@@ -65,6 +62,8 @@ public:
             if (const auto orgId = take(yaml.integer(1), yaml))
                 m_all[OrgId{*orgId}].resetsPolicies = true;
         }
+        for (const QString &section : NotificationFiles::sections())
+            m_unread.warnAboutKeys(m_file.path, m_file.content[qPrintable(section)]);
     }
 
 private:
@@ -92,6 +91,52 @@ private:
         return found;
     }
 
+    void readPolicies(FileNotifications &wanted, const YamlValue &yaml)
+    {
+        const ProvisioningRules &rules = m_unread.rules();
+        const QString name = yaml["name"].text().value_or(QString()), place = m_file.path + u": "_s + yaml.field();
+        const bool isNamed = !isDefaultTreeName(name);
+        if (isNamed)
+            rules.report(withLabel(
+                place,
+                userText(
+                    "provisioning.namedPolicy",
+                    u"the name \"%1\" has no effect, because files set only the default tree; a policy without a name takes precedence"_s,
+                    name)));
+        auto tree = take(readYamlPolicy(yaml), yaml, "receiver");
+        wanted.hasUnreadPolicies |= !tree;
+        if (!tree || (isNamed && wanted.hasUnnamedPolicies))
+            return;
+        if (wanted.policies)
+            rules.publish(place + u" replaces an earlier policy tree of the same organisation"_s);
+        reportLostMatchers(yaml, *tree);
+        wanted.hasUnnamedPolicies = !isNamed;
+        wanted.policies = std::move(tree);
+    }
+
+    void reportLostMatchers(const YamlValue &yaml, const NotificationPolicy &policy)
+    {
+        for (std::size_t i = 0; const YamlValue &route : yaml["routes"].elements()) {
+            const NotificationPolicy &child = policy.routes.at(i++);
+            for (const UnreadKey &key : child.matchers.empty() ? route.unreadKeys(0) : std::vector<UnreadKey>())
+                m_unread.rules().report(withLabel(
+                    m_file.path,
+                    withLabel(key.field, key.withDetails(userText("provisioning.matchesEverything",
+                                                                  u"this key has no effect, so the policy matches every alert"_s)))));
+            reportLostMatchers(route, child);
+        }
+    }
+
+    void warnAboutIntegration(const QString &pointName, const IntegrationDraft &draft, const YamlValue &yaml)
+    {
+        const ProvisioningRules &rules = m_unread.rules();
+        for (const UserText &warning : yamlIntegrationWarnings(draft, yaml)) {
+            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
+            (isSent ? rules.publish : rules.report)(
+                withLabel(m_file.path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
+        }
+    }
+
     void readContactPoint(FileNotifications &wanted, const YamlValue &point)
     {
         const auto name = take(point["name"].text(), point);
@@ -110,7 +155,7 @@ private:
             if (draft && !hasUid)
                 draft->integration.uid = isGeneratedUid;
             if (draft)
-                wanted.integrations.emplace_back(*name, *std::move(draft));
+                warnAboutIntegration(*name, wanted.integrations.emplace_back(*name, *std::move(draft)).second, receiver);
         }
     }
 
@@ -137,7 +182,7 @@ Result<void> addEmptyContactPoints(NotificationsService &notifications, const Pr
 /// is applied, so that its other contact points are notified.
 Result<void> checkRejectedContactPoints(NotificationDocument &present, const FileNotifications &wanted, const ProvisioningRules &rules)
 {
-    const bool isDefaultTree = policyText(present.policies) == policyText(defaultNotifications().policies);
+    const bool isDefaultTree = policyText(defaultTreeOf(present.policies)) == policyText(defaultNotifications().policies);
     QStringList names = wanted.sendingContactPoints;
     names.removeDuplicates();
     for (const QString &name : std::as_const(names)) {
@@ -163,16 +208,23 @@ Result<void> applyFilePolicies(NotificationsService &notifications, const Princi
     TRY(checkRejectedContactPoints(present, wanted, rules));
     NotificationPolicy tree = withBranchesOf(present.policies, wanted.policies.value_or(defaultNotifications().policies));
     tree.matchers.clear(); // files often have matchers at the root, which must match every alert
-    return wanted.policies || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
-                                                   : notifications.resetPolicies(caller, ChangedBy::File);
+    return wanted.policies || !defaultTreeOf(tree).routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
+                                                                  : notifications.resetPolicies(caller, ChangedBy::File);
 }
 
 } // namespace
 
-QStringList NotificationFiles::keys() const
+QStringList NotificationFiles::sections()
 {
     return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s,  u"resetPolicies"_s,
             u"muteTimes"_s,     u"deleteMuteTimes"_s,     u"templates"_s, u"deleteTemplates"_s};
+}
+
+void NotificationFiles::check(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
+{
+    AllNotifications all;
+    for (const ProvisioningFile &file : files)
+        NotificationsReader(file, all, unread).read();
 }
 
 Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
@@ -210,9 +262,6 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             marks.integrations.append(draft.integration.uid);
             note(userText("provisioning.contactPoint", u"contact point %1"_s, name),
                  m_notifications.putIntegration(caller, name, draft, file));
-            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable();
-            for (const UserText &warning : integrationWarnings(draft))
-                (isSent ? rules.publish : rules.report)(userText("routing.contactPointError", u"contact point %1: %2"_s, name, warning));
         }
         note(userText("provisioning.contactPoints", u"contact points"_s),
              addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));

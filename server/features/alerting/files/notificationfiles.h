@@ -13,7 +13,10 @@ public:
     explicit NotificationFiles(NotificationsService &notifications) : m_notifications(notifications) {}
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
-    [[nodiscard]] QStringList keys() const override;
+    [[nodiscard]] QStringList keys() const override { return sections(); }
+    [[nodiscard]] static QStringList sections();
+    /// Reads the files as apply() does, without a database.
+    static void check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:

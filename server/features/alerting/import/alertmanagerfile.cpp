@@ -14,8 +14,7 @@ namespace {
 /// Reads the settings of @p route that are not already in @p policy.
 void readRestOfRoute(const ImportReader &reader, const YamlValue &route, NotificationPolicy &policy, TreeDialect dialect)
 {
-    reader.skipOthers(route, u"receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
-                             " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId"_s);
+    reader.skipOthers(route, fromUtf8(yamlPolicyKeys));
     for (const UserText &warning : matcherWarnings(policy.matchers))
         reader.record(route, warning);
     if (dialect == TreeDialect::Alertmanager && route["group_by"].isList() && policy.groupBy.empty())
@@ -67,13 +66,15 @@ void readImportedIntegration(const ImportReader &reader, ImportedContactPoint &p
 {
     reader.recordVariables(yaml);
     auto draft = readYamlIntegration(yaml);
-    for (const auto &[name, isSet] : yaml["secureFields"].members()) {
-        if (draft && isSet.boolean(false).value_or(false) && !draft->secrets.contains(name.toStdString()))
-            draft->kept.insert(name.toStdString());
-    }
+    if (draft)
+        keepListedSecrets(*draft, yaml);
     for (const std::string &name : draft ? draft->kept : std::set<std::string>())
         reader.record(yaml, userText("import.secretRedacted",
                                      u"the secret %1 is redacted in the export: export with decrypt=true, or enter it here"_s, name));
+    for (const UserText &warning : draft ? yamlIntegrationWarnings(*draft, yaml) : UserTextList()) {
+        if (warning.id().startsWith("yaml."_L1)) // has a line or a suggestion, which the merge cannot add
+            reader.record(yaml, warning);
+    }
     reader.add(point.integrations, yaml, std::move(draft));
 }
 
@@ -116,6 +117,7 @@ bool readAlertmanagerDocument(const ImportReader &reader, const YamlValue &root)
     for (const char *member : {"mute_time_intervals", "time_intervals"}) {
         for (const YamlValue &muteTiming : reader.list(root[member]))
             reader.add(reader.all.muteTimings, muteTiming, readYamlMuteTiming(muteTiming));
+        reader.recordUnreadKeys(root[member]);
     }
     for (const YamlValue &pattern : reader.list(root["templates"]))
         reader.add(reader.all.templatePatterns, pattern, pattern.text());

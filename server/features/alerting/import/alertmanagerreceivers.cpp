@@ -2,9 +2,10 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "features/operations/provisioning/yamlfields.h"
-#include "base/utf8.h"
+#include "platform/config/spelling.h"
 
 #include <algorithm>
 
@@ -36,7 +37,8 @@ using ReceiverSettings = ReceiverImport::Texts;
 
 void addReceiverLeaves(ReceiverLeaves &leaves, const YamlValue &yaml, const QString &prefix)
 {
-    static const QStringList ofPairs{u"details"_s, u"endpoint_params"_s, u"proxy_connect_header"_s, u"attributes"_s, u"fields"_s, u"metadata"_s};
+    static const QStringList ofPairs{u"details"_s,    u"endpoint_params"_s, u"proxy_connect_header"_s,
+                                     u"attributes"_s, u"fields"_s,          u"metadata"_s};
     for (const auto &[name, value] : yaml.members()) {
         if (value.isMapping() && !ofPairs.contains(name) && prefix.count(u'.') < 3)
             addReceiverLeaves(leaves, value, prefix + name.left(100).toLower() + u'.');
@@ -51,7 +53,7 @@ QString globalPathOf(const ReceiverKind &kind, const QString &path)
     return path.startsWith("http_config."_L1) ? path : kind.name + u'_' + path;
 }
 
-UserText skipReasonOfSetting(const QString &path)
+UserText skipReasonOfSetting(const QString &path, const YamlValue &value, const QStringList &known)
 {
     const bool isOfMailServer =
         path.startsWith("smtp_"_L1) || path.startsWith("auth_"_L1) || u"from smarthost hello require_tls"_s.split(u' ').contains(path);
@@ -60,7 +62,9 @@ UserText skipReasonOfSetting(const QString &path)
     if (path.endsWith("_file"_L1))
         return userText("import.fileReferenceUnsupported", u"references to files are not supported: put the value itself in %1"_s,
                         path.chopped(5));
-    return userText("import.unsupportedSetting", u"this setting is not supported"_s);
+    UnreadKey key = value.asUnread({});
+    key.nearest = nearestName(path, known);
+    return key.withDetails(userText("import.unsupportedSetting", u"this setting is not supported"_s));
 }
 
 /// `[{href: a}, {href: b}]` becomes `{"1.href": "a", "2.href": "b"}`.
@@ -159,7 +163,7 @@ AlertmanagerReceivers::AlertmanagerReceivers(const ImportReader &reader, const Y
     addReceiverLeaves(leaves, global, {});
     for (const auto &[path, value] : leaves) {
         if (!known.contains(path))
-            reader.skip(value, skipReasonOfSetting(path));
+            reader.skip(value, skipReasonOfSetting(path, value, {known.begin(), known.end()}));
         else if (const auto json = value.json(); !json || json->size() > maxLength)
             reader.skip(value, userText("validation.max16KiB", u"expected at most 16 KiB"_s));
         else
@@ -197,10 +201,12 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
     MappedReceiver mapped{*type};
     for (const auto &[path, value] : leaves) {
         if (path == "send_resolved"_L1 || path == proxyFromEnvironment ||
-            (path == "http_config.authorization.type"_L1 && !names.contains(path) && names.contains(u"http_config.authorization.credentials"_s)))
+            (path == "http_config.authorization.type"_L1 && !names.contains(path) &&
+             names.contains(u"http_config.authorization.credentials"_s)))
             continue;
         const bool isKept = names.contains(path) || (type->wasOnlyStored() && !path.endsWith("_file"_L1));
-        const auto done = isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, skipReasonOfSetting(path));
+        const auto done = isKept ? mapped.set(names.value(path, path), value)
+                                 : fail(ErrorCode::InvalidInput, skipReasonOfSetting(path, value, names.keys() << u"send_resolved"_s));
         if (done)
             m_reader.recordVariables(value);
         else
@@ -245,9 +251,11 @@ void useRedefinedDefaults(ImportedAlerting &all)
     for (const ReceiverKind &kind : receiverKinds()) {
         const ReceiverSettings names = kind.type->importedNames();
         for (const QString &path : names.keys()) {
-            const QString name = kind.name + ".default."_L1 + path.section(u'.', -1).replace("icon_"_L1, "icon"_L1).replace("_link"_L1, "link"_L1);
+            const QString name =
+                kind.name + ".default."_L1 + path.section(u'.', -1).replace("icon_"_L1, "icon"_L1).replace("_link"_L1, "link"_L1);
             if (defined.contains(name))
-                byType[std::string(kind.type->type)].emplace_back(names[path].toStdString(), jsonOf(u"{{ template \"%1\" . }}"_s.arg(name)));
+                byType[std::string(kind.type->type)].emplace_back(names[path].toStdString(),
+                                                                  jsonOf(u"{{ template \"%1\" . }}"_s.arg(name)));
         }
     }
     for (auto &point : all.contactPoints) {

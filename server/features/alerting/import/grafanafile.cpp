@@ -1,7 +1,9 @@
 #include "features/alerting/import/grafanafile.h"
 
 #include "api/describedjson.h"
+#include "features/alerting/files/resourcespecs.h"
 #include "features/alerting/import/alertmanagerfile.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/operations/provisioning/yamlfields.h"
 
@@ -69,10 +71,18 @@ void readGrafanaContactPoint(const ImportReader &reader, const YamlValue &yaml, 
     }
 }
 
+void addImportedTree(const ImportReader &reader, const YamlValue &yaml, const QString &name, const Result<NotificationPolicy> &tree)
+{
+    if (tree && isDefaultTreeName(name) && !reader.all.tree)
+        reader.all.tree = {reader.place(yaml), *tree};
+    else
+        reader.add(reader.all.namedTrees, yaml, tree.map(std::bind_front(asNamedTree, name)));
+}
+
 bool isProvisioningDocument(const YamlValue &root)
 {
     const auto groups = root["groups"].elements();
-    if (std::ranges::any_of(groups, [](const YamlValue &group) { return anyRuleHas(group, "data"); }))
+    if (std::ranges::any_of(groups, [](const YamlValue &group) { return anyRuleHas(group, "data") || anyRuleHas(group, "condition"); }))
         return true;
     return groups.empty() && (root["apiVersion"].integer(0).value_or(0) > 0 || root["contactPoints"].exists() ||
                               root["policies"].exists() || root["muteTimes"].exists());
@@ -80,14 +90,22 @@ bool isProvisioningDocument(const YamlValue &root)
 
 void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
 {
+    const QStringList sections{u"groups"_s, u"contactPoints"_s, u"policies"_s, u"muteTimes"_s, u"templates"_s};
     for (const auto &[member, value] : root.members()) {
         if (member == "apiVersion"_L1)
             continue;
+        if (!sections.contains(member) && value.exists() && !value.list()) {
+            reader.skip(value, value.asUnread(sections + QStringList{u"apiVersion"_s}).text());
+            continue;
+        }
         for (const YamlValue &each : reader.list(value)) {
+            each.accept("orgId"); // the import has its own
             if (member == "groups"_L1)
                 readGrafanaGroup(reader, each, each["title"]);
             else if (member == "contactPoints"_L1)
                 readGrafanaContactPoint(reader, each, reader.text(each["name"]));
+            else if (member == "policies"_L1 && value.elements().size() > 1 && !isDefaultTreeName(reader.text(each["name"])))
+                addImportedTree(reader, each, reader.text(each["name"]), readYamlPolicy(each));
             else if (member == "policies"_L1)
                 readImportedTree(reader, each);
             else if (member == "muteTimes"_L1)
@@ -95,49 +113,14 @@ void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
             else if (member == "templates"_L1)
                 reader.add(reader.all.templates, each, readYamlTemplate(each));
             else
-                reader.skip(
-                    each,
-                    userText("import.unsupportedSection",
-                             u"only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted"_s));
+                reader.skip(each,
+                            value.asUnread(sections).withDetails(userText(
+                                "import.unsupportedSection",
+                                u"only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted"_s)));
         }
+        if (sections.contains(member))
+            reader.recordUnreadKeys(value);
     }
-}
-
-/// Builds `data` for a rule whose resource lists its queries by refId. Sets @p source to the refId of the result.
-std::string resourceQueriesJson(YamlFields &fields, QString &source)
-{
-    std::string text;
-    JsonWriter json(text);
-    json.beginArray();
-    for (const auto &[refId, query] : fields.mapping("expressions")) {
-        json.beginObject().member("refId", refId).member("queryType", fields.take(query["queryType"].text(), QString()));
-        json.member("datasourceUid", fields.take(query["datasourceUID"].text(u"__expr__"_s), QString()));
-        json.rawMember("model", fields.take(query["model"].json(), std::string("{}"))).key("relativeTimeRange").beginObject();
-        for (const char *end : {"from", "to"})
-            json.member(end, qint64{fields.take(readYamlDuration(query["relativeTimeRange"][end], Millis(0)), Millis(0)).count() / 1'000});
-        json.endObject().endObject();
-        if (fields.take(query["source"].boolean(false), false))
-            source = refId;
-    }
-    json.endArray();
-    return text;
-}
-
-std::string resourceRouteJson(YamlFields &fields, const YamlValue &settings)
-{
-    constexpr std::pair<const char *, const char *> formats[] = {{"receiver", "receiver"},
-                                                                 {"groupBy", "group_by"},
-                                                                 {"groupWait", "group_wait"},
-                                                                 {"groupInterval", "group_interval"},
-                                                                 {"repeatInterval", "repeat_interval"},
-                                                                 {"muteTimeIntervals", "mute_time_intervals"},
-                                                                 {"activeTimeIntervals", "active_time_intervals"}};
-    RawMembers route;
-    for (const auto &[theirs, ours] : formats) {
-        if (settings[theirs].exists())
-            route.emplace_back(ours, fields.take(settings[theirs].textual().json(), std::string("null")));
-    }
-    return route.empty() ? "null" : withMembersOfObject("{}", route);
 }
 
 void readRuleResource(const ImportReader &reader, const YamlValue &metadata, const YamlValue &spec)
@@ -145,26 +128,35 @@ void readRuleResource(const ImportReader &reader, const YamlValue &metadata, con
     ImportedGroup group{firstTextAmong(reader, {metadata["annotations"]["grafana.app/folder"], metadata["labels"]["grafana.app/folder"]}),
                         firstTextAmong(reader, {metadata["labels"]["grafana.com/group"], metadata["name"], spec["title"]}),
                         reader.duration(spec["trigger"]["interval"])};
-    YamlFields fields(spec);
-    QString source;
-    RawMembers rule{{"data", resourceQueriesJson(fields, source)},
-                    {"uid", jsonOf(reader.text(metadata["name"]))},
-                    {"notification_settings", resourceRouteJson(fields, spec["notificationSettings"])}};
-    rule.emplace_back("condition", jsonOf(source));
-    if (spec["metric"].exists()) {
-        const std::map<std::string, QString> record{
-            {"metric", fields.text("metric")}, {"from", source}, {"target_datasource_uid", fields.text("targetDatasourceUID")}};
-        rule.emplace_back("record", jsonOf(record));
-    }
-    reader.add(group.rules, spec,
-               fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reader.all.behaviour, rule); }));
+    reader.add(group.rules, spec, readRuleSpec(spec, reader.text(metadata["name"]), group.name, reader.all.behaviour));
     reader.all.groups.push_back({reader.place(spec), std::move(group)});
+}
+
+bool readNotificationResource(const ImportReader &reader, const QString &kind, const YamlValue &metadata, const YamlValue &spec)
+{
+    if (kind == "RoutingTree"_L1) {
+        addImportedTree(reader, spec, reader.text(metadata["name"]), readTreeSpec(spec));
+    } else if (kind == "TemplateGroup"_L1) {
+        reader.add(reader.all.templates, spec, readTemplateSpec(spec));
+    } else if (kind == "Receiver"_L1 && spec["title"].exists()) {
+        reader.all.contactPoints.push_back({reader.place(spec), {reader.text(spec["title"])}});
+        for (const YamlValue &each : reader.list(spec["integrations"]))
+            readImportedIntegration(reader, reader.all.contactPoints.back().value, each);
+    } else if (kind != "InhibitionRule"_L1) {
+        return false;
+    } else if (auto rule = readInhibitionSpec(spec)) {
+        reader.all.inhibitRules.push_back(*std::move(rule));
+    } else {
+        reader.skip(spec, rule.error().detail);
+    }
+    return true;
 }
 
 bool readGrafanaResource(const ImportReader &reader, const YamlValue &root)
 {
     const QString kind = root["kind"].text().value_or(QString());
     const YamlValue metadata = root["metadata"], spec = root["spec"];
+    spec.accept("instanceSelector allowCrossNamespaceImport resyncPeriod editable"); // for grafana-operator itself
     if (kind == "AlertRule"_L1 || kind == "RecordingRule"_L1)
         readRuleResource(reader, metadata, spec);
     else if (kind == "GrafanaAlertRuleGroup"_L1)
@@ -177,8 +169,9 @@ bool readGrafanaResource(const ImportReader &reader, const YamlValue &root)
         reader.add(reader.all.muteTimings, spec, readYamlMuteTiming(spec));
     else if (kind == "GrafanaNotificationTemplate"_L1)
         reader.add(reader.all.templates, spec, readYamlTemplate(spec));
-    else
+    else if (!readNotificationResource(reader, kind, metadata, spec))
         return false;
+    reader.recordUnreadKeys(spec);
     return true;
 }
 
@@ -202,9 +195,12 @@ bool readGrafanaResponse(const ImportReader &reader, const YamlValue &root)
     } else if (readAlertmanagerDocument(reader, root["alertmanager_config"])) {
         for (const auto &[name, text] : root["template_files"].members())
             reader.all.templates.push_back({reader.place(text), {name, reader.text(text).toStdString(), {}}});
+        return true;
     } else {
         return readRulerFolders(reader, root);
     }
+    root.accept("orgId");
+    reader.recordUnreadKeys(root);
     return true;
 }
 

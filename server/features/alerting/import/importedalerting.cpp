@@ -40,6 +40,8 @@ void ImportedAlerting::record(const ImportLocation &place, const UserText &text)
 
 void ImportedAlerting::skip(const ImportLocation &place, UserText reason)
 {
+    if (constexpr std::size_t maxRemembered = 2'000; skippedFields.size() < maxRemembered)
+        skippedFields.emplace(place.file, place.field);
     for (const QLatin1StringView prefix : {"invalid object specification: "_L1, "invalid alert rule: "_L1}) {
         if (!reason.contains(prefix))
             continue;
@@ -66,7 +68,17 @@ void ImportReader::skipOthers(const YamlValue &yaml, const QString &known) const
     skipUnlessMapping(yaml);
     for (const auto &[name, value] : yaml.members()) {
         if (value.exists() && !names.contains(name, Qt::CaseInsensitive))
-            skip(value, userText("import.unsupportedSetting", u"this setting is not supported"_s));
+            skip(value, value.asUnread(names).withDetails(userText("import.unsupportedSetting", u"this setting is not supported"_s)));
+    }
+}
+
+void ImportReader::recordUnreadKeys(const YamlValue &yaml) const
+{
+    for (const UnreadKey &key : yaml.unreadKeys()) {
+        // The reader of a skipped object may have stopped before a valid key.
+        const bool isOfSkipped = key.nearest.isEmpty() && all.skippedFields.contains({file, prefix + key.field.section(u'.', 0, -2)});
+        if (!isOfSkipped && !all.skippedFields.contains({file, prefix + key.field}))
+            all.record({file, prefix + key.field}, key.text());
     }
 }
 

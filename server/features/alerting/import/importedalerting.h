@@ -51,6 +51,7 @@ struct ImportedAlerting
     std::vector<Imported<ImportedContactPoint>> contactPoints;
     std::size_t integrations = 0; // count read from Alertmanager receivers
     std::optional<Imported<NotificationPolicy>> tree;
+    std::vector<Imported<NotificationPolicy>> namedTrees; // see asNamedTree()
     RouteJoin routeJoin = RouteJoin::Separate;
     std::vector<Imported<MuteTiming>> muteTimings;
     std::vector<Imported<NotificationTemplate>> templates;
@@ -61,6 +62,7 @@ struct ImportedAlerting
     Labels externalLabels;
     AlertImportReport report;
     Behaviour behaviour = Behaviour::Current;
+    std::set<std::pair<std::size_t, QString>> skippedFields; // by file
     MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // for all files
 
     void record(const ImportLocation &place, const UserText &text);
@@ -82,6 +84,8 @@ struct ImportReader
     void skipUnlessMapping(const YamlValue &yaml) const;
     /// Reports the fields of @p yaml that are not among the words in @p known.
     void skipOthers(const YamlValue &yaml, const QString &known) const;
+    /// Notes the keys in and below @p yaml that were not read. Call after reading it.
+    void recordUnreadKeys(const YamlValue &yaml) const;
     /// Reports `${NAME}` placeholders in the strings of @p yaml, which a script was meant to substitute.
     void recordVariables(const YamlValue &yaml) const;
 

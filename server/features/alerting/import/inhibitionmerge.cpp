@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/inhibitrules.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/policyjson.h"
 
@@ -14,25 +15,6 @@ namespace mdash {
 namespace {
 
 /// In the format that parseMatchers() reads.
-std::string inhibitMatcherText(const LabelMatcher &matcher)
-{
-    const auto inQuotes = [](const std::string &text) {
-        return '"' + QByteArray::fromStdString(text).replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").toStdString() + '"';
-    };
-    const std::string label = std::ranges::all_of(matcher.label, isWord) ? matcher.label : inQuotes(matcher.label);
-    return label + std::string(textOf(matcher.op)) + inQuotes(matcher.value);
-}
-
-std::string inhibitRuleJson(const InhibitRule &rule)
-{
-    std::map<std::string, std::vector<std::string>> members{{"equal", rule.equal}};
-    for (const auto &[name, matchers] : {std::pair("source_matchers", &rule.source), std::pair("target_matchers", &rule.target)}) {
-        for (const LabelMatcher &each : *matchers)
-            members[name].push_back(inhibitMatcherText(each));
-    }
-    return jsonOf(members);
-}
-
 /// Calls @p edit with each stored rule and its JSON, which it may change or clear. Then appends the @p added rules that are not present
 /// yet.
 void editInhibitRules(NotificationDocument &document, const std::function<void(InhibitRule, std::string &)> &edit,

@@ -9,6 +9,7 @@
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/templates/templatelibrary.h"
 
@@ -46,7 +47,7 @@ QStringList importedObject(const StoredContactPoint &point)
 QStringList importedObject(NotificationPolicy tree)
 {
     std::erase_if(tree.routes, [](const NotificationPolicy &each) { return !originOfBranch(each).isEmpty(); });
-    return {u"tree"_s, originOfBranch(tree), fromUtf8(policyText(tree))};
+    return {u"tree"_s, originOfBranch(tree), fromUtf8(policyText(defaultTreeOf(tree)))};
 }
 
 bool isUntouchedDefault(const QStringList &object)
@@ -79,10 +80,12 @@ bool NotificationsMerge::isOwned(const Named &present) const
         return true;
     if (!isUntouchedDefault(object))
         return false;
-    // A shadow run may replace the default policy only if that sends no notifications.
-    const auto isUntouched = [](const StoredContactPoint &point) { return isUntouchedDefault(importedObject(point)); };
-    return !m_origin.isShadow() || (std::is_same_v<Named, NotificationPolicy> && m_origin.isInstallation() &&
-                                    std::ranges::any_of(m_document.contactPoints, isUntouched));
+    // The shadow run of an installation takes over the default contact point, so that it keeps the name that files and tools use. It may
+    // replace the default policy only if that sends no notifications.
+    const auto isSilent = [this](const StoredContactPoint &point) {
+        return point.name == defaultContactPoint && (isUntouchedDefault(importedObject(point)) || m_origin.wrote(importedObject(point)));
+    };
+    return !m_origin.isShadow() || (m_origin.isInstallation() && std::ranges::any_of(m_document.contactPoints, isSilent));
 }
 
 /// The local name of the object that the files call @p name.
@@ -147,8 +150,11 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
         point.integrations.push_back(*std::move(integration));
     else
         m_all.skip(from.place, integration.error().detail);
-    for (const UserText &warning : integrationWarnings(draft))
-        m_all.record(from.place, warning);
+    for (const UserText &warning : integrationWarnings(draft)) {
+        const auto hasIt = [&](const AlertImportNote &note) { return note.place == from.place.field && note.text.startsWith(warning); };
+        if (std::ranges::none_of(m_all.report.files.at(from.place.file).notes, hasIt))
+            m_all.record(from.place, warning);
+    }
     return {};
 }
 
@@ -254,6 +260,12 @@ void NotificationsMerge::link(NotificationPolicy &policy, const ImportLocation &
 
 void NotificationsMerge::linkRule(Imported<AlertRule> &rule)
 {
+    if (const QString tree = chosenTreeOf(rule.value); !tree.isEmpty() && !treeNamesIn(m_document.policies).contains(tree)) {
+        m_all.record(rule.place,
+                     userText("import.treeMissing",
+                              u"there is no policy tree \"%1\": the default tree applies until you import or create it"_s, tree));
+        forgetChosenTree(rule.value);
+    }
     auto settings = settingsOf(rule.value);
     if (!settings || !settings->routes)
         return;
@@ -287,11 +299,7 @@ bool NotificationsMerge::replaceRoot(const NotificationPolicy &tree, const Impor
 
 bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportLocation &place)
 {
-    const NotificationRoute standard; // it inherits nothing from the user's root policy
-    tree.matchers = {{originLabel, LabelMatcher::Operator::Equal, m_origin.name().toStdString()}};
-    tree.groupWait = tree.groupWait.value_or(standard.groupWait);
-    tree.groupInterval = tree.groupInterval.value_or(standard.groupInterval);
-    tree.repeatInterval = tree.repeatInterval.value_or(standard.repeatInterval);
+    tree = asSeparateTree({originLabel, LabelMatcher::Operator::Equal, m_origin.name().toStdString()}, std::move(tree));
     if (tree.groupBy.empty())
         tree.groupBy = {originLabel};
     auto &routes = m_document.policies.routes;
@@ -393,6 +401,40 @@ void NotificationsMerge::addTree(NotificationPolicy tree, const ImportLocation &
         m_all.report.policies = policiesInTree(tree);
 }
 
+void NotificationsMerge::addNamedTree(NotificationPolicy tree, const ImportLocation &place)
+{
+    if (const auto good = checkTreeName(treeNameOf(tree)); !good)
+        return m_all.skip(place, good.error().detail);
+    link(tree, place);
+    const NotificationPolicy *present = findNamedTree(m_document.policies, treeNameOf(tree));
+    if (present && policyText(*present) != policyText(tree) &&
+        (!m_origin.wrote(importedObject(*present)) || m_document.treeProvenances.contains(treeNameOf(tree))))
+        return m_all.skip(place, userText("routing.treeExists", u"the policy tree \"%1\" already exists"_s, treeNameOf(tree)));
+    m_all.report.policies += policiesInTree(tree);
+    m_origin.writes(importedObject(tree));
+    putNamedTree(m_document.policies, std::move(tree));
+}
+
+/// Beside contact points that send, the named trees of a shadow run stay inside its own tree, where no other rule can reach them.
+void NotificationsMerge::addTrees()
+{
+    if (m_all.tree) {
+        auto [place, tree] = *m_all.tree;
+        for (const NotificationPolicy &child : tree.routes) {
+            if (!treeNameOf(child).isEmpty())
+                m_all.namedTrees.push_back({place, asNamedTree(treeNameOf(child), child)});
+        }
+        tree = defaultTreeOf(std::move(tree));
+        if (m_isShadowed && !m_origin.isInstallation()) {
+            for (const auto &named : std::exchange(m_all.namedTrees, {}))
+                putNamedTree(tree, named.value);
+        }
+        addTree(std::move(tree), place);
+    }
+    for (const auto &[place, tree] : std::exchange(m_all.namedTrees, {}))
+        addNamedTree(tree, place);
+}
+
 Result<void> NotificationsMerge::run()
 {
     for (const auto &point : m_all.contactPoints)
@@ -401,9 +443,8 @@ Result<void> NotificationsMerge::run()
         m_all.report.muteTimings += put(m_document.muteTimings, muteTiming, place) ? 1 : 0;
     addTemplates();
     addResolveTimeout();
-    if (m_all.tree)
-        addTree(m_all.tree->value, m_all.tree->place);
-    if (m_all.report.policies > 0 || !m_all.inhibitRules.empty()) {
+    addTrees();
+    if ((m_all.tree && m_all.report.policies > 0) || !m_all.inhibitRules.empty()) {
         const bool isRoot =
             !m_origin.isShadow() && m_all.tree && std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) == 0;
         mergeInhibitRules(m_document, m_origin, m_all.inhibitRules, !isRoot);
@@ -430,11 +471,16 @@ void removeImportedNotifications(NotificationDocument &document, ImportOrigin &o
     if (const NotificationPolicy standard = defaultNotifications().policies;
         origin.wrote(importedObject(document.policies)) && document.contactPoint(standard.receiver))
         document.policies = withBranchesOf(document.policies, standard);
-    std::erase_if(document.policies.routes, [&](const NotificationPolicy &each) { return originOfBranch(each) == origin.name(); });
+    std::erase_if(document.policies.routes, [&](const NotificationPolicy &each) {
+        return originOfBranch(each) == origin.name() || (!treeNameOf(each).isEmpty() && origin.wrote(importedObject(each)));
+    });
     for (StoredContactPoint &point : document.contactPoints)
         std::erase_if(point.integrations, [&](const StoredIntegration &each) {
             return each.provenance != "file"_L1 && origin.owns(ImportOrigin::Kind::Integration, each.uid);
         });
+    if (StoredContactPoint *point = document.contactPoint(defaultContactPoint);
+        point && point->integrations.empty() && !document.integration(defaultContactPoint).first)
+        *point = defaultNotifications().contactPoints.front();
     std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) {
         return each.integrations.empty() && origin.wrote(importedObject(each)) && !usesContactPoint(document.policies, each.name);
     });

@@ -33,6 +33,8 @@ private:
     void addResolveTimeout();
     void link(NotificationPolicy &policy, const ImportLocation &place);
     void linkRule(Imported<AlertRule> &rule);
+    void addTrees();
+    void addNamedTree(NotificationPolicy tree, const ImportLocation &place);
     void addTree(NotificationPolicy tree, const ImportLocation &place);
     bool replaceRoot(const NotificationPolicy &tree, const ImportLocation &place);
     bool joinTree(NotificationPolicy tree, const ImportLocation &place);

@@ -9,7 +9,9 @@ namespace mdash {
 
 IntegrationOption fieldsOption()
 {
-    return {"fields", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "", userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"([{"title": "Team", "value": "{{ .CommonLabels.team }}"}])"_s)};
+    return {"fields", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "",
+            userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
+                     uR"([{"title": "Team", "value": "{{ .CommonLabels.team }}"}])"_s)};
 }
 
 IntegrationOption shortFieldsOption()
@@ -19,7 +21,9 @@ IntegrationOption shortFieldsOption()
 
 IntegrationOption buttonsOption()
 {
-    return {"actions", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.buttons", u"Buttons"_s), "", userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"([{"text": "Runbook", "url": "{{ .CommonAnnotations.runbook_url }}"}])"_s)};
+    return {"actions", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.buttons", u"Buttons"_s), "",
+            userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
+                     uR"([{"text": "Runbook", "url": "{{ .CommonAnnotations.runbook_url }}"}])"_s)};
 }
 
 void writeAttachmentFields(JsonWriter &json, const JsonValue &fields, std::optional<bool> isShort)
@@ -37,7 +41,9 @@ void writeAttachmentFields(JsonWriter &json, const JsonValue &fields, std::optio
 void writeAttachmentButtons(JsonWriter &json, const JsonValue &actions)
 {
     std::vector<JsonValue> buttons = actions.elements();
-    std::erase_if(buttons, [](const JsonValue &each) { return each["url"].string().empty() && each["name"].string().empty() && each["msg"].string().empty(); });
+    std::erase_if(buttons, [](const JsonValue &each) {
+        return each["url"].string().empty() && each["name"].string().empty() && each["msg"].string().empty();
+    });
     writeSome(json, "actions", buttons, [](JsonWriter &writer, const JsonValue &button) {
         writer.beginObject().member("type", button["type"].string("button"));
         const bool isLink = !button["url"].string().empty();

@@ -1,9 +1,9 @@
 #include "features/alerting/integrations/integrationsfeature.h"
 
+#include "features/alerting/routing/plainsecretsstore.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "platform/cluster/eventbus.h"
-#include "features/alerting/routing/plainsecretsstore.h"
 
 using namespace Qt::StringLiterals;
 

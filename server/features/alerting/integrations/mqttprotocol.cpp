@@ -61,7 +61,8 @@ std::string mqttPublishPackets(const MqttPublication &message)
 {
     std::string content = mqttString(message.topic);
     content.append(message.qos > 0 ? mqttPacketId : "").append(message.isVersion5 ? 1 : 0, '\0').append(message.payload);
-    return mqttPacket(MqttType::Publish, message.qos << 1 | (message.isRetained ? 1 : 0), content) + (message.qos == 0 ? mqttPacket(MqttType::PingReq) : std::string());
+    return mqttPacket(MqttType::Publish, message.qos << 1 | (message.isRetained ? 1 : 0), content) +
+           (message.qos == 0 ? mqttPacket(MqttType::PingReq) : std::string());
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
+#include "features/alerting/routing/matchertext.h"
 #include "features/alerting/states/fingerprint.h"
 #include "frames/alertvalues.h"
 #include "platform/feature/buildinfo.h"
@@ -119,7 +120,7 @@ NotificationAlert::NotificationAlert(const AlertInstance &of, bool fires, OrgId 
                                                : rootUrl + "alerting/grafana/" + percentEncode(of.ruleUid.toStdString()) + "/view" + org;
     silenceUrl = rootUrl + "alerting/silence/new" + org + "&alertmanager=grafana";
     for (const auto &[name, value] : labels)
-        silenceUrl += "&matcher=" + percentEncode(name + '=' + value);
+        silenceUrl += "&matcher=" + percentEncode(linkMatcherText(name, value));
     if (const std::string uid = ruleUidValue(of.ruleUid); !uid.empty()) // so that the rule's permissions apply to the silence
         silenceUrl += "&matcher=" + percentEncode(ruleUidLabel + '=' + uid);
     const std::string dashboard = annotationOf(of, "__dashboardUid__"), panel = annotationOf(of, "__panelId__");

@@ -1,9 +1,9 @@
 #include "features/alerting/integrations/outgoingnotification.h"
 
+#include "base/percentencoding.h"
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/integrations/urltemplate.h"
 #include "platform/crypto/random.h"
-#include "base/percentencoding.h"
 
 using namespace Qt::Literals::StringLiterals;
 

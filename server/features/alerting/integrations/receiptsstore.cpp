@@ -21,12 +21,14 @@ Result<ReceiptsStore::Found> ReceiptsStore::find(const ClaimedNotification &mess
         if (!isOwn && !isSent && (!isUnknown || earlier == EarlierReceipt::Always))
             return;
         found.receipt = row.utf8(0);
-        const bool startsAnew = earlier == EarlierReceipt::None || (earlier == EarlierReceipt::UnlessReminder && row.text(1) == "repeat"_L1);
+        const bool startsAnew =
+            earlier == EarlierReceipt::None || (earlier == EarlierReceipt::UnlessReminder && row.text(1) == "repeat"_L1);
         isFinal = !isOwn || startsAnew || !found.receipt.empty();
     };
-    TRY(m_database.forEach(u"SELECT receipt, kind, state, amb, seq FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq <= ?"
-                           " AND (seq = ? OR amb > 0 OR state IN ('sent', 'unknown')) ORDER BY seq DESC LIMIT 50"_s,
-                           {SqlValue::text(message.groupId), message.integrationUid, message.seq, message.seq}, read));
+    TRY(m_database.forEach(
+        u"SELECT receipt, kind, state, amb, seq FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq <= ?"
+        " AND (seq = ? OR amb > 0 OR state IN ('sent', 'unknown')) ORDER BY seq DESC LIMIT 50"_s,
+        {SqlValue::text(message.groupId), message.integrationUid, message.seq, message.seq}, read));
     return found;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "features/alerting/outbox/claimednotification.h"
-#include "platform/storage/database.h"
 #include "features/alerting/routing/integrationtypes.h"
+#include "platform/storage/database.h"
 
 namespace mdash {
 

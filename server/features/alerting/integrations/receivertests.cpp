@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/alertmailbody.h"
+#include "features/alerting/integrations/configerror.h"
 #include "features/alerting/integrations/samplealert.h"
 #include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/integrations/serviceexchange.h"
@@ -13,7 +14,6 @@
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/work/continuation.h"
-#include "features/alerting/integrations/configerror.h"
 
 #include <QLoggingCategory>
 #include <QPromise>
@@ -64,7 +64,8 @@ void describeRendered(ReceiverTest &test, const Integration &integration, const 
 {
     const OutgoingNotification message(test.message->claim, integration, templates);
     const std::string_view ownBody = message.rendered("payload.template");
-    const QString text = integrationTypeOf(integration.type).isMail() ? alertMailText(message) : fromUtf8(ownBody.empty() ? message.text() : ownBody);
+    const QString text =
+        integrationTypeOf(integration.type).isMail() ? alertMailText(message) : fromUtf8(ownBody.empty() ? message.text() : ownBody);
     test.title = message.settings.withoutSecrets(fromUtf8(message.title()));
     test.text = message.settings.withoutSecrets(text.trimmed());
     for (const JsonValue &note : message.payload()["notes"].elements())
@@ -116,8 +117,12 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
         draft.integration.secrets[name] = {};
     const auto whole = TRY(completed(draft, stored.integration(draft.integration.uid).second,
                                      {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false}));
-    Integration integration{
-        .uid = whole.uid, .type = whole.type, .settings = whole.settings, .secrets = draft.secrets, .origin = whole.origin, .isProxyApproved = whole.isProxyApproved};
+    Integration integration{.uid = whole.uid,
+                            .type = whole.type,
+                            .settings = whole.settings,
+                            .secrets = draft.secrets,
+                            .origin = whole.origin,
+                            .isProxyApproved = whole.isProxyApproved};
     for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;

@@ -124,7 +124,8 @@ void ServiceClient::deliver(std::shared_ptr<const OutgoingNotification> message,
                             std::function<void(SendOutcome)> done) const
 {
     EgressRequest &first = requests.front();
-    const Attempt attempt{*this, std::move(message), first.isUnwanted, first.gate, first.timeout, first.isLookup, std::move(hasStarted), std::move(done)};
+    const Attempt attempt{*this,         std::move(message), first.isUnwanted,      first.gate,
+                          first.timeout, first.isLookup,     std::move(hasStarted), std::move(done)};
     if (first.isLookup)
         first.gate.reset();
     const IntegrationSettings &settings = attempt.message->settings;

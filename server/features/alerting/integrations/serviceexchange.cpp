@@ -83,7 +83,8 @@ std::string rateLimitKeyOf(const IntegrationSettings &settings, const std::strin
     return sha256(identity).toHex().toStdString();
 }
 
-SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted, const ResponseReader &read)
+SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted,
+                              const ResponseReader &read)
 {
     if (!response)
         return {reportWithoutResponse(response.error(), hasStarted)};
@@ -95,8 +96,9 @@ SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
     if (const QString text = responseExcerpt(message, response->body); outcome.report.detail.isEmpty())
-        outcome.report.detail = text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
-                       : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
+        outcome.report.detail =
+            text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
+                           : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
     if (outcome.report.result != DeliveryResult::Rejected)
         outcome.pause = std::max(outcome.pause, retryAfterOf(*response, json, message.claim.claimedAt));
     outcome.report.retryAfter = std::max(outcome.report.retryAfter, outcome.pause);
@@ -139,8 +141,8 @@ FollowUpRequest nextRequest(const OutgoingNotification &message, EgressRequest r
 {
     const bool writes = !request.isLookup;
     return {.request = std::move(request), .outcomeOf = [&message, writes, read = std::move(read)](const Result<EgressResponse> &response) {
-        return outcomeOfResponse(message, response, writes, read);
-    }};
+                return outcomeOfResponse(message, response, writes, read);
+            }};
 }
 
 } // namespace mdash

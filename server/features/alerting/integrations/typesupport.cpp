@@ -21,7 +21,7 @@ IntegrationOption messageOption()
 IntegrationOption descriptionOption()
 {
     return {"description", IntegrationOption::Kind::LongTemplate, userText("integrationOptions.description", u"Description"_s),
-                            defaultMessageTemplate};
+            defaultMessageTemplate};
 }
 
 IntegrationOption secretWebhookOption()
@@ -31,9 +31,9 @@ IntegrationOption secretWebhookOption()
 
 IntegrationOption matchReOption()
 {
-    return {
-    "matchRe", IntegrationOption::Kind::Lines, userText("integrationOptions.matchRe", u"Matchers from match_re"_s), "",
-    userText("integrationOptions.matchReHelp", u"One label=regex per line. Alertmanager formats these differently in its group keys."_s)};
+    return {"matchRe", IntegrationOption::Kind::Lines, userText("integrationOptions.matchRe", u"Matchers from match_re"_s), "",
+            userText("integrationOptions.matchReHelp",
+                     u"One label=regex per line. Alertmanager formats these differently in its group keys."_s)};
 }
 
 UserText sendsTo(std::string_view service)
@@ -76,7 +76,6 @@ void setDeliveryHeaders(EgressRequest &request, const ClaimedNotification &claim
     setRequestHeader(request, "X-MD-Sequence", std::to_string(claim.seq));
     setRequestHeader(request, "X-MD-Attempt", std::to_string(claim.attempt + 1));
     setRequestHeader(request, "X-MD-Repeat-Possible", claim.ambiguousAttempts > 0 || claim.isInOutage ? "true" : "false");
-
 }
 
 void setAuthorization(EgressRequest &request, const IntegrationSettings &settings)

@@ -19,7 +19,8 @@ AccessTokenCache &weComTokens()
 
 EgressRequest weComTokenRequest(const WeComPost &post)
 {
-    EgressRequest request = jsonPost(urlWithPath(post.apiUrl, "gettoken?corpid=" + percentEncode(post.corporationId) + "&corpsecret=" + percentEncode(post.secret)), {});
+    EgressRequest request = jsonPost(
+        urlWithPath(post.apiUrl, "gettoken?corpid=" + percentEncode(post.corporationId) + "&corpsecret=" + percentEncode(post.secret)), {});
     request.method = "GET";
     request.isLookup = true;
     return request;
@@ -38,7 +39,8 @@ void readWeComToken(const WeComPost &post, const ServiceResponse &result, SendOu
         readWeComResult(result, outcome);
         return requireConfirmation(outcome, false);
     }
-    const std::chrono::seconds lifetime(std::clamp<qint64>(result.json["expires_in"].integer(usualSeconds), 0, usualSeconds) - marginSeconds);
+    const std::chrono::seconds lifetime(std::clamp<qint64>(result.json["expires_in"].integer(usualSeconds), 0, usualSeconds) -
+                                        marginSeconds);
     weComTokens().put(sha256(weComTokenRequest(post).url), {token, std::chrono::steady_clock::now() + lifetime});
     outcome.followUp = nextRequest(result.message, weComMessageRequest(post, token), readWeComResult);
 }
@@ -77,7 +79,8 @@ void readWeComResult(const ServiceResponse &result, SendOutcome &outcome)
         outcome.report.result = DeliveryResult::NotDelivered;
     for (const char *name : {"invalidtag", "invalidparty", "invaliduser"}) {
         if (const std::string_view unknown = result.json[name].string(); code == 0 && !unknown.empty())
-            outcome.report.detail = userText("integrations.unknownRecipients", u"these recipients were not reached: %1"_s, responseExcerpt(result.message, unknown));
+            outcome.report.detail = userText("integrations.unknownRecipients", u"these recipients were not reached: %1"_s,
+                                             responseExcerpt(result.message, unknown));
     }
 }
 

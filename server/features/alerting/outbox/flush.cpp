@@ -451,7 +451,8 @@ bool resolvesSoon(const FlushInput &input, const IntegrationFlush &flush)
         return false;
     const Integration &integration = *findIntegration(input.config, flush.integrationUid).second;
     const auto last = logEntryOf(input, integration).last;
-    return integration.sendResolved && !integrationTypeOf(integration.type).isAlertmanager && (!last || last->state != NotificationState::Failed);
+    return integration.sendResolved && !integrationTypeOf(integration.type).isAlertmanager &&
+           (!last || last->state != NotificationState::Failed);
 }
 
 } // namespace

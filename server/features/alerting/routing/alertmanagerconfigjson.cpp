@@ -84,6 +84,12 @@ void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &docum
 
 void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document, SettingsView view)
 {
+    if (!document.treeProvenances.empty()) {
+        json.key("tree_provenances").beginObject();
+        for (const auto &[name, provenance] : document.treeProvenances)
+            json.member(name.toStdString(), provenance);
+        json.endObject();
+    }
     json.key("template_file_provenances").beginObject();
     for (const NotificationTemplate &each : document.templates)
         writeText(json, each.name.toStdString(), each.provenance.toStdString());

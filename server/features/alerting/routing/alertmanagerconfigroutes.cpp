@@ -4,11 +4,31 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/templatewarnings.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+namespace {
+
+/// Our own clients edit the named trees as children of the root.
+NamedTrees namedTreesOf(const Request &request)
+{
+    return request.queryBoolean("namedTrees") ? NamedTrees::Included : NamedTrees::Omitted;
+}
+
+NotificationDocument shownFor(const Request &request, NotificationDocument document)
+{
+    if (namedTreesOf(request) == NamedTrees::Omitted) {
+        document.policies = defaultTreeOf(std::move(document.policies));
+        document.treeProvenances.clear();
+    }
+    return document;
+}
+
+} // namespace
 
 void AlertmanagerConfigRoutes::declare(Router &router)
 {
@@ -27,10 +47,11 @@ void AlertmanagerConfigRoutes::declare(Router &router)
                     1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
 }
 
-Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)
+Result<Response> AlertmanagerConfigRoutes::get(const Request &request, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document, settingsViewOf(caller)); }));
+        return Response::json(
+            jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, shownFor(request, document), settingsViewOf(caller)); }));
     });
 }
 
@@ -45,7 +66,7 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
         for (const IntegrationDraft &draft : drafts)
             config.warnings += integrationWarnings(draft) + templateWarnings(draft.integration, templates);
     }
-    TRY(m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion));
+    TRY(m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion, namedTreesOf(request)));
     return Response::json(messageWithWarnings("configuration created", config.warnings), 202);
 }
 
@@ -64,7 +85,7 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
         json.beginArray();
         for (const ConfigHistoryStore::Entry &each : entries) {
             json.beginObject().member("id", each.document.version).member("last_applied", formatTimestamp(each.updatedAt));
-            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document, settingsViewOf(caller));
+            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), shownFor(request, each.document), settingsViewOf(caller));
             json.endObject();
         }
         json.endArray();

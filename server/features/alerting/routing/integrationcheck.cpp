@@ -91,7 +91,8 @@ UserText problemOfOption(const IntegrationSettings &settings, const IntegrationO
 {
     const std::string text = settings.text(option.name);
     if (text.empty())
-        return option.isRequired && !settings.isPresent(option.name) ? userText("validation.valueMissing", u"expected a value, got none"_s) : UserText();
+        return option.isRequired && !settings.isPresent(option.name) ? userText("validation.valueMissing", u"expected a value, got none"_s)
+                                                                     : UserText();
     if (option.name == "httpMethod" && text != "POST" && text != "PUT")
         return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
     const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);

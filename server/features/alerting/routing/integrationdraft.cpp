@@ -85,9 +85,10 @@ bool hasSameDestination(const IntegrationDraft &draft, const StoredIntegration &
     const std::string addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
     return now.type == stored.type && std::ranges::all_of(addresses, [&](const std::string &name) {
-        const bool keepsSecret = draft.kept.contains(name) || draft.integration.secrets.contains(name) || !stored.secrets.contains(name);
-        return keepsSecret && !draft.secrets.contains(name) && after.text(name) == before.text(name);
-    });
+               const bool keepsSecret =
+                   draft.kept.contains(name) || draft.integration.secrets.contains(name) || !stored.secrets.contains(name);
+               return keepsSecret && !draft.secrets.contains(name) && after.text(name) == before.text(name);
+           });
 }
 
 /// Replaces values that were sent back in redacted form with the stored ones. Returns their names.
@@ -170,20 +171,23 @@ UserText missingSetting(const IntegrationSettings &settings, bool isChanged)
     const std::string oauth2[] = {"http_config.oauth2.token_url", "http_config.oauth2.client_id", "http_config.oauth2.client_secret"};
     const bool hasOAuth2 = isChanged && std::ranges::any_of(oauth2, isGiven);
     for (const IntegrationOption &option : settings.type().options) {
-        if ((settings.type().isRequiredToSave(option) || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) && !isGiven(option.name))
+        if ((settings.type().isRequiredToSave(option) || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) &&
+            !isGiven(option.name))
             return withLabel(option.name, userText("validation.valueMissing", u"expected a value, got none"_s));
     }
     return {};
 }
 
-Result<void> checkValuesOfDraft(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged, bool hasNewSecrets)
+Result<void> checkValuesOfDraft(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged,
+                                bool hasNewSecrets)
 {
     const IntegrationType &type = settings.type();
     if (type.wasOnlyStored())
         return isChanged ? checkSettingValues(settings, CheckedSettings::OfDelivery) : Result<void>();
     for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
         if (type.isGroup(name) && json != "null" && json != R"("")")
-            return fail(ErrorCode::InvalidInput, withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
     if (isChanged)
         TRY(checkSettingValues(settings, CheckedSettings::All));

@@ -1,9 +1,9 @@
 #include "features/alerting/routing/integrationsettings.h"
 
 #include "base/asciitext.h"
+#include "base/commontexts.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
-#include "base/commontexts.h"
 
 #include <QUrl>
 #include <span>
@@ -91,7 +91,8 @@ IntegrationSettings::IntegrationSettings(const Integration &integration)
 JsonValue IntegrationSettings::value(std::string_view name) const
 {
     const JsonValue root = m_document ? m_document->root() : JsonValue(), own = settingValueIn(root, name);
-    const IntegrationOption *option = m_type->wasOnlyStored() && (own.isObject() || settingText(own).empty()) ? m_type->option(name) : nullptr;
+    const IntegrationOption *option =
+        m_type->wasOnlyStored() && (own.isObject() || settingText(own).empty()) ? m_type->option(name) : nullptr;
     if (option && option->name != name)
         return value(option->name);
     for (const std::string &alias : option ? std::span(option->aliases) : std::span<const std::string>()) {

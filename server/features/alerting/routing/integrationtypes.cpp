@@ -15,15 +15,15 @@ const std::vector<IntegrationOption> &deliveryOptions()
 {
     using enum IntegrationOption::Kind;
     static const std::vector<IntegrationOption> options{
-    {"delivery", Choice, userText("integrationOptions.delivery", u"Delivery"_s), "at_least_once",
-     userText("integrationOptions.deliveryHelp", u"Whether a notification is retried when its delivery status is unknown."_s),
-     "at_least_once at_most_once"},
-    {"fallbackAfter", Duration, userText("integrationOptions.fallbackAfter", u"Fall back after"_s), "",
-     userText("integrationOptions.fallbackAfterHelp",
-              u"For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then."_s)},
-    {"fallbackTo", Text, userText("integrationOptions.fallbackTo", u"Fall back to"_s), "",
-     userText("integrationOptions.fallbackToHelp", u"A contact point that is notified instead of the next integration."_s)},
-};
+        {"delivery", Choice, userText("integrationOptions.delivery", u"Delivery"_s), "at_least_once",
+         userText("integrationOptions.deliveryHelp", u"Whether a notification is retried when its delivery status is unknown."_s),
+         "at_least_once at_most_once"},
+        {"fallbackAfter", Duration, userText("integrationOptions.fallbackAfter", u"Fall back after"_s), "",
+         userText("integrationOptions.fallbackAfterHelp",
+                  u"For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then."_s)},
+        {"fallbackTo", Text, userText("integrationOptions.fallbackTo", u"Fall back to"_s), "",
+         userText("integrationOptions.fallbackToHelp", u"A contact point that is notified instead of the next integration."_s)},
+    };
     return options;
 }
 
@@ -31,20 +31,20 @@ std::vector<IntegrationOption> connectionOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
-    {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
-    {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
-    {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
-    {"http_config.proxy_url", Url, userText("integrationOptions.proxyUrl", u"Proxy URL"_s), "",
-     userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
-    {"http_config.no_proxy", Text, userText("integrationOptions.noProxy", u"No proxy for"_s), "",
-     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
-    {"http_config.proxy_connect_header", Pairs, userText("integrationOptions.proxyHeaders", u"Proxy headers"_s), "",
-     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-    {"http_config.follow_redirects", Switch, userText("integrationOptions.followRedirects", u"Follow redirects"_s), "true"},
-    {"timeout", Duration, userText("integrationOptions.timeout", u"Timeout"_s), "",
-     userText("integrationOptions.timeoutHelp", u"For one request, for example 30s. If empty, the server's default applies."_s)},
-};
+        {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
+        {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
+        {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
+        {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
+        {"http_config.proxy_url", Url, userText("integrationOptions.proxyUrl", u"Proxy URL"_s), "",
+         userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
+        {"http_config.no_proxy", Text, userText("integrationOptions.noProxy", u"No proxy for"_s), "",
+         userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+        {"http_config.proxy_connect_header", Pairs, userText("integrationOptions.proxyHeaders", u"Proxy headers"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"http_config.follow_redirects", Switch, userText("integrationOptions.followRedirects", u"Follow redirects"_s), "true"},
+        {"timeout", Duration, userText("integrationOptions.timeout", u"Timeout"_s), "",
+         userText("integrationOptions.timeoutHelp", u"For one request, for example 30s. If empty, the server's default applies."_s)},
+    };
 }
 
 std::vector<std::string_view> wordsIn(std::string_view text)
@@ -99,8 +99,8 @@ ReceiverImport::Texts IntegrationType::importedNames() const
     ReceiverImport::Texts names = settingNamesIn(import.settings);
     if (transport == Transport::Http)
         names.insert(settingNamesIn("timeout ~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects"
-            " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
-            " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"));
+                                    " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
+                                    " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"));
     return names;
 }
 
@@ -115,7 +115,8 @@ const IntegrationOption *IntegrationType::option(std::string_view optionName) co
 bool IntegrationType::isGroup(std::string_view settingName) const
 {
     const auto isInside = [prefix = std::string(settingName) + '.'](const std::string &path) { return path.starts_with(prefix); };
-    return std::ranges::any_of(options, [&](const IntegrationOption &each) { return isInside(each.name) || std::ranges::any_of(each.aliases, isInside); });
+    return std::ranges::any_of(
+        options, [&](const IntegrationOption &each) { return isInside(each.name) || std::ranges::any_of(each.aliases, isInside); });
 }
 
 bool IntegrationType::isSecret(std::string_view settingName) const
@@ -138,7 +139,8 @@ bool IntegrationType::isShownToViewers(std::string_view settingName) const
 {
     if (formerOptions.empty())
         return isKnownSetting(settingName);
-    return isDeliverySetting(settingName) || isAmongWords(settingName, formerOptions) || isAmongWords(std::string(settingName) + '!', formerOptions);
+    return isDeliverySetting(settingName) || isAmongWords(settingName, formerOptions) ||
+           isAmongWords(std::string(settingName) + '!', formerOptions);
 }
 
 bool isDeliverySetting(std::string_view name)

@@ -1,12 +1,12 @@
 #include "features/alerting/routing/integrationview.h"
 
+#include "base/commontexts.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationsettings.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "model/principal.h"
-#include "base/commontexts.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -61,7 +61,8 @@ UserTextList uncheckedSettingWarnings(const IntegrationSettings &settings)
     else if (const auto valid = checkSettingValues(settings, CheckedSettings::All); !valid)
         warnings.append(withLabel(type, valid.error().detail));
     if (settings.isSet("http_config.proxy_url") && settings.type().option("http_config.proxy_url") && !settings.mayUseProxy())
-        warnings.append(withLabel(type, userText("routing.proxyNotApproved", u"the proxy is not used until an administrator saves this contact point"_s)));
+        warnings.append(withLabel(
+            type, userText("routing.proxyNotApproved", u"the proxy is not used until an administrator saves this contact point"_s)));
     return warnings;
 }
 

@@ -1,5 +1,6 @@
 #include "features/alerting/routing/matchertext.h"
 
+#include "base/asciitext.h"
 #include "base/try.h"
 #include "base/utf8.h"
 
@@ -97,7 +98,24 @@ private:
     const Comma m_comma;
 };
 
+std::string inMatcherQuotes(const std::string &text)
+{
+    return '"' + QByteArray::fromStdString(text).replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").toStdString() + '"';
+}
+
 } // namespace
+
+std::string quotedMatcherText(const LabelMatcher &matcher)
+{
+    const std::string label = std::ranges::all_of(matcher.label, isWord) ? matcher.label : inMatcherQuotes(matcher.label);
+    return label + std::string(textOf(matcher.op)) + inMatcherQuotes(matcher.value);
+}
+
+std::string linkMatcherText(const std::string &name, const std::string &value)
+{
+    const bool isPlain = name.find_first_of("=!~\"") == name.npos && !value.starts_with('~');
+    return isPlain ? name + '=' + value : inMatcherQuotes(name) + '=' + inMatcherQuotes(value);
+}
 
 std::string_view textOf(Operator op)
 {

@@ -17,4 +17,9 @@ namespace mdash {
 /// For a filter in a URL. Alertmanager reads each as one matcher, so `disks=a,b` needs no quotes there.
 [[nodiscard]] Result<std::vector<LabelMatcher>> parseFilterMatchers(std::string_view text);
 
+/// For parseMatchers().
+[[nodiscard]] std::string quotedMatcherText(const LabelMatcher &matcher);
+/// The `matcher` parameter of a silence link: Grafana's `name=value`, or both in quotes if that would be read differently.
+[[nodiscard]] std::string linkMatcherText(const std::string &name, const std::string &value);
+
 } // namespace mdash

@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/policytrees.h"
 
 #include <algorithm>
 #include <set>
@@ -101,6 +102,10 @@ Result<void> checkNotifications(const NotificationDocument &document)
     TRY(checkNames(document.contactPoints, userText("import.contactPoint", u"contact point"_s)));
     TRY(checkNames(document.muteTimings, userText("routing.muteTiming", u"mute timing"_s)));
     TRY(checkNames(document.templates, u"template"_s));
+    for (const NotificationPolicy &child : document.policies.routes) {
+        if (const NotificationPolicy *first = findNamedTree(document.policies, treeNameOf(child)); first && first != &child)
+            return badNotifications(userText("routing.treeExists", u"the policy tree \"%1\" already exists"_s, treeNameOf(child)));
+    }
     TRY(checkFallbackReceivers(document));
     return checkPolicy(document, document.policies, {});
 }

@@ -9,7 +9,9 @@
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/routingproblems.h"
+#include "platform/cluster/featurelevel.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -70,6 +72,24 @@ void followShadowMode(NotificationDocument &document, const AlertOrigins &origin
         for (StoredIntegration &each : point.integrations)
             each.isShadowed = each.isShadowed || document.isShadowed;
     }
+}
+
+/// An older node takes a named tree for a part of the default one, and would delete it with the next write of that.
+Result<void> checkNewTrees(Database &database, const QStringList &previous, const NotificationPolicy &root)
+{
+    for (const NotificationPolicy &child : root.routes) {
+        const QString name = treeNameOf(child);
+        if (name.isEmpty() || previous.contains(name))
+            continue;
+        TRY(checkTreeName(name));
+        const QStringList older = TRY(nodesBelow(database, FeatureLevel::AllReceivers));
+        if (!older.isEmpty())
+            return fail(ErrorCode::Conflict,
+                        userText("routing.treesAwaitUpgrade", u"named policy trees can be created once these nodes are upgraded: %1"_s,
+                                 older.join(u", "_s)),
+                        u"compatibility.olderNodes"_s);
+    }
+    return {};
 }
 
 } // namespace
@@ -156,9 +176,12 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
+        const QStringList previousTrees = treeNamesIn(document->policies);
         TRY(edit(*document));
+        TRY(checkNewTrees(m_database, previousTrees, document->policies));
         const AlertOrigins origins = TRY(AlertOriginStore(m_database).find(orgId));
         followShadowMode(*document, origins);
+        arrangeNamedTrees(*document);
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;
         const std::string after = notificationsText(*document);

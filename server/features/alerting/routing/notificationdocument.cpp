@@ -1,5 +1,6 @@
 #include "features/alerting/routing/notificationdocument.h"
 
+#include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/timeinterval.h"
 
@@ -76,6 +77,8 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
         document.muteTimings.push_back(readStoredMuteTiming(muteTiming));
     for (const JsonValue &each : root["templates"].elements())
         document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
+    for (const auto &[name, provenance] : root["treeProvenances"].members())
+        document.treeProvenances[fromUtf8(name)] = provenance.text();
     document.otherSettings = root["other"].json();
     document.isShadowed = root["withheld"].boolean();
     return document;
@@ -141,6 +144,12 @@ std::string notificationsText(const NotificationDocument &document)
     for (const NotificationTemplate &each : document.templates)
         json.beginObject().member("name", each.name).member("text", each.text).member("provenance", each.provenance).endObject();
     json.endArray().rawMember("other", document.otherSettings);
+    if (!document.treeProvenances.empty()) {
+        json.key("treeProvenances").beginObject();
+        for (const auto &[name, provenance] : document.treeProvenances)
+            json.member(name.toStdString(), provenance);
+        json.endObject();
+    }
     if (document.isShadowed)
         json.member("withheld", true);
     json.endObject();

@@ -63,8 +63,9 @@ struct NotificationDocument
 {
     qint64 version = 0; // 0: never saved
     std::vector<StoredContactPoint> contactPoints;
-    NotificationPolicy policies;
-    QString policiesProvenance;
+    NotificationPolicy policies; // includes the named trees: see policytrees.h
+    QString policiesProvenance; // of the default tree
+    std::map<QString, QString> treeProvenances; // by name
     std::vector<MuteTiming> muteTimings;
     std::vector<NotificationTemplate> templates;
     std::string otherSettings = "{}"; // fields of an Alertmanager configuration that are stored and returned but have no effect yet

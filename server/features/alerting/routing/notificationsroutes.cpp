@@ -9,6 +9,7 @@
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/digest.h"
 
@@ -117,7 +118,8 @@ Result<void> checkTemplateVersion(const Request &request, const Result<Notificat
 
 Response policiesResponse(const NotificationDocument &document, int status)
 {
-    return Response::json(jsonBody([&](JsonWriter &json) { writePolicy(json, document.policies, document.policiesProvenance); }), status);
+    return Response::json(
+        jsonBody([&](JsonWriter &json) { writePolicy(json, defaultTreeOf(document.policies), document.policiesProvenance); }), status);
 }
 
 std::string_view formElementOf(const IntegrationOption &option)

@@ -1,9 +1,12 @@
 #include "features/alerting/routing/notificationsservice.h"
 
 #include "base/try.h"
+#include "features/alerting/routing/inhibitrules.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/policytrees.h"
+#include "features/alerting/routing/renaming.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/random.h"
 
@@ -31,26 +34,6 @@ void extract(NotificationDocument &document, const QString &uid)
     point->integrations.erase(point->integrations.begin() + (integration - point->integrations.data()));
     if (point->integrations.empty())
         document.contactPoints.erase(document.contactPoints.begin() + (point - document.contactPoints.data()));
-}
-
-void renameReceiver(NotificationPolicy &policy, const QString &previous, const QString &name)
-{
-    if (policy.receiver == previous)
-        policy.receiver = name;
-    for (NotificationPolicy &each : policy.routes)
-        renameReceiver(each, previous, name);
-}
-
-void renameFallbacks(NotificationDocument &document, const QString &previous, const QString &name)
-{
-    std::string quoted;
-    JsonWriter(quoted).value(name);
-    for (StoredContactPoint &point : document.contactPoints) {
-        for (StoredIntegration &each : point.integrations) {
-            if (const auto settings = JsonDocument::parse(each.settings); settings && settings->root()["fallbackTo"].text() == previous)
-                each.settings = withMembersOfObject(each.settings, {{"fallbackTo", quoted}});
-        }
-    }
 }
 
 /// Adds @p wanted, or replaces the object with the same name.
@@ -85,10 +68,36 @@ Result<void> acceptMuteTiming(MuteTiming &muteTiming, const NotificationDocument
     return {};
 }
 
+Result<void> checkMarkedTrees(const NotificationDocument &before, const NotificationPolicy &after)
+{
+    for (const auto &[name, provenance] : before.treeProvenances) {
+        const NotificationPolicy *was = findNamedTree(before.policies, name), *is = findNamedTree(after, name);
+        if (was && (!is || policyText(*is) != policyText(*was)))
+            TRY(checkProvenance(provenance, ChangedBy::User, userText("routing.namedTree", u"policy tree \"%1\""_s, name)));
+    }
+    return {};
+}
+
+Result<void> checkMarkedInhibitRules(const NotificationDocument &before, const NotificationDocument &after)
+{
+    const std::vector<StoredInhibitRule> kept = storedInhibitRules(after);
+    for (const StoredInhibitRule &rule : storedInhibitRules(before)) {
+        const auto isSame = [&](const StoredInhibitRule &other) {
+            return other.name == rule.name && other.provenance == rule.provenance &&
+                   inhibitRuleJson(other.rule) == inhibitRuleJson(rule.rule);
+        };
+        if (!rule.provenance.isEmpty() && std::ranges::none_of(kept, isSame))
+            TRY(checkProvenance(rule.provenance, ChangedBy::User, u"inhibit_rules \"%1\""_s.arg(rule.name)));
+    }
+    return {};
+}
+
 /// Checks that a user's edit @p after does not change the objects in @p before that came from files or the provisioning API.
 Result<void> checkMarked(const NotificationDocument &before, NotificationDocument &after)
 {
-    if (policyText(before.policies) != policyText(after.policies))
+    TRY(checkMarkedTrees(before, after.policies));
+    TRY(checkMarkedInhibitRules(before, after));
+    if (policyText(defaultTreeOf(before.policies)) != policyText(defaultTreeOf(after.policies)))
         TRY(checkProvenance(before.policiesProvenance, ChangedBy::User, userText("routing.policyTree", u"the notification policy tree"_s)));
     for (const StoredContactPoint &point : before.contactPoints) {
         for (const StoredIntegration &each : point.integrations) {
@@ -122,7 +131,7 @@ void keepMarksOf(const std::vector<Named> &before, std::vector<Named> &after)
 }
 
 /// Replaces @p document with a user's @p next. Users cannot change an object's provenance or shadow mode.
-Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument next)
+Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument next, NamedTrees trees)
 {
     for (StoredContactPoint &point : next.contactPoints) {
         for (StoredIntegration &each : point.integrations) {
@@ -136,6 +145,9 @@ Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument 
         TRY(isStored ? Result<void>() : checkTemplate(u"template_files."_s + each.name, each.text));
     }
     next.policies = withShadowOf(document, std::move(next.policies));
+    if (trees == NamedTrees::Omitted)
+        next.policies = withNamedTreesOf(document.policies, std::move(next.policies));
+    next.treeProvenances = document.treeProvenances;
     next.policiesProvenance = document.policiesProvenance;
     keepMarksOf(document.muteTimings, next.muteTimings);
     keepMarksOf(document.templates, next.templates);
@@ -210,11 +222,8 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
                             userText("routing.contactPointUidNotFound", u"object not found: contact point with uid '%1' not found"_s, uid));
             TRY(checkProvenance(stored->provenance, changedBy, nameOfContactPoint(point->name)));
             const auto wanted = TRY(completed(draft, stored, integrationPermissionsOf(caller)));
-            if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName)) {
-                renameReceiver(document.policies, point->name, pointName);
-                renameFallbacks(document, point->name, pointName);
-                point->name = pointName;
-            }
+            if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName))
+                renameContactPoint(document, *point, pointName);
             if (point->name == pointName) {
                 *stored = wanted;
                 return {};
@@ -259,10 +268,7 @@ Result<void> NotificationsService::setPolicies(const Principal &caller, const No
 {
     return overwrite(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, changedBy, userText("routing.policyTree", u"the notification policy tree"_s))
-            .map([&] {
-                document.policies = withShadowOf(document, policies);
-                document.policiesProvenance = provenanceOf(changedBy);
-            });
+            .map([&] { setDefaultTree(document, policies, provenanceOf(changedBy)); });
     });
 }
 
@@ -270,13 +276,7 @@ Result<void> NotificationsService::resetPolicies(const Principal &caller, Change
 {
     return overwrite(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, changedBy, userText("routing.policyTree", u"the notification policy tree"_s))
-            .map([&] {
-                NotificationDocument standard = defaultNotifications();
-                if (!document.contactPoint(defaultContactPoint))
-                    document.contactPoints.push_back(std::move(standard.contactPoints.front()));
-                document.policies = withShadowOf(document, std::move(standard.policies));
-                document.policiesProvenance.clear();
-            });
+            .map([&] { resetDefaultTree(document); });
     });
 }
 
@@ -322,7 +322,7 @@ Result<void> NotificationsService::removeTemplate(const Principal &caller, const
 
 Result<void> NotificationsService::replaceAll(const Principal &caller, const NotificationDocument &wanted,
                                               std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts,
-                                              std::optional<qint64> knownVersion)
+                                              std::optional<qint64> knownVersion, NamedTrees trees)
 {
     for (auto &[name, integrations] : drafts) {
         for (IntegrationDraft &draft : integrations) {
@@ -351,13 +351,17 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
                 point.integrations.push_back(std::move(integration));
             }
         }
-        return replaceAsUser(document, std::move(next));
+        return replaceAsUser(document, std::move(next), trees);
     });
 }
 
 Result<void> NotificationsService::rollBackTo(const Principal &caller, const NotificationDocument &earlier)
 {
-    return overwrite(caller, [&](NotificationDocument &document) { return replaceAsUser(document, earlier); });
+    return overwrite(caller, [&](NotificationDocument &document) {
+        NotificationDocument next = earlier;
+        next.policies = defaultTreeOf(earlier.policies);
+        return replaceAsUser(document, std::move(next), NamedTrees::Omitted);
+    });
 }
 
 Result<void> NotificationsService::release(const Principal &caller, const ProvisionedNotifications &provided)
@@ -384,7 +388,8 @@ Result<void> NotificationsService::resetAll(const Principal &caller)
 {
     return overwrite(caller, [&](NotificationDocument &document) {
         NotificationDocument standard = defaultNotifications();
-        standard.policies = withShadowOf(document, std::move(standard.policies));
+        standard.policies = withShadowOf(document, withNamedTreesOf(document.policies, std::move(standard.policies)));
+        standard.treeProvenances = document.treeProvenances;
         return checkMarked(document, standard).map([&] { document = std::move(standard); });
     });
 }

@@ -18,6 +18,9 @@ struct ProvisionedNotifications
     bool hasPolicies = false;
 };
 
+/// Whether a whole configuration lists the named trees. If not, the stored ones are kept.
+enum class NamedTrees { Omitted, Included };
+
 /// Contact points, policies, mute timings and notification templates of an organisation. One per worker.
 class NotificationsService
 {
@@ -62,7 +65,8 @@ public:
     /// Replaces the whole configuration, deleting objects that are missing from @p wanted. @p drafts are its integrations, by contact
     /// point. Fails with Conflict if the document's version is not @p knownVersion.
     Result<void> replaceAll(const Principal &caller, const NotificationDocument &wanted,
-                            std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts, std::optional<qint64> knownVersion = {});
+                            std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts, std::optional<qint64> knownVersion = {},
+                            NamedTrees trees = NamedTrees::Omitted);
     /// Stores an @p earlier version as the next one, with the restrictions of a user edit.
     Result<void> rollBackTo(const Principal &caller, const NotificationDocument &earlier);
     Result<void> resetAll(const Principal &caller);

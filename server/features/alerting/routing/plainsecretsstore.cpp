@@ -30,7 +30,8 @@ Result<bool> encryptPlainSecretsOf(StoredIntegration &integration, OrgId orgId, 
 
 Result<void> encryptPlainSecretsOfVersion(Database &database, NotificationConfigStore &configs, OrgId orgId, qint64 version)
 {
-    const auto text = TRY(database.selectOne(u"SELECT config FROM alert_config WHERE org_id = ? AND version = ?"_s, {orgId, version}, [](const Row &row) { return row.utf8(0); }));
+    const auto text = TRY(database.selectOne(u"SELECT config FROM alert_config WHERE org_id = ? AND version = ?"_s, {orgId, version},
+                                             [](const Row &row) { return row.utf8(0); }));
     NotificationDocument document = readNotifications(text.value_or(std::string()), version).value_or(NotificationDocument());
     bool isChanged = false;
     for (StoredContactPoint &point : document.contactPoints) {
@@ -40,7 +41,8 @@ Result<void> encryptPlainSecretsOfVersion(Database &database, NotificationConfig
         }
     }
     if (isChanged)
-        TRY(database.execute(u"UPDATE alert_config SET config = ? WHERE org_id = ? AND version = ?"_s, {SqlValue::text(notificationsText(document)), orgId, version}));
+        TRY(database.execute(u"UPDATE alert_config SET config = ? WHERE org_id = ? AND version = ?"_s,
+                             {SqlValue::text(notificationsText(document)), orgId, version}));
     return {};
 }
 
@@ -54,7 +56,8 @@ Result<void> encryptPlainSecrets(Database &database, NotificationConfigStore &co
             patterns.push_back(SqlValue::text(R"(%"type":")" + std::string(type.type) + R"("%)"));
     }
     const QString condition = QStringList(std::ssize(patterns), u"config LIKE ?"_s).join(u" OR "_s);
-    const auto versions = TRY(database.select(u"SELECT org_id, version FROM alert_config WHERE %1 ORDER BY version DESC"_s.arg(condition), patterns, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.integer(1)); }));
+    const auto versions = TRY(database.select(u"SELECT org_id, version FROM alert_config WHERE %1 ORDER BY version DESC"_s.arg(condition),
+                                              patterns, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.integer(1)); }));
     for (const auto &[orgId, version] : versions)
         TRY(encryptPlainSecretsOfVersion(database, configs, orgId, version));
     return {};

@@ -6,8 +6,10 @@
 #include "base/prometheusduration.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/alerting/rules/rulesettings.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -115,8 +117,24 @@ std::string readRecordSetting(BodyReader &body)
     return converted.empty() ? record.json() : withMembersOfObject(record.json(), converted);
 }
 
+/// Returns whether `notification_settings` chooses a policy tree.
+bool readChosenTree(BodyReader &body, JsonWriter &others, Labels &labels)
+{
+    const JsonValue settings = body.value("notification_settings");
+    const QString tree = settings["policy"].text();
+    if (!settings["policy"].isString() || (isDefaultTreeName(tree) && !settings["receiver"].string().empty()))
+        return false;
+    if (!settings["receiver"].string().empty() || body.value("notification_routes").isArray())
+        body.note("notification_settings", userText("rules.policyAndReceiver", u"expected either policy or receiver, got both"_s));
+    if (!isDefaultTreeName(tree)) {
+        others.member(chosenTreeField, tree);
+        labels[namedTreeLabel] = tree.toStdString();
+    }
+    return true;
+}
+
 /// AlertRule::otherSettings. The order of its fields is part of the stored definition, by which an unchanged rule is recognised.
-std::string readOtherSettings(BodyReader &body)
+std::string readOtherSettings(BodyReader &body, Labels &labels)
 {
     std::string text;
     JsonWriter json(text);
@@ -125,7 +143,8 @@ std::string readOtherSettings(BodyReader &body)
             json.rawMember(name, value.json());
     };
     json.beginObject();
-    copy("notification_settings");
+    if (!readChosenTree(body, json, labels))
+        copy("notification_settings");
     copy("notification_routes");
     if (const auto missing = body.optionalInteger(body.value(missingEvalsCamelField).isNull() ? missingEvalsField : missingEvalsCamelField))
         json.member(missingEvalsField, *missing);
@@ -151,14 +170,18 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.isPaused = body.boolean(names.isPaused);
     if (rule.condition.empty())
         rule.condition = asText(body.object("record")["from"]).value_or(QString()).toStdString();
-    rule.otherSettings = readOtherSettings(body);
+    rule.otherSettings = readOtherSettings(body, rule.labels);
 }
 
 void writeOthers(JsonWriter &json, const AlertRule &rule)
 {
     const auto others = JsonDocument::parse(rule.otherSettings);
-    for (const JsonMember &each : others ? others->root().members() : std::vector<JsonMember>())
-        json.rawMember(each.key, each.value.json());
+    for (const JsonMember &each : others ? others->root().members() : std::vector<JsonMember>()) {
+        if (each.key != chosenTreeField)
+            json.rawMember(each.key, each.value.json());
+    }
+    if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && rawMember(rule.otherSettings, "notification_settings").empty())
+        json.key("notification_settings").beginObject().member("policy", tree).endObject();
 }
 
 void writeFilledLabels(JsonWriter &json, std::string_view name, const Labels &labels)
@@ -243,7 +266,7 @@ void writeProvisionedRule(JsonWriter &json, const AlertRule &rule, RuleDialect d
     if (rule.keepFiringFor > Millis(0))
         json.member("keep_firing_for", formatPrometheusDuration(rule.keepFiringFor));
     writeFilledLabels(json, "annotations", rule.annotations);
-    writeFilledLabels(json, "labels", rule.labels);
+    writeFilledLabels(json, "labels", writtenLabelsOf(rule));
     writeText(json, "provenance", grafanaProvenance(rule.provenance).toStdString());
     json.member("isPaused", rule.isPaused);
     if (const auto missing = rawMember(rule.otherSettings, missingEvalsField); !missing.empty() && dialect == RuleDialect::Grafana)
@@ -283,7 +306,7 @@ void writeRulerRule(JsonWriter &json, const AlertRule &rule)
     json.beginObject().member("expr", "").member("for", formatPrometheusDuration(rule.pendingFor));
     if (rule.keepFiringFor > Millis(0))
         json.member("keep_firing_for", formatPrometheusDuration(rule.keepFiringFor));
-    writeFilledLabels(json, "labels", rule.labels);
+    writeFilledLabels(json, "labels", writtenLabelsOf(rule));
     writeFilledLabels(json, "annotations", rule.annotations);
     json.key("grafana_alert").beginObject().member("id", rule.id).member("orgId", rule.orgId.value).member("title", rule.title);
     json.member("condition", rule.condition).key("data");

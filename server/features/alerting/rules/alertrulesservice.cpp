@@ -116,6 +116,8 @@ Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule r
         TRY(m_receivers.check(caller.orgId, {rule}));
         TRY(putAtEnd(rule));
         TRY(setGroupInterval(caller, rule, options, change));
+        if (options.beforeWrite)
+            TRY(options.beforeWrite());
         const qint64 id = TRY(m_store.insert(rule, change, caller.login));
         return options.isFromTrash ? RuleVersionsStore(m_database).resume(rule, id) : Result<void>();
     }));
@@ -147,6 +149,8 @@ Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule r
         if (moves)
             TRY(putAtEnd(rule));
         TRY(setGroupInterval(caller, rule, options, change));
+        if (options.beforeWrite)
+            TRY(options.beforeWrite());
         return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, change, caller.login).map([](bool) {});
     }));
     return find(caller, rule.uid);

@@ -15,6 +15,7 @@ struct RuleSaveOptions
     std::optional<std::chrono::seconds> groupInterval{}; // for all rules of its group
     int knownVersion = 0; // the save fails with Conflict if the rule has another version; 0: any
     bool isFromTrash = false; // the rule has the id and version with which it was deleted
+    std::function<Result<void>()> beforeWrite{}; // called in the transaction, after the checks; an error undoes it
 };
 
 /// Single rules of an organisation, limited by the caller's folder permissions. One per worker.

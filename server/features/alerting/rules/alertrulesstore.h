@@ -25,7 +25,7 @@ public:
         qint64 id = 0;
         qint64 changedAfter = 0; // a change number
         bool isOfPanel = false;
-        bool mayHaveOwnRoutes = false; // selects a superset of the rules that name contact points
+        bool mayHaveOwnRoutes = false; // selects a superset of the rules that name contact points or policy trees
         QStringList amongUids{}; // selects a superset of these rules
         std::string mayQuery{}; // selects a superset of the rules that query this data source
     };

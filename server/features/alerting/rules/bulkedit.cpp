@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/rules/alertrulejson.h"
+#include "features/alerting/rules/rulesettings.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -39,7 +40,7 @@ std::string settingsWithReceiver(const std::string &settings, const QString &rec
         json.rawMember("notification_settings",
                        withTextMember(document->root()["notification_settings"], "receiver", receiver.toStdString()));
     for (const JsonMember &each : document->root().members()) {
-        if (each.key != "notification_settings" && each.key != "notification_routes")
+        if (each.key != "notification_settings" && each.key != "notification_routes" && each.key != chosenTreeField)
             json.rawMember(each.key, each.value.json());
     }
     json.endObject();
@@ -81,8 +82,10 @@ AlertRule edited(AlertRule rule, const BulkEdit &edit)
         if (isTargeted && !edit.toDatasource.empty() && query.datasourceUid != "__expr__" && query.datasourceUid != edit.toDatasource)
             replaceDataSource(query, edit.toDatasource);
     }
-    if (edit.receiver)
+    if (edit.receiver) {
+        rule.labels = writtenLabelsOf(rule);
         rule.otherSettings = settingsWithReceiver(rule.otherSettings, *edit.receiver);
+    }
     rule.isPaused = edit.paused.value_or(rule.isPaused);
     return rule;
 }

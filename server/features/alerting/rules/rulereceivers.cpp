@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/rulesettings.h"
 
 #include <QDebug>
@@ -25,7 +26,7 @@ std::vector<NotificationPolicy> routesNamedBy(const AlertRule &rule)
 
 struct DefinedNames
 {
-    explicit DefinedNames(const NotificationDocument &document)
+    explicit DefinedNames(const NotificationDocument &document) : trees(treeNamesIn(document.policies))
     {
         for (const StoredContactPoint &each : document.contactPoints)
             points.insert(each.name);
@@ -33,6 +34,7 @@ struct DefinedNames
             muteTimings.insert(each.name);
     }
     QSet<QString> points, muteTimings;
+    QStringList trees;
 };
 
 std::optional<UserText> validateOwnRoute(const NotificationPolicy &route, const DefinedNames &defined)
@@ -56,6 +58,8 @@ struct NameSuccessors
     NameSuccessors(const NotificationDocument &before, const NotificationDocument &after)
     {
         const DefinedNames previous(before), present(after);
+        std::ranges::copy_if(previous.trees, std::back_inserter(deletedTrees),
+                             [&](const QString &name) { return !present.trees.contains(name); });
         QHash<QString, QString> pointOfIntegration;
         for (const StoredContactPoint &point : after.contactPoints) {
             for (const StoredIntegration &each : point.integrations)
@@ -105,6 +109,9 @@ struct NameSuccessors
     /// The same for all routes of @p rule, of which `notification_settings` is the last.
     Result<bool> rename(AlertRule &rule) const
     {
+        if (const auto tree = rule.labels.find(namedTreeLabel); tree != rule.labels.end() && deletedTrees.contains(fromUtf8(tree->second)))
+            return fail(ErrorCode::Conflict, userText("routing.namedTree", u"policy tree \"%1\""_s, tree->second),
+                        u"alerting.policyTreeInUse"_s);
         bool isChanged = false;
         QByteArrayList texts;
         for (NotificationPolicy &route : routesNamedBy(rule)) {
@@ -123,6 +130,7 @@ struct NameSuccessors
     }
 
     QMap<QString, QString> points, muteTimings;
+    QStringList deletedTrees;
 };
 
 } // namespace
@@ -142,11 +150,15 @@ bool isRecordingRule(const AlertRule &rule)
 
 Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rules)
 {
-    if (std::ranges::all_of(rules, [](const AlertRule &rule) { return routesNamedBy(rule).empty(); }))
+    if (std::ranges::all_of(rules, [](const AlertRule &rule) { return routesNamedBy(rule).empty() && chosenTreeOf(rule).isEmpty(); }))
         return {};
     const auto document = TRY(m_configs.document(orgId));
     const DefinedNames defined(document);
     for (const AlertRule &rule : rules) {
+        if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !defined.trees.contains(tree))
+            return fail(ErrorCode::InvalidInput,
+                        userText("rules.invalidNotificationSettings", u"invalid alert rule: \"%1\": notification_settings.%2"_s, rule.title,
+                                 withLabel(u"policy"_s, userText("routing.treeNotFound", u"there is no policy tree \"%1\""_s, tree))));
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
             const auto problem = validateOwnRoute(route, defined);
             // files that an older release accepted must not prevent startup
@@ -182,7 +194,7 @@ Result<void> RuleReceivers::rejectRemoval(const Principal &caller, const Error &
 Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after)
 {
     const NameSuccessors successors(before, after);
-    if (successors.points.isEmpty() && successors.muteTimings.isEmpty())
+    if (successors.points.isEmpty() && successors.muteTimings.isEmpty() && successors.deletedTrees.isEmpty())
         return {};
     const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     auto rules = TRY(m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}));

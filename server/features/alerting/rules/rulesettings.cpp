@@ -4,6 +4,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
 
 using namespace Qt::StringLiterals;
 
@@ -14,7 +15,8 @@ namespace {
 void readOwnRoutes(BodyReader &body, RuleSettings &settings)
 {
     std::vector<JsonValue> routes = body.elements("notification_routes");
-    if (const JsonValue one = body.object("notification_settings"); one.exists())
+    if (const JsonValue one = body.object("notification_settings");
+        one.exists() && !(one["policy"].isString() && one["receiver"].string().empty()))
         routes.push_back(one);
     if (!routes.empty() || body.value("notification_routes").isArray())
         settings.routes.emplace();
@@ -51,6 +53,27 @@ Result<RuleSettings> settingsOf(const AlertRule &rule)
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());
     return settings;
+}
+
+QString chosenTreeOf(const AlertRule &rule)
+{
+    const auto label = rule.labels.find(namedTreeLabel);
+    return label != rule.labels.end() && rawMember(rule.otherSettings, chosenTreeField).starts_with('"')
+               ? QString::fromStdString(label->second)
+               : QString();
+}
+
+void forgetChosenTree(AlertRule &rule)
+{
+    rule.otherSettings = withMembersOfObject(rule.otherSettings, {{std::string(chosenTreeField), "null"}});
+}
+
+Labels writtenLabelsOf(const AlertRule &rule)
+{
+    Labels labels = rule.labels;
+    if (!chosenTreeOf(rule).isEmpty())
+        labels.erase(namedTreeLabel);
+    return labels;
 }
 
 } // namespace mdash

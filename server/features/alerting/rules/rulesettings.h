@@ -27,4 +27,13 @@ struct RuleSettings
 /// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<RuleSettings> settingsOf(const AlertRule &rule);
 
+/// `notification_settings.policy` is stored under this name, which older releases ignore, and as the label that routes the alerts.
+inline constexpr std::string_view chosenTreeField = "notification_policy";
+/// The named policy tree that @p rule has chosen, or empty.
+[[nodiscard]] QString chosenTreeOf(const AlertRule &rule);
+/// Removes the choice, but not the label.
+void forgetChosenTree(AlertRule &rule);
+/// Without the label that stands for the chosen tree.
+[[nodiscard]] Labels writtenLabelsOf(const AlertRule &rule);
+
 } // namespace mdash

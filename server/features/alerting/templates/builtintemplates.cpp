@@ -78,19 +78,19 @@ constexpr std::pair<const char *, const char *> builtInAliases[] = {
     {"__subject", "default.title slack.default.title slack.default.fallback pagerduty.default.description opsgenie.default.message"
                   " victorops.default.entity_display_name pushover.default.title discord.default.title email.default.subject"
                   " msteams.default.title msteams.default.summary msteamsv2.default.title sns.default.subject"
-" jira.default.summary mattermost.default.title mattermost.default.fallback rocketchat.default.title"},
+                  " jira.default.summary mattermost.default.title mattermost.default.fallback rocketchat.default.title"},
     {"default.message", "slack.default.text opsgenie.default.description victorops.default.state_message pushover.default.message"
                         " telegram.default.message discord.default.message teams.default.message msteams.default.text"
                         " msteamsv2.default.text webex.default.message wechat.default.message sns.default.message"
-" jira.default.description mattermost.default.text rocketchat.default.text"},
+                        " jira.default.description mattermost.default.text rocketchat.default.text"},
     {"__text_alert_list", "pagerduty.default.instances __text_alert_list_markdown __teams_text_alert_list"},
     {"__alertmanager", "slack.default.username pagerduty.default.client victorops.default.monitoring_tool"
-" mattermost.default.username rocketchat.default.alias"},
+                       " mattermost.default.username rocketchat.default.alias"},
     {"__alertmanagerURL", "slack.default.titlelink pagerduty.default.clientURL opsgenie.default.source pushover.default.url"
-" mattermost.default.titlelink rocketchat.default.titlelink"},
+                          " mattermost.default.titlelink rocketchat.default.titlelink"},
     {"__description", "slack.default.pretext slack.default.iconemoji slack.default.iconurl slack.default.footer slack.default.color"
                       " slack.default.callbackid discord.default.content rocketchat.default.emoji rocketchat.default.iconurl"
-" wechat.default.to_user wechat.default.to_party wechat.default.to_tag wechat.default.agent_id"},
+                      " wechat.default.to_user wechat.default.to_party wechat.default.to_tag wechat.default.agent_id"},
 };
 
 } // namespace

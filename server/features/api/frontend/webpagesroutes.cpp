@@ -42,7 +42,7 @@ std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::s
 
 bool isKnownPage(std::string_view path)
 {
-    path.remove_prefix(std::min<std::size_t>(1, path.size()));
+    path.remove_prefix(std::min(path.find_first_not_of('/'), path.size())); // templates add a slash to the one of .ExternalURL
     const std::string_view root = takeUntil(path, '/');
     return root.empty() || std::ranges::find(PageRoots, root) != PageRoots.end();
 }

@@ -280,7 +280,7 @@ Result<void> AccountsImporter::keepExisting(const SourceAccount &account, const 
     const auto setPassword = [&] {
         return UsersStore(m_run.deps.database).setPassword(account.user.id, account.passwordHash, {}).map([](bool) {});
     };
-    return takesPassword ? m_run.write(setPassword) : Result<void>();
+    return takesPassword ? m_run.write(setPassword).map([this] { m_run.report.tookAdminPassword = true; }) : Result<void>();
 }
 
 Result<void> AccountsImporter::recordToken(const ForeignRow &row)

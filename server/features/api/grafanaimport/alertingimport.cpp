@@ -68,7 +68,8 @@ std::string withEachObjectChanged(const JsonValue &object, const std::string &na
     return withMembersOfObject(object.json(), {{name, list}});
 }
 
-std::optional<AlertImportFile> notificationsFileOf(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &stored)
+std::optional<AlertImportFile> notificationsFileOf(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &stored,
+                                                   std::string_view treeLabel)
 {
     const auto document = JsonDocument::parse(stored);
     if (!document || !document->root()["alertmanager_config"].isObject()) {
@@ -91,7 +92,7 @@ std::optional<AlertImportFile> notificationsFileOf(GrafanaImportRun &run, const 
         return std::nullopt;
     }
     QStringList templates;
-    AlertImportFile file{{}, withManagedParts(decrypted->root(), templates), {}};
+    AlertImportFile file{{}, withManagedParts(decrypted->root(), treeLabel, templates), {}};
     for (const QString &name : templates)
         run.report.notes.push_back({org.name, u"template"_s, name, true, u"it belongs to an imported Alertmanager configuration"_s});
     return file;
@@ -104,20 +105,22 @@ QString policyTreeOf(const ForeignRow &rule)
     return name == "user-defined"_L1 || name == "default"_L1 ? QString() : name;
 }
 
-std::string ruleColumnOf(const ForeignRow &row, const char *column)
+std::string ruleColumnOf(const ForeignRow &row, const char *column, std::string_view treeLabel)
 {
     std::string text = row.utf8(column), tree;
-    if (std::string_view(column) != "labels" || policyTreeOf(row).isEmpty())
+    if (std::string_view(column) != (treeLabel == policyTreeLabel ? "labels" : "notification_settings") || policyTreeOf(row).isEmpty())
         return text.empty() ? "null" : text;
     JsonWriter(tree).value(policyTreeOf(row));
+    if (treeLabel != policyTreeLabel)
+        return withMembersOfObject("{}", {{"policy", tree}});
     return withTopLevelMembers(text.empty() || text == "null" ? "{}" : text, {{std::string(policyTreeLabel), tree}}).value_or(text);
 }
 
 /// Writes the JSON columns with the field names and structure of the provisioning API.
-Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
+Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row, std::string_view treeLabel)
 {
     for (const char *column : {"data", "labels", "annotations", "notification_settings", "record"}) {
-        const auto document = JsonDocument::parse(ruleColumnOf(row, column));
+        const auto document = JsonDocument::parse(ruleColumnOf(row, column, treeLabel));
         if (!document)
             return skippedBecause(u"cannot read its column %1: %2"_s.arg(QLatin1StringView(column), document.error().detail));
         const JsonValue value = document->root();
@@ -135,7 +138,7 @@ Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
 }
 
 /// Returns a rule group that contains only this rule.
-Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
+Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused, std::string_view treeLabel)
 {
     const auto duration = [&](const char *column) { return formatDuration(Millis(row.integer(column) / 1'000'000)); };
     AlertImportFile file{row.text("title"), {}, {}};
@@ -149,7 +152,7 @@ Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
         if (!row.text(column).isEmpty())
             json.member(name, row.text(column));
     }
-    return writeRuleColumns(json, row).map([&] {
+    return writeRuleColumns(json, row, treeLabel).map([&] {
         json.endObject().endArray().endObject();
         return file;
     });
@@ -158,8 +161,8 @@ Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
 class AlertingImporter
 {
 public:
-    AlertingImporter(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &configuration)
-        : m_run(run), m_org(org), m_notifications(notificationsFileOf(run, org, configuration))
+    AlertingImporter(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &configuration, std::string_view treeLabel)
+        : m_run(run), m_org(org), m_treeLabel(treeLabel), m_notifications(notificationsFileOf(run, org, configuration, treeLabel))
     {}
     Result<void> importAll();
 
@@ -178,6 +181,7 @@ private:
 
     GrafanaImportRun &m_run;
     const ImportedOrganisation &m_org;
+    std::string_view m_treeLabel;
     std::optional<AlertImportFile> m_notifications;
     AlertImportService::Purpose m_purpose = AlertImportService::Purpose::Import;
     AlertOrigins m_origins; // as they are, or would be, once shadow mode has started
@@ -227,17 +231,17 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
     if (!folder && !(present && present->folderUid == folderUid))
         return tl::unexpected(folder.error());
-    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !present)
+    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !present && m_treeLabel == policyTreeLabel)
         m_run.report.notes.push_back(
             {m_org.name, importedRuleKind, row.text("title"), false,
              u"uses the policy tree \"%1\": the label %2 now selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
     if (m_origins.isShadowRunning() && present && !hasOrigin(present->labels, m_origins.ofShadow()))
         m_run.report.notes.push_back({m_org.name, importedRuleKind, row.text("title"), false,
                                       u"already exists outside shadow mode and is not changed: shadow mode evaluates a copy"_s});
-    const auto asInGrafana = TRY(ruleFileOf(row, row.boolean("is_paused")));
+    const auto asInGrafana = TRY(ruleFileOf(row, row.boolean("is_paused"), m_treeLabel));
     TRY(m_changes.expect(row, fromUtf8(asInGrafana.content), present));
     const bool mayRun = m_run.options.activatesRules || m_run.options.startsShadow || (present && !present->isPaused);
-    return ruleFileOf(row, row.boolean("is_paused") || !mayRun).map([&](AlertImportFile file) {
+    return ruleFileOf(row, row.boolean("is_paused") || !mayRun, m_treeLabel).map([&](AlertImportFile file) {
         return Rule{std::move(file), present.has_value()};
     });
 }
@@ -337,8 +341,10 @@ Result<void> AlertingImporter::importRules()
 Result<void> importAlerting(GrafanaImportRun &run)
 {
     auto configurations = TRY(alertConfigurationsIn(run.source));
-    for (const auto &[sourceId, org] : run.organisations)
-        TRY(AlertingImporter(run, org, configurations[sourceId]).importAll());
+    for (const auto &[sourceId, org] : run.organisations) {
+        const std::string_view treeLabel = TRY(treeLabelFor(run, org.id, configurations[sourceId]));
+        TRY(AlertingImporter(run, org, configurations[sourceId], treeLabel).importAll());
+    }
     const auto rules = std::ranges::find(run.report.counts, importedRuleKind, &GrafanaImportCount::kind);
     if (!run.options.activatesRules && !run.options.startsShadow && rules != run.report.counts.end() && rules->added > 0) {
         run.report.notes.push_back(

@@ -171,6 +171,8 @@ Result<void> importFolders(GrafanaImportRun &run)
     SourceFolders waiting;
     auto done = (run.isUnified ? Result<void>() : readSourceFolderTables(run, waiting)).and_then([&] {
         return forEachUnifiedContent(run.source, true, [&](const SourceContent &content) {
+            if (const qint64 id = formerIdOf(content); id > 0)
+                run.folderUids.try_emplace(id, content.uid);
             waiting.try_emplace({content.orgId, content.uid}, content);
             return Result<void>();
         });

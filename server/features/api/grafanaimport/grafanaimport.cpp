@@ -6,6 +6,8 @@
 #include "features/api/grafanaimport/shadowstart.h"
 #include "features/api/grafanaimport/unifiedstorage.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -36,14 +38,33 @@ Result<void> recordSignInSettings(GrafanaImportRun &run)
     });
 }
 
+/// Whether the table holds only Grafana's working state, or what arrives from other tables. An unknown one counts as a loss.
+bool losesNothing(const QString &table)
+{
+    static const QRegularExpression names(QRegularExpression::anchoredPattern(
+        u"sqlite_.*|.*migration_log|server_lock|cache_data|session|login_attempt|user_auth_token|user_external_session|anon_device|"
+        "signing_key|seed_assignment|entity_event|test_data|kv_store|data_keys|tag|annotation_tag|dashboard|folder|dashboard_tag|"
+        "dashboard_version|dashboard_provisioning|library_element_connection|provenance_type|alert_instance|alert_rule_state|"
+        "alert_notification_state|alert_image|resource_version|resource_events|resource_last_import_time"_s));
+    return table.contains(names);
+}
+
 Result<void> recordSkippedTables(GrafanaImportRun &run)
 {
     static const QHash<QString, QString> kinds{{u"playlist"_s, u"playlists"_s},
                                                {u"dashboard_snapshot"_s, u"snapshots"_s},
+                                               {u"alert_rule_version"_s, u"earlier versions of rules"_s},
+                                               {u"alert_configuration_history"_s, u"earlier versions of policies"_s},
+                                               {u"resource_history"_s, u"earlier versions of dashboards"_s},
                                                {u"short_url"_s, u"short links"_s},
                                                {u"correlation"_s, u"correlations"_s},
                                                {u"alert_notification"_s, u"legacy notification channels"_s}};
+    const auto unified = TRY(otherUnifiedKinds(run.source));
+    for (const auto &[kind, count] : unified)
+        run.report.notes.push_back({{}, kind, u"resource"_s, true, u"cannot be imported (%1 found)"_s.arg(count)});
     for (const QString &table : run.source.unreadTables()) {
+        if (losesNothing(table))
+            continue;
         const auto rows = run.source.count(table.toLatin1().constData()); // fails for a table of another schema or user
         const QString reason = rows ? u"cannot be imported (%1 found)"_s.arg(*rows) : u"cannot be read"_s;
         if (rows != 0)

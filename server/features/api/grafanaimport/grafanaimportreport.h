@@ -39,6 +39,7 @@ struct GrafanaImportReport
 {
     bool applied = false; // writing has started
     bool isComplete = false;
+    bool tookAdminPassword = false;
     bool wasImportedBefore = false; // so nothing was done
     std::vector<GrafanaImportCount> counts;
     qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // equal to Grafana's, including existing ones

@@ -34,6 +34,13 @@ SourceContent contentOfResource(const ForeignRow &row, qint64 orgId, bool isFold
 
 Result<bool> hasMovedToUnifiedStorage(ForeignDatabase &source)
 {
+    // Grafana 12.1 to 12.3 record the move here, and leave the old tables behind.
+    const auto statuses = TRY(source.all({"kv_store", {{"namespace", u"unified.dualwrite"_s}}}));
+    for (const ForeignRow &row : statuses) {
+        const auto status = JsonDocument::parse(row.utf8("value"));
+        if (row.text("key") == "dashboards.dashboard.grafana.app"_L1 && status && status->root()["read_unified"].boolean())
+            return true;
+    }
     return source.all({"unifiedstorage_migration_log", {{"migration_id", u"folders and dashboards migration"_s}, {"success", true}}})
         .map([](const std::vector<ForeignRow> &rows) { return !rows.empty(); });
 }
@@ -51,6 +58,24 @@ Result<void> forEachUnifiedContent(ForeignDatabase &source, bool areFolders, con
         TRY(source.forEach(rows, [&](const ForeignRow &row) { return take(contentOfResource(row, org.integer("id"), areFolders)); }));
     }
     return {};
+}
+
+qint64 formerIdOf(const SourceContent &content)
+{
+    const auto document = JsonDocument::parse(content.json);
+    return document ? document->root()["metadata"]["labels"]["grafana.app/deprecatedInternalID"].text().toLongLong() : 0;
+}
+
+Result<std::map<QString, qint64>> otherUnifiedKinds(ForeignDatabase &source)
+{
+    std::map<QString, qint64> counts;
+    for (const QString &kind : {u"playlists"_s, u"shorturls"_s, u"snapshots"_s, u"correlations"_s}) {
+        TRY(source.forEach({"resource", {{"resource", kind}}, "name"}, [&](const ForeignRow &) {
+            ++counts[kind];
+            return Result<void>();
+        }));
+    }
+    return counts;
 }
 
 } // namespace mdash

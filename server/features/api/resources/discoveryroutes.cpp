@@ -11,6 +11,20 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+std::vector<ResourceGroup> kindsBeside(const ResourceType &type)
+{
+    std::vector<ResourceGroup> kinds = resourceGroups();
+    std::erase_if(kinds, [&](const ResourceGroup &each) { return each.name != type.group().name; });
+    return kinds;
+}
+
+std::vector<ResourceGroup> firstKindOfEachGroup()
+{
+    std::vector<ResourceGroup> kinds;
+    std::ranges::unique_copy(resourceGroups(), std::back_inserter(kinds), {}, &ResourceGroup::name);
+    return kinds;
+}
+
 void writeApiGroup(JsonWriter &json, const ResourceGroup &group)
 {
     const auto writeOne = [&](const std::string &version) {
@@ -24,7 +38,6 @@ void writeApiGroup(JsonWriter &json, const ResourceGroup &group)
 
 void writeApiResources(JsonWriter &json, const ResourceType &type)
 {
-    const ResourceGroup &group = type.group();
     const auto writeOne = [&](const std::string &name, const std::string &singular, const std::string &kind, std::string_view verbs) {
         json.beginObject().member("name", name).member("singularName", singular).member("namespaced", true).member("kind", kind);
         json.rawMember("verbs", verbs).endObject();
@@ -34,28 +47,39 @@ void writeApiResources(JsonWriter &json, const ResourceType &type)
         .member("groupVersion", type.apiVersion())
         .key("resources")
         .beginArray();
-    writeOne(group.plural, group.singular, group.kind, R"(["get","list","create","update","patch","delete","watch"])");
-    for (const auto &[name, kind] : group.subresources)
-        writeOne(group.plural + '/' + name, {}, kind, R"(["get"])");
+    for (const ResourceGroup &group : kindsBeside(type)) {
+        const std::string verbs = R"(["get","list","create","update","patch","delete")";
+        writeOne(group.plural, group.singular, group.kind, verbs + (group.content ? R"(,"watch"])" : "]"));
+        for (const auto &[name, kind] : group.subresources)
+            writeOne(group.plural + '/' + name, {}, kind, R"(["get"])");
+    }
     json.endArray();
 }
 
 /// Writes the minimum that makes kubectl leave validation to the server.
 void writeKubectlDocument(JsonWriter &json, const ResourceType &type)
 {
-    const ResourceGroup &group = type.group();
-    json.member("openapi", "3.0.0").key("info").beginObject().member("title", group.name).member("version", type.version).endObject();
-    json.key("paths").beginObject().key("/apis/" + type.apiVersion() + "/namespaces/{namespace}/" + group.plural + "/{name}");
-    json.beginObject().key("patch").beginObject().rawMember("parameters", R"([{"name":"fieldValidation","in":"query"}])");
-    json.rawMember("requestBody", R"({"content":{"application/merge-patch+json":{}}})").key("x-kubernetes-group-version-kind");
-    json.beginObject().member("group", group.name).member("version", type.version).member("kind", group.kind).endObject();
-    json.endObject().endObject().endObject();
+    json.member("openapi", "3.0.0")
+        .key("info")
+        .beginObject()
+        .member("title", type.group().name)
+        .member("version", type.version)
+        .endObject();
+    json.key("paths").beginObject();
+    for (const ResourceGroup &group : kindsBeside(type)) {
+        json.key("/apis/" + type.apiVersion() + "/namespaces/{namespace}/" + group.plural + "/{name}");
+        json.beginObject().key("patch").beginObject().rawMember("parameters", R"([{"name":"fieldValidation","in":"query"}])");
+        json.rawMember("requestBody", R"({"content":{"application/merge-patch+json":{}}})").key("x-kubernetes-group-version-kind");
+        json.beginObject().member("group", group.name).member("version", type.version).member("kind", group.kind).endObject();
+        json.endObject().endObject();
+    }
+    json.endObject();
 }
 
 void writeKubectlDocuments(JsonWriter &json)
 {
     json.key("paths").beginObject();
-    for (const ResourceGroup &group : resourceGroups()) {
+    for (const ResourceGroup &group : firstKindOfEachGroup()) {
         for (const std::string &version : group.versions) {
             const std::string path = "apis/" + group.name + '/' + version;
             json.key(path).beginObject().member("serverRelativeURL", "/openapi/v3/" + path).endObject();
@@ -79,7 +103,7 @@ Handler discoveryOf(void (*writeMembers)(JsonWriter &, const ResourceType &))
         const std::string version = request.param("version").toStdString();
         for (const ResourceGroup &group : resourceGroups()) {
             if (fromUtf8(group.name) == request.param("group") && (version.empty() || std::ranges::count(group.versions, version) > 0))
-                return discoveryResponse([&](JsonWriter &json) { writeMembers(json, {group.content, version}); });
+                return discoveryResponse([&](JsonWriter &json) { writeMembers(json, ResourceType::of(group, version)); });
         }
         return Reply(fail(ErrorCode::NotFound, u"Not found"_s));
     };
@@ -104,7 +128,7 @@ void declareDiscovery(Router &router, VersionVisibility visibility)
     };
     get("/apis", always([](JsonWriter &json) {
             json.member("kind", "APIGroupList").member("apiVersion", "v1").key("groups").beginArray();
-            for (const ResourceGroup &group : resourceGroups()) {
+            for (const ResourceGroup &group : firstKindOfEachGroup()) {
                 writeApiGroup(json.beginObject(), group);
                 json.endObject();
             }

@@ -9,9 +9,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString qualifiedResourceName(ContentKind kind, const QString &name)
+QString qualifiedResourceName(const ResourceGroup &group, const QString &name)
 {
-    const ResourceGroup &group = resourceGroupOf(kind);
     return u"%1 \"%2\""_s.arg(fromUtf8(group.plural + '.' + group.name), name.left(100));
 }
 
@@ -26,6 +25,13 @@ const std::vector<ResourceGroup> &resourceGroups()
         {ContentKind::Dashboard, "dashboard.grafana.app", "Dashboard", "dashboard", "dashboards",
          {"v1", "v1beta1", "v0alpha1", "v2", "v2beta1", "v2alpha1"}, {{"dto", "DashboardWithAccessInfo"}}},
         {ContentKind::Playlist, "playlist.grafana.app", "Playlist", "playlist", "playlists", {"v1", "v0alpha1"}, {}},
+        {{}, "rules.alerting.grafana.app", "AlertRule", "alertrule", "alertrules", {"v0alpha1"}, {}},
+        {{}, "rules.alerting.grafana.app", "RecordingRule", "recordingrule", "recordingrules", {"v0alpha1"}, {}},
+        {{}, "notifications.alerting.grafana.app", "Receiver", "receiver", "receivers", {"v1beta1", "v0alpha1"}, {}},
+        {{}, "notifications.alerting.grafana.app", "RoutingTree", "routingtree", "routingtrees", {"v1beta1", "v0alpha1"}, {}},
+        {{}, "notifications.alerting.grafana.app", "TemplateGroup", "templategroup", "templategroups", {"v1beta1", "v0alpha1"}, {}},
+        {{}, "notifications.alerting.grafana.app", "TimeInterval", "timeinterval", "timeintervals", {"v1beta1", "v0alpha1"}, {}},
+        {{}, "notifications.alerting.grafana.app", "InhibitionRule", "inhibitionrule", "inhibitionrules", {"v1beta1", "v0alpha1"}, {}},
     };
     // clang-format on
     return groups;
@@ -54,14 +60,24 @@ QString Resource::uid(ContentKind kind) const
 
 tl::unexpected<Error> resourceNotFound(ContentKind kind, const QString &name)
 {
-    return fail(ErrorCode::NotFound, qualifiedResourceName(kind, name) + u" not found"_s);
+    return resourceNotFound(resourceGroupOf(kind), name);
+}
+
+tl::unexpected<Error> resourceNotFound(const ResourceGroup &group, const QString &name)
+{
+    return fail(ErrorCode::NotFound, qualifiedResourceName(group, name) + u" not found"_s);
 }
 
 tl::unexpected<Error> resourceExists(ContentKind kind, const QString &name)
 {
+    return resourceExists(resourceGroupOf(kind), name);
+}
+
+tl::unexpected<Error> resourceExists(const ResourceGroup &group, const QString &name)
+{
     std::string extra;
     JsonWriter(extra).member("name", name);
-    return fail(ErrorCode::Conflict, qualifiedResourceName(kind, name) + u" already exists"_s, u"resources.AlreadyExists"_s, extra);
+    return fail(ErrorCode::Conflict, qualifiedResourceName(group, name) + u" already exists"_s, u"resources.AlreadyExists"_s, extra);
 }
 
 tl::unexpected<Error> resourceInvalid(const QString &field, const UserText &problem)
@@ -81,6 +97,11 @@ Result<void> requireUnexpired(qint64 seq, qint64 newest)
     return fail(ErrorCode::Conflict,
                 u"resourceVersion: expected %1 to %2, got %3; list the resources again"_s.arg(oldest).arg(newest).arg(seq),
                 u"resources.Expired"_s);
+}
+
+tl::unexpected<Error> endOfDryRun()
+{
+    return fail(ErrorCode::NotImplemented, u"dry run"_s);
 }
 
 } // namespace mdash

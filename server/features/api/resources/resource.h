@@ -9,9 +9,10 @@
 
 namespace mdash {
 
+/// One kind and its API group. Kinds of alerting share their groups.
 struct ResourceGroup
 {
-    ContentKind content;
+    std::optional<ContentKind> content; // none for alerting, whose objects have no history and cannot be watched
     std::string name, kind, singular, plural;
     std::vector<std::string> versions; // the preferred version first
     std::vector<std::pair<std::string, std::string>> subresources; // name, kind
@@ -25,8 +26,14 @@ struct ResourceType
 {
     ContentKind content = ContentKind::Dashboard;
     std::string version;
+    const ResourceGroup *alertingKind = nullptr; // if set, `content` does not apply
 
-    [[nodiscard]] const ResourceGroup &group() const { return resourceGroupOf(content); }
+    /// @p kind is an element of resourceGroups().
+    [[nodiscard]] static ResourceType of(const ResourceGroup &kind, std::string version)
+    {
+        return {kind.content.value_or(ContentKind::Folder), std::move(version), kind.content ? nullptr : &kind};
+    }
+    [[nodiscard]] const ResourceGroup &group() const { return alertingKind ? *alertingKind : resourceGroupOf(content); }
     [[nodiscard]] std::string apiVersion() const { return group().name + '/' + version; }
 };
 
@@ -34,7 +41,7 @@ using ResourceLabels = QMap<QString, QString>;
 [[nodiscard]] std::string resourceLabelsJson(const ResourceLabels &labels);
 
 inline constexpr QLatin1StringView folderAnnotation("grafana.app/folder"), messageAnnotation("grafana.app/message"),
-    managerAnnotation("grafana.app/managedBy"), fileManager("classic-file-provisioning"),
+    managerAnnotation("grafana.app/managedBy"), fileManager("classic-file-provisioning"), ruleGroupLabel("grafana.com/group"),
     internalIdLabel("grafana.app/deprecatedInternalID");
 
 /// One state of a dashboard, folder or playlist.
@@ -66,9 +73,14 @@ struct Resource
 
 [[nodiscard]] tl::unexpected<Error> resourceNotFound(ContentKind kind, const QString &name);
 [[nodiscard]] tl::unexpected<Error> resourceExists(ContentKind kind, const QString &name);
+[[nodiscard]] tl::unexpected<Error> resourceNotFound(const ResourceGroup &group, const QString &name);
+[[nodiscard]] tl::unexpected<Error> resourceExists(const ResourceGroup &group, const QString &name);
 /// A 422 error with @p field as its cause.
 [[nodiscard]] tl::unexpected<Error> resourceInvalid(const QString &field, const UserText &problem);
 /// Fails with 410 if the changes after the content number @p seq are no longer available. @p newest is the organisation's current number.
 [[nodiscard]] Result<void> requireUnexpired(qint64 seq, qint64 newest);
+
+/// Undoes the transaction of a dry run that has passed its checks.
+[[nodiscard]] tl::unexpected<Error> endOfDryRun();
 
 } // namespace mdash

@@ -31,7 +31,7 @@ Result<ResourceLabels> sentResourceLabels(const JsonValue &metadata, std::string
             return resourceInvalid(field, u"expected keys of %1 after an optional domain/, got \"%2\""_s.arg(expected, name.left(80)));
         if (!value.isString() && !value.isNull())
             return badRequestData(u"%1.%2: expected a string, got %3"_s.arg(field, name, shownValue(key, value)));
-        if (member == "labels" && !valueForm.match(value.text()).hasMatch())
+        if (member == "labels" && name != ruleGroupLabel && !valueForm.match(value.text()).hasMatch())
             return resourceInvalid(field, u"%1: expected %2, got %3"_s.arg(name, expected, shownValue(key, value)));
         labels.insert(name, value.text());
     }
@@ -82,9 +82,9 @@ Result<ResourceBody> ResourceBody::read(const ResourceType &type, OrgId orgId, c
 
     if (!named.isEmpty())
         body.name = named;
-    if (body.name.isEmpty() && prefix.isEmpty())
+    if (body.name.isEmpty() && prefix.isEmpty() && !type.alertingKind)
         return resourceInvalid(u"metadata.name"_s, u"expected a name or a generateName, got neither"_s);
-    if (body.name.isEmpty())
+    if (body.name.isEmpty() && !prefix.isEmpty())
         body.name = prefix.left(30) + randomUid().left(10).toLower();
     const auto labels = TRY(sentResourceLabels(metadata, "labels"));
     const auto annotations = TRY(sentResourceLabels(metadata, "annotations"));

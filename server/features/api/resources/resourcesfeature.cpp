@@ -1,6 +1,8 @@
 #include "features/api/resources/resourcesfeature.h"
 
 #include "base/try.h"
+#include "features/alerting/alertingfeature.h"
+#include "features/api/resources/alertingresource.h"
 #include "features/api/resources/discoveryroutes.h"
 #include "features/api/resources/resourcesroutes.h"
 #include "features/api/resources/resourcewatch.h"
@@ -63,7 +65,8 @@ struct ResourcesWorker::Parts
                  deps.get<TrashWorker>().list, deps.get<TrashWorker>().service),
           routes(reader, writer, deps.get<ResourcesNode>().watches),
           subresources(reader, deps.get<DashboardsWorker>().service, deps.get<FoldersWorker>().service, deps.get<SearchWorker>().service,
-                       worker.node.subUrl())
+                       worker.node.subUrl()),
+          alerting(deps.get<AlertingWorker>()), quotas(deps.get<QuotasWorker>().service)
     {}
 
     LiveCallersStore callers;
@@ -73,6 +76,8 @@ struct ResourcesWorker::Parts
     ResourceWriter writer;
     ResourcesRoutes routes;
     SubresourcesRoutes subresources;
+    AlertingWorker &alerting;
+    QuotasService &quotas;
 };
 
 ResourcesWorker::ResourcesWorker(WorkerBase &worker, Dependencies deps)
@@ -86,6 +91,8 @@ void ResourcesWorker::declare(Router &router)
     declareDiscovery(router, m_visibility);
     m_parts->routes.declare(router);
     m_parts->subresources.declare(router);
+    declareAlertingResources(router, ruleKinds(m_parts->alerting, m_parts->quotas));
+    declareAlertingResources(router, notificationKinds(m_parts->alerting));
 }
 
 Result<bool> ResourcesWorker::advance(ResourceWatch &watch)

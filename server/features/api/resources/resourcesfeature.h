@@ -9,12 +9,14 @@ namespace mdash {
 
 class EventBus;
 class Router;
+struct AlertingWorker;
 struct ContentNode;
 struct ContentWorker;
 struct DashboardsWorker;
 struct FoldersWorker;
 struct PermissionsWorker;
 struct PlaylistsWorker;
+struct QuotasWorker;
 struct ResourcesWorker;
 struct SearchWorker;
 struct SessionsNode;
@@ -40,7 +42,7 @@ private:
 struct ResourcesWorker final : WorkerPart
 {
     using Dependencies = Uses<ResourcesNode, SessionsNode, SessionsWorker, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker,
-                              DashboardsWorker, SearchWorker, PlaylistsWorker, TrashWorker>;
+                              DashboardsWorker, SearchWorker, PlaylistsWorker, TrashWorker, QuotasWorker, AlertingWorker>;
     ResourcesWorker(WorkerBase &worker, Dependencies deps);
     ~ResourcesWorker() override;
     void declare(Router &router) override;

@@ -19,11 +19,6 @@ Result<Response> resourceResponse(const ResourceCall &call, const Result<Resourc
     return resource.map([&](const Resource &one) { return Response::json(resourceJson(call.type, call.caller.orgId, one), status); });
 }
 
-Result<ResourceBody> resourceBodyOf(const ResourceCall &call, const Result<JsonDocument> &document)
-{
-    return document.and_then([&](const JsonDocument &one) { return ResourceBody::read(call.type, call.caller.orgId, call.name, one); });
-}
-
 Result<JsonDocument> deleteOptionsOf(const Request &request)
 {
     return request.body.empty() ? JsonDocument::parse("{}") : sentResourceDocument(request);
@@ -75,7 +70,9 @@ Result<std::pair<qint64, QString>> continuationOf(const QString &token, qint64 n
 std::string withAppliedObject(const JsonValue &present, const JsonValue &applied)
 {
     const std::string merged = withMergePatch(present, applied);
-    return applied["spec"]["title"].isString() ? withMembersOfObject(merged, {{"spec", applied["spec"].json()}}) : merged;
+    return applied["spec"]["title"].isString() || applied["spec"]["defaults"].isObject()
+               ? withMembersOfObject(merged, {{"spec", applied["spec"].json()}})
+               : merged;
 }
 
 } // namespace
@@ -90,11 +87,63 @@ Result<qint64> ResourceCall::number(std::string_view key) const
     return value;
 }
 
+Result<ResourceBody> resourceBodyOf(const ResourceCall &call, const Result<JsonDocument> &document)
+{
+    return document.and_then([&](const JsonDocument &one) { return ResourceBody::read(call.type, call.caller.orgId, call.name, one); });
+}
+
+Result<ResourcePatch> ResourcePatch::of(const Request &request)
+{
+    static const QStringList kinds{u"application/json-patch+json"_s, u"application/apply-patch+yaml"_s, u"application/merge-patch+json"_s,
+                                   u"application/strategic-merge-patch+json"_s};
+    const QString media = sentMediaType(request);
+    if (!kinds.contains(media))
+        return fail(ErrorCode::UnsupportedMedia,
+                    u"Content-Type: expected one of %1, got \"%2\""_s.arg(kinds.join(u", "_s), media.left(80)));
+    const auto sent = TRY(sentResourceDocument(request));
+    return ResourcePatch{sent, media == kinds[0], media == kinds[1]};
+}
+
+Result<ResourceBody> ResourcePatch::appliedTo(const ResourceCall &call, const JsonValue &present) const
+{
+    const auto text = hasOperations ? withJsonPatch(present, sent.root())
+                                    : Result<std::string>((isApply ? withAppliedObject : withMergePatch)(present, sent.root()));
+    return resourceBodyOf(call, text.and_then([](const std::string &json) { return JsonDocument::parse(json, {.bytes = 16_MiB}); }));
+}
+
+Result<ResourcePreconditions> deletionPreconditionsOf(const ResourceCall &call)
+{
+    const auto sent = TRY(deleteOptionsOf(call.request));
+    BodyReader options(sent.root());
+    const JsonValue given = options.object("preconditions");
+    BodyReader conditions(given, u"preconditions"_s);
+    const ResourcePreconditions preconditions{conditions.text("uid"), conditions.text("resourceVersion")};
+    TRY(options.done());
+    if (given.isObject())
+        TRY(conditions.done());
+    return preconditions;
+}
+
+Response deletionResponse(const ResourceCall &call, const QString &uid)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("kind", "Status").member("apiVersion", "v1").rawMember("metadata", "{}").member("status", "Success");
+        json.key("details").beginObject().member("name", call.name).member("group", call.type.group().name);
+        json.member("kind", call.type.group().plural).member("uid", uid).endObject().endObject();
+    }));
+}
+
 void addResourceRoute(Router &router, ContentKind kind, Method method, const std::string &path, Access access,
                       std::function<Result<Response>(const ResourceCall &)> response)
 {
-    const auto serve = [kind, response = std::move(response)](const Request &request, const Principal &caller) -> Result<Response> {
-        const ResourceType type{kind, request.param("version").toStdString()};
+    addResourceRoute(router, resourceGroupOf(kind), auditedResourceOf(kind), {method, path, std::move(access), std::move(response)});
+}
+
+void addResourceRoute(Router &router, const ResourceGroup &kind, const AuditedObject &audited, ResourceRoute route)
+{
+    const Method method = route.method;
+    const auto serve = [&kind, response = std::move(route.response)](const Request &request, const Principal &caller) -> Result<Response> {
+        const ResourceType type = ResourceType::of(kind, request.param("version").toStdString());
         if (std::ranges::count(type.group().versions, type.version) == 0)
             return fail(ErrorCode::NotFound,
                         u"version: expected a version listed at /apis, got \"%1\""_s.arg(request.param("version").left(60)));
@@ -105,18 +154,19 @@ void addResourceRoute(Router &router, ContentKind kind, Method method, const std
         return response({{caller, type, isDryRun}, request, request.param("name")});
     };
     const bool hasObject = method != Method::Get && method != Method::Delete;
-    const std::size_t maxBytes = kind == ContentKind::Dashboard ? 16_MiB : 1_MiB;
-    const Effect effect = method == Method::Get ? Effect::reads() : Effect::writes(auditedResourceOf(kind)).unless(isResourceDryRun);
-    router.add(
-        {method, "/apis/" + resourceGroupOf(kind).name + "/:version" + path, std::move(access), effect, hasObject ? maxBytes : 0, serve});
+    const std::size_t maxBytes = kind.content == ContentKind::Dashboard ? 16_MiB : 1_MiB;
+    const Effect effect = method == Method::Get ? Effect::reads() : Effect::writes(audited).unless(isResourceDryRun);
+    router.add({method, "/apis/" + kind.name + "/:version" + route.path, std::move(route.access), effect, hasObject ? maxBytes : 0, serve});
 }
 
 void ResourcesRoutes::declare(Router &router)
 {
     for (const ResourceGroup &group : resourceGroups()) {
+        if (!group.content)
+            continue;
         const auto add = [&](Method method, const std::string &path, const std::string &verb, auto result) {
             const std::string action = group.plural + ':' + (group.content == ContentKind::Playlist && verb != "read" ? "write" : verb);
-            addResourceRoute(router, group.content, method, path, Access::to(action), std::bind_front(result, this));
+            addResourceRoute(router, *group.content, method, path, Access::to(action), std::bind_front(result, this));
         };
         const std::string all = "/namespaces/:namespace/" + group.plural, one = all + "/:name";
         for (const std::string &path : {'/' + group.plural, all, one})
@@ -207,39 +257,17 @@ Result<Response> ResourcesRoutes::replace(const ResourceCall &call)
 
 Result<Response> ResourcesRoutes::patch(const ResourceCall &call)
 {
-    static const QStringList kinds{u"application/json-patch+json"_s, u"application/apply-patch+yaml"_s, u"application/merge-patch+json"_s,
-                                   u"application/strategic-merge-patch+json"_s};
-    const QString media = sentMediaType(call.request);
-    if (!kinds.contains(media))
-        return fail(ErrorCode::UnsupportedMedia,
-                    u"Content-Type: expected one of %1, got \"%2\""_s.arg(kinds.join(u", "_s), media.left(80)));
-    const auto sent = TRY(sentResourceDocument(call.request));
-    const bool hasOperations = media == kinds[0], applies = media == kinds[1];
-    const auto patched = m_writer.update(call, call.name, [&](const JsonValue &present) {
-        const auto text = hasOperations ? withJsonPatch(present, sent.root())
-                                        : Result<std::string>((applies ? withAppliedObject : withMergePatch)(present, sent.root()));
-        return resourceBodyOf(call, text.and_then([](const std::string &json) { return JsonDocument::parse(json, {.bytes = 16_MiB}); }));
-    });
+    const ResourcePatch sent = TRY(ResourcePatch::of(call.request));
+    const auto patched = m_writer.update(call, call.name, [&](const JsonValue &present) { return sent.appliedTo(call, present); });
     const bool isMissing = !patched && patched.error() == resourceNotFound(call.type.content, call.name).value();
-    return applies && isMissing ? create(call) : resourceResponse(call, patched);
+    return sent.isApply && isMissing ? create(call) : resourceResponse(call, patched);
 }
 
 Result<Response> ResourcesRoutes::remove(const ResourceCall &call)
 {
-    const auto sent = TRY(deleteOptionsOf(call.request));
-    BodyReader options(sent.root());
-    const JsonValue given = options.object("preconditions");
-    BodyReader conditions(given, u"preconditions"_s);
-    const ResourcePreconditions preconditions{conditions.text("uid"), conditions.text("resourceVersion")};
-    TRY(options.done());
-    if (given.isObject())
-        TRY(conditions.done());
+    const ResourcePreconditions preconditions = TRY(deletionPreconditionsOf(call));
     return m_writer.remove(call, call.name, preconditions).map([&](const Resource &gone) {
-        return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("kind", "Status").member("apiVersion", "v1").rawMember("metadata", "{}").member("status", "Success");
-            json.key("details").beginObject().member("name", gone.name).member("group", call.type.group().name);
-            json.member("kind", call.type.group().plural).member("uid", gone.uid(call.type.content)).endObject().endObject();
-        }));
+        return deletionResponse(call, gone.uid(call.type.content));
     });
 }
 

@@ -17,6 +17,28 @@ struct ResourceCall : ResourceWrite
     [[nodiscard]] Result<qint64> number(std::string_view key) const;
 };
 
+struct ResourcePatch
+{
+    [[nodiscard]] static Result<ResourcePatch> of(const Request &request);
+    [[nodiscard]] Result<ResourceBody> appliedTo(const ResourceCall &call, const JsonValue &present) const;
+
+    JsonDocument sent;
+    bool hasOperations = false, isApply = false; // an apply creates a missing object
+};
+
+[[nodiscard]] Result<ResourceBody> resourceBodyOf(const ResourceCall &call, const Result<JsonDocument> &document);
+[[nodiscard]] Result<ResourcePreconditions> deletionPreconditionsOf(const ResourceCall &call);
+[[nodiscard]] Response deletionResponse(const ResourceCall &call, const QString &uid);
+
+struct ResourceRoute
+{
+    Method method;
+    std::string path;
+    Access access;
+    std::function<Result<Response>(const ResourceCall &)> response;
+};
+/// @p kind is an element of resourceGroups().
+void addResourceRoute(Router &router, const ResourceGroup &kind, const AuditedObject &audited, ResourceRoute route);
 /// Adds the route `/apis/GROUP/:version` + @p path.
 void addResourceRoute(Router &router, ContentKind kind, Method method, const std::string &path, Access access,
                       std::function<Result<Response>(const ResourceCall &)> response);

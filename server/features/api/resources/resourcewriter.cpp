@@ -17,11 +17,6 @@ tl::unexpected<Error> resourceConflict()
     return fail(ErrorCode::PreconditionFailed, u"the object has been modified; get the latest version and try again"_s);
 }
 
-tl::unexpected<Error> endOfDryRun()
-{
-    return fail(ErrorCode::NotImplemented, u"dry run"_s);
-}
-
 Result<void> checkResourcePreconditions(const ResourcePreconditions &wanted, ContentKind kind, const Resource &resource)
 {
     const auto same = [](const QString &field, const QString &sent, const QString &stored) -> Result<void> {

@@ -1,6 +1,7 @@
 #include "features/identity/invitations/invitationsroutes.h"
 
 #include "api/bodyreader.h"
+#include "api/warnings.h"
 #include "base/timestamp.h"
 #include "features/identity/people/listrequest.h"
 #include "features/identity/sessions/sessionauthenticator.h"
@@ -93,6 +94,7 @@ Reply InvitationsRoutes::invite(const Request &request, const Principal &caller)
         m_mails.tellMember(added, organisation->name, caller.name.isEmpty() ? caller.login : caller.name);
     return Result<Response>(Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("message", u"Existing user %1 added to the organization"_s.arg(added.login));
+        writeWarnings(json, membershipWarnings(added.external));
         json.member("userId", added.id.value).endObject();
     })));
 }

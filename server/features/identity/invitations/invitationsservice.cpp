@@ -49,7 +49,7 @@ Result<InvitationsService::Outcome> InvitationsService::invite(const Principal &
         return tl::unexpected(allowed.error());
     const auto added = m_organisations.addMember(caller, caller.orgId, loginOrEmail, role);
     if (added)
-        return m_users.find(*added).map([](const User &user) { return Outcome(user); });
+        return Outcome(*added);
     if (added.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::PreconditionFailed, added.error().detail);
     if (added.error().code != ErrorCode::NotFound)

@@ -1,6 +1,7 @@
 #include "features/identity/organisations/membersroutes.h"
 
 #include "api/bodyreader.h"
+#include "api/warnings.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/organisations/organisationsroutes.h"
 #include "features/identity/people/avatar.h"
@@ -102,9 +103,11 @@ Result<Response> MembersRoutes::add(const Request &request, const Principal &cal
     const auto role = roleOf(body);
     if (const auto readable = body.done(); !readable)
         return tl::unexpected(readable.error());
-    return m_organisations.addMember(caller, *orgId, loginOrEmail, *role).map([](UserId id) {
+    return m_organisations.addMember(caller, *orgId, loginOrEmail, *role).map([](const User &user) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("message", "User added to organization").member("userId", id.value).endObject();
+            json.beginObject().member("message", "User added to organization").member("userId", user.id.value);
+            writeWarnings(json, membershipWarnings(user.external));
+            json.endObject();
         }));
     });
 }

@@ -100,7 +100,7 @@ Result<void> OrganisationsService::remove(const Principal &caller, OrgId id)
     });
 }
 
-Result<UserId> OrganisationsService::addMember(const Principal &caller, OrgId orgId, const QString &loginOrEmail, OrgRole role)
+Result<User> OrganisationsService::addMember(const Principal &caller, OrgId orgId, const QString &loginOrEmail, OrgRole role)
 {
     if (const auto allowed = mayAssign(caller, role); !allowed)
         return tl::unexpected(allowed.error());
@@ -116,7 +116,7 @@ Result<UserId> OrganisationsService::addMember(const Principal &caller, OrgId or
     if (!added && added.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("orgs.alreadyMember", u"User is already member of this organization"_s), {},
                     "\"userId\":" + std::to_string(id.value));
-    return added.map([id] { return id; });
+    return added.map([&] { return **user; });
 }
 
 Result<void> OrganisationsService::setMemberRole(const Principal &caller, OrgId orgId, UserId userId, OrgRole role)

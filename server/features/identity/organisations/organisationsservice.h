@@ -2,6 +2,7 @@
 
 #include "features/identity/people/membersstore.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/user.h"
 #include "model/principal.h"
 
 namespace mdash {
@@ -35,7 +36,7 @@ public:
 
     /// Answers the user who was added. Fails with NotFound "User not found"; with Conflict, whose answer names the user,
     /// if he is a member already; with Forbidden if the role is above the caller's.
-    Result<UserId> addMember(const Principal &caller, OrgId orgId, const QString &loginOrEmail, OrgRole role);
+    Result<User> addMember(const Principal &caller, OrgId orgId, const QString &loginOrEmail, OrgRole role);
     Result<void> setMemberRole(const Principal &caller, OrgId orgId, UserId userId, OrgRole role);
     enum class Removal { Membership, User };
     /// With @p deleteOrphan a user who is in no other organisation is deleted, unless he administrates the server.

@@ -75,4 +75,13 @@ Result<void> requirePasswordResets(const SignInPolicy &policy, ErrorCode code)
                 u"password.disabled"_s);
 }
 
+UserTextList membershipWarnings(const ExternalAccount &account)
+{
+    if (!account.syncsRoles)
+        return {};
+    return {userText(
+        "orgs.membershipIsSynced",
+        u"A sign-in provider sets this user's organisations. The next sign-in removes this membership unless the provider's mapping grants it."_s)};
+}
+
 } // namespace mdash

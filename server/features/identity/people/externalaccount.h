@@ -30,4 +30,7 @@ inline constexpr QLatin1StringView linkedMethodsSql("(SELECT {joined ui.method} 
 /// Fails with @p code if they cannot.
 [[nodiscard]] Result<void> requirePasswordResets(const SignInPolicy &policy, ErrorCode code);
 
+/// For the response that adds this user to an organisation.
+[[nodiscard]] UserTextList membershipWarnings(const ExternalAccount &account);
+
 } // namespace mdash

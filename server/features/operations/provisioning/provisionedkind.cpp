@@ -9,6 +9,7 @@ namespace mdash {
 void UnreadItems::add(const Error &error, const QString &path, const YamlValue &item, const QString &name)
 {
     m_names.insert(name);
+    m_places.append(path + item.field() + u'.');
     const QString which = name.isEmpty() ? item.field() : u"%1 \"%2\""_s.arg(item.field(), name);
     const QString reason = error.detail.startsWith(path + u": "_s) ? UserText(error.detail.mid(path.size() + 2)) : error.detail;
     m_rules.report(withLabel(path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, which, reason)));
@@ -26,6 +27,16 @@ void UnreadItems::addFile(const Error &error)
 {
     m_names.insert(QString());
     m_rules.reportFile(error.detail);
+}
+
+void UnreadItems::warnAboutKeys(const QString &path, const YamlValue &value, int levels) const
+{
+    for (const UnreadKey &key : value.unreadKeys(levels)) {
+        // The reader of a rejected item may have stopped before a valid key.
+        const QString place = path + key.field;
+        if (!key.nearest.isEmpty() || std::ranges::none_of(m_places, [&](const QString &item) { return place.startsWith(item); }))
+            m_rules.publish(withLabel(path, withLabel(key.field, key.text())));
+    }
 }
 
 QStringList foldersOf(const ProvisionedKinds &kinds)

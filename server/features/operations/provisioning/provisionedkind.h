@@ -41,6 +41,9 @@ public:
     /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
     [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
     void addFile(const Error &error);
+    /// Warns about the keys of @p value that were not read, down to @p levels below it. Call after reading it.
+    void warnAboutKeys(const QString &path, const YamlValue &value, int levels = 128) const;
+    [[nodiscard]] const ProvisioningRules &rules() const { return m_rules; }
 
     [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
     /// Whether an item with that name or uid may be unread.
@@ -50,6 +53,7 @@ private:
     void add(const Error &error, const QString &path, const YamlValue &item, const QString &name);
 
     ProvisioningRules m_rules;
+    QStringList m_places; // file and field of each
     QSet<QString> m_names; // an empty name stands for items whose names are unknown
 };
 

@@ -24,17 +24,6 @@ Result<bool> isYamlDashboard(const QString &path)
     return readTextFile(path, 16, "#").map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
 }
 
-QStringList yamlFilesIn(const QString &folder)
-{
-    QStringList paths;
-    QStringList patterns{u"*.yaml"_s, u"*.yml"_s};
-    if (!folder.endsWith("/dashboards"_L1) && !folder.endsWith("/datasources"_L1)) // dashboards often lie beside their providers
-        patterns.append(u"*.json"_s);
-    for (const QString &name : QDir(folder).entryList(patterns, QDir::Files, QDir::Name))
-        paths.append(QDir(folder).absoluteFilePath(name));
-    return paths;
-}
-
 Result<ProvisionedSource> readSource(const YamlValue &value)
 {
     YamlFields fields(value);
@@ -53,6 +42,11 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     source.withCredentials = fields.boolean("withCredentials");
     source.isDefault = fields.boolean("isDefault");
     source.jsonData = fields.object("jsonData");
+    value.accept("version"); // the file always wins
+    for (const YamlValue &correlation : fields.list("correlations")) {
+        correlation.accept("targetUID label description type config");
+        correlation["config"].accept("type field target transformations");
+    }
     if (!fields.list("correlations").empty())
         provisioned.correlations = fields.take(value["correlations"].json(), std::string());
     source.isReadOnly = !fields.boolean("editable");
@@ -70,6 +64,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     if (provider.name.size() > longestName)
         return value["name"].failExpecting(userText("expected.maxCharacters", u"at most %1 characters"_s, longestName));
     provider.orgId = OrgId{fields.integer("orgId", 1)};
+    value.accept("type editable"); // Grafana has only one type, and ignores the other
     provider.folder = fields.text("folder");
     provider.folderUid = fields.text("folderUid");
     provider.disablesDeletion = fields.boolean("disableDeletion");
@@ -90,6 +85,7 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
     const auto members = document.mapping();
     if (!members)
         return tl::unexpected(members.error());
+    document.accept("apiVersion " + known.join(u' ').toStdString());
     QStringList others;
     for (const auto &[key, value] : *members) {
         if (known.contains(key, Qt::CaseInsensitive))
@@ -107,10 +103,16 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
 std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString &path, const QMap<QString, QString> &environment,
                                           UnreadItems &unread)
 {
-    const auto document = YamlValue::parseFile(path, environment);
-    const auto good = document.and_then([&](const YamlValue &root) { return checkKeys(root, path, keys); });
+    const auto documents = YamlValue::parseDocuments(path, environment);
+    if (documents && documents->empty())
+        return std::nullopt;
+    if (documents && documents->size() > 1)
+        unread.rules().publish(u"%1: only the first of its %2 YAML documents is read"_s.arg(path).arg(documents->size()));
+    const auto good = documents.and_then([&](const std::vector<YamlValue> &all) { return checkKeys(all.front(), path, keys); });
     if (good)
-        return *document;
+        return documents->front();
+    if (documents)
+        unread.warnAboutKeys(path, documents->front(), 0);
     unread.addFile(good.error());
     return std::nullopt;
 }
@@ -129,6 +131,7 @@ DataSourcesFile readDataSources(const YamlValue &document, const QString &path, 
         if (auto read = unread.take(readSource(each), path, each, "name"))
             file.sources.push_back(*std::move(read));
     }
+    unread.warnAboutKeys(path, document);
     return file;
 }
 
@@ -157,6 +160,17 @@ void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QStr
 
 } // namespace
 
+QStringList yamlFilesIn(const QString &folder)
+{
+    QStringList paths;
+    QStringList patterns{u"*.yaml"_s, u"*.yml"_s};
+    if (!folder.endsWith("/dashboards"_L1) && !folder.endsWith("/datasources"_L1)) // dashboards often lie beside their providers
+        patterns.append(u"*.json"_s);
+    for (const QString &name : QDir(folder).entryList(patterns, QDir::Files, QDir::Name))
+        paths.append(QDir(folder).absoluteFilePath(name));
+    return paths;
+}
+
 std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
 {
     std::vector<DataSourcesFile> files;
@@ -178,6 +192,8 @@ std::vector<DashboardProvider> readDashboardProviders(const QString &root, const
             if (auto provider = unread.take(readProvider(each, path), path, each, "name"))
                 providers.push_back(*std::move(provider));
         }
+        if (document)
+            unread.warnAboutKeys(path, *document);
     }
     return providers;
 }
@@ -214,6 +230,8 @@ std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const
                 unread.addFile(good.error());
         }
     }
+    for (const ProvisioningFile &file : files)
+        unread.warnAboutKeys(file.path, file.content, 0); // each kind checks what is below its own keys
     return files;
 }
 

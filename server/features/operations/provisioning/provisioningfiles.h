@@ -74,4 +74,7 @@ struct DashboardProvider
                                                                   const QMap<QString, QString> &environment, UnreadItems &unread,
                                                                   const ProvisioningRules &rules = {});
 
+/// The files of @p folder that are read, as absolute paths.
+[[nodiscard]] QStringList yamlFilesIn(const QString &folder);
+
 } // namespace mdash

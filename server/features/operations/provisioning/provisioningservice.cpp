@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "features/dashboards/dashboards/dashboardtext.h"
+#include "features/operations/provisioning/unusedfiles.h"
 #include "panels/upgrade/dashboardfile.h"
 #include "platform/crypto/digest.h"
 
@@ -100,6 +101,7 @@ qint64 ProvisioningService::updateSeconds() const
 Result<bool> ProvisioningService::applyOthers(const Rules &rules)
 {
     bool isComplete = true;
+    std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others)), rules.publish);
     for (ProvisionedKind *kind : m_others) {
         UnreadItems unread(rules);
         const auto files =

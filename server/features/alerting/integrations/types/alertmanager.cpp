@@ -11,10 +11,10 @@ std::vector<IntegrationOption> alertmanagerOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"url!", Url, u"URL"_s, "", userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)},
-    {"basicAuthUser", Text, userText("integrationOptions.user", u"User"_s)},
-    {"basicAuthPassword*", Text, userText("integrationOptions.password", u"Password"_s)},
-};
+        {"url!", Url, u"URL"_s, "", userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)},
+        {"basicAuthUser", Text, userText("integrationOptions.user", u"User"_s)},
+        {"basicAuthPassword*", Text, userText("integrationOptions.password", u"Password"_s)},
+    };
 }
 
 ServiceRequests alertmanagerRequests(const OutgoingNotification &message)
@@ -40,17 +40,20 @@ ServiceRequests alertmanagerRequests(const OutgoingNotification &message)
     return requests;
 }
 
-
-
 } // namespace
 
 IntegrationType alertmanagerIntegration()
 {
     return {
-.type = "prometheus-alertmanager", .name = "Alertmanager", .description = userText("integrationTypes.alertmanager", u"Forwards alerts to an Alertmanager"_s),
-.options = alertmanagerOptions(),
-.mayRepeat = false, .isAlertmanager = true, .requests = alertmanagerRequests, .terraformNames = {{"prometheus-alertmanager", "alertmanager"}},
-};
+        .type = "prometheus-alertmanager",
+        .name = "Alertmanager",
+        .description = userText("integrationTypes.alertmanager", u"Forwards alerts to an Alertmanager"_s),
+        .options = alertmanagerOptions(),
+        .mayRepeat = false,
+        .isAlertmanager = true,
+        .requests = alertmanagerRequests,
+        .terraformNames = {{"prometheus-alertmanager", "alertmanager"}},
+    };
 }
 
 } // namespace mdash

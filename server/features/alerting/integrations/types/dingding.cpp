@@ -11,8 +11,12 @@ std::vector<IntegrationOption> dingDingOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-secretWebhookOption(), {"msgType", Template, userText("integrationOptions.messageType", u"Message type"_s), "link", u"link, actionCard"_s, "link actionCard"}, titleOption(), messageOption(),
-};
+        secretWebhookOption(),
+        {"msgType", Template, userText("integrationOptions.messageType", u"Message type"_s), "link", u"link, actionCard"_s,
+         "link actionCard"},
+        titleOption(),
+        messageOption(),
+    };
 }
 
 ServiceRequests dingDingRequests(const OutgoingNotification &message)
@@ -26,7 +30,8 @@ ServiceRequests dingDingRequests(const OutgoingNotification &message)
     json.member("title", truncateToBytes(message.title(), bytesOfTitle)).member("text", message.truncatedText());
     if (isCard)
         json.member("singleTitle", "More");
-    json.member(isCard ? "singleURL" : "messageUrl", "dingtalk://dingtalkclient/page/link?pc_slide=false&url=" + percentEncode(message.link()));
+    json.member(isCard ? "singleURL" : "messageUrl",
+                "dingtalk://dingtalkclient/page/link?pc_slide=false&url=" + percentEncode(message.link()));
     json.endObject().endObject();
     return {jsonPost(message.url(), std::move(body))};
 }
@@ -45,10 +50,19 @@ void readDingDingResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType dingDingIntegration()
 {
     return {
-.type = "dingding", .name = "DingDing", .description = sendsTo("DingDing"), .options = dingDingOptions(), .formerOptions = "url! msgType title message",
-.titleOption = "title", .messageOption = "message", .maxBytes = 18'000, // the whole request may have 20,000
-.escape = always<escapedLinks>, .requests = dingDingRequests, .readResponse = readDingDingResponse, .terraformNames = {{"msgType", "message_type"}},
-};
+        .type = "dingding",
+        .name = "DingDing",
+        .description = sendsTo("DingDing"),
+        .options = dingDingOptions(),
+        .formerOptions = "url! msgType title message",
+        .titleOption = "title",
+        .messageOption = "message",
+        .maxBytes = 18'000, // the whole request may have 20,000
+        .escape = always<escapedLinks>,
+        .requests = dingDingRequests,
+        .readResponse = readDingDingResponse,
+        .terraformNames = {{"msgType", "message_type"}},
+    };
 }
 
 } // namespace mdash

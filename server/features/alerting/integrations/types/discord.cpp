@@ -13,19 +13,14 @@ std::vector<IntegrationOption> discordOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    secretWebhookOption(),
-    titleOption(),
-    messageOption(),
-    {"avatar_url", Template, userText("integrationOptions.avatarUrl", u"Avatar URL"_s)},
-    {"use_discord_username", Switch, userText("integrationOptions.useDiscordUsername", u"Use the webhook's Discord username"_s)},
-    {"use_embed_description", Switch, userText("integrationOptions.messageInEmbed", u"Put the message in the embed"_s)},
-};
+        secretWebhookOption(),
+        titleOption(),
+        messageOption(),
+        {"avatar_url", Template, userText("integrationOptions.avatarUrl", u"Avatar URL"_s)},
+        {"use_discord_username", Switch, userText("integrationOptions.useDiscordUsername", u"Use the webhook's Discord username"_s)},
+        {"use_embed_description", Switch, userText("integrationOptions.messageInEmbed", u"Put the message in the embed"_s)},
+    };
 }
-
-
-
-
-
 
 /// Without `wait=true`, Discord reports success even if it does not save the message.
 std::string confirmingDiscordUrl(std::string_view url)
@@ -44,7 +39,6 @@ std::string discordLink(std::string_view url)
 {
     return std::string(QUrl(fromUtf8(url)).host().contains(u'.') ? url : "");
 }
-
 
 ServiceRequests discordRequests(const OutgoingNotification &message)
 {
@@ -77,10 +71,18 @@ ServiceRequests discordRequests(const OutgoingNotification &message)
 IntegrationType discordIntegration()
 {
     return {
-.type = "discord", .name = "Discord", .description = userText("integrationTypes.discord", u"Sends notifications to a Discord channel"_s),
-.options = discordOptions(),
-.titleOption = "title", .messageOption = "message", .maxLength = 2'000, .escape = always<escapedLinks>, .uploadsImage = always<true>, .requests = discordRequests, .import = {{"discord"}, "webhook_url:url title message avatar_url"},
-};
+        .type = "discord",
+        .name = "Discord",
+        .description = userText("integrationTypes.discord", u"Sends notifications to a Discord channel"_s),
+        .options = discordOptions(),
+        .titleOption = "title",
+        .messageOption = "message",
+        .maxLength = 2'000,
+        .escape = always<escapedLinks>,
+        .uploadsImage = always<true>,
+        .requests = discordRequests,
+        .import = {{"discord"}, "webhook_url:url title message avatar_url"},
+    };
 }
 
 } // namespace mdash

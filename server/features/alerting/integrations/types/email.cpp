@@ -10,27 +10,32 @@ std::vector<IntegrationOption> emailOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"addresses!", Lines, userText("integrationOptions.addresses", u"Addresses"_s), "",
-     userText("integrationOptions.addressesHelp", u"Separated by commas, semicolons or line breaks."_s)},
-    {"singleEmail", Switch, userText("integrationOptions.singleEmail", u"Send a single e-mail to all addresses"_s)},
-    {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
-    messageOption(),
-    {"html", LongTemplate, u"HTML"_s, "",
-     userText("integrationOptions.htmlHelp", u"Replaces the HTML part. Inserted values are escaped."_s)},
-};
+        {"addresses!", Lines, userText("integrationOptions.addresses", u"Addresses"_s), "",
+         userText("integrationOptions.addressesHelp", u"Separated by commas, semicolons or line breaks."_s)},
+        {"singleEmail", Switch, userText("integrationOptions.singleEmail", u"Send a single e-mail to all addresses"_s)},
+        {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
+        messageOption(),
+        {"html", LongTemplate, u"HTML"_s, "",
+         userText("integrationOptions.htmlHelp", u"Replaces the HTML part. Inserted values are escaped."_s)},
+    };
 }
-
-
 
 } // namespace
 
 IntegrationType emailIntegration()
 {
     return {
-.type = "email", .name = "Email", .description = userText("integrationTypes.email", u"Sends notifications through the configured SMTP server"_s), .transport = IntegrationType::Transport::Mail,
-.options = emailOptions(),
-.titleOption = "subject", .messageOption = "message", .uploadsImage = always<true>, .mayRepeat = false, .import = {{"email"}, "to:addresses text:message html headers.subject:subject", false},
-};
+        .type = "email",
+        .name = "Email",
+        .description = userText("integrationTypes.email", u"Sends notifications through the configured SMTP server"_s),
+        .transport = IntegrationType::Transport::Mail,
+        .options = emailOptions(),
+        .titleOption = "subject",
+        .messageOption = "message",
+        .uploadsImage = always<true>,
+        .mayRepeat = false,
+        .import = {{"email"}, "to:addresses text:message html headers.subject:subject", false},
+    };
 }
 
 } // namespace mdash

@@ -9,13 +9,11 @@ namespace {
 std::vector<IntegrationOption> googleChatOptions()
 {
     using enum IntegrationOption::Kind;
-    return {
-    secretWebhookOption(), titleOption(), messageOption(), {"hide_open_button", Switch, userText("integrationOptions.hideLinkButton", u"Hide the link button"_s)}};
+    return {secretWebhookOption(),
+            titleOption(),
+            messageOption(),
+            {"hide_open_button", Switch, userText("integrationOptions.hideLinkButton", u"Hide the link button"_s)}};
 }
-
-
-
-
 
 ServiceRequests googleChatRequests(const OutgoingNotification &message)
 {
@@ -48,11 +46,17 @@ ServiceRequests googleChatRequests(const OutgoingNotification &message)
 IntegrationType googleChatIntegration()
 {
     return {
-.type = "googlechat", .name = "Google Chat", .description = userText("integrationTypes.googleChat", u"Sends notifications to a Google Chat space"_s),
-.options = googleChatOptions(),
-.toleratedSettings = "hide_version_info", .titleOption = "title", .messageOption = "message", .maxBytes = 26'000, // the whole request may have 32,000
-.escape = always<escapedAngles>, .requests = googleChatRequests,
-};
+        .type = "googlechat",
+        .name = "Google Chat",
+        .description = userText("integrationTypes.googleChat", u"Sends notifications to a Google Chat space"_s),
+        .options = googleChatOptions(),
+        .toleratedSettings = "hide_version_info",
+        .titleOption = "title",
+        .messageOption = "message",
+        .maxBytes = 26'000, // the whole request may have 32,000
+        .escape = always<escapedAngles>,
+        .requests = googleChatRequests,
+    };
 }
 
 } // namespace mdash

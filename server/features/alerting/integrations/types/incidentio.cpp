@@ -11,8 +11,14 @@ std::vector<IntegrationOption> incidentIoOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"url!", Url, u"URL"_s}, {"alert_source_token*", Text, userText("integrationOptions.token", u"Token"_s)}, {"max_alerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0", userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)}, {"metadata", TemplatePairs, userText("integrationOptions.metadata", u"Metadata"_s), "", userText("integrationOptions.headersHelp", u"One name: value per line."_s)}, matchReOption(),
-};
+        {"url!", Url, u"URL"_s},
+        {"alert_source_token*", Text, userText("integrationOptions.token", u"Token"_s)},
+        {"max_alerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
+         userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
+        {"metadata", TemplatePairs, userText("integrationOptions.metadata", u"Metadata"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        matchReOption(),
+    };
 }
 
 /// Alertmanager's webhook body, with as many alerts as fit.
@@ -54,9 +60,19 @@ ServiceRequests incidentIoRequests(const OutgoingNotification &message)
 IntegrationType incidentIoIntegration()
 {
     return {
-.type = "incidentio", .name = "incident.io", .description = sendsTo("incident.io"), .options = incidentIoOptions(), .aliases = "maxAlerts:max_alerts", .toleratedSettings = "http_config.authorization.type", .formerOptions = "url max_alerts",
-.mayRepeat = false, .hasAlertmanagerFormat = always<true>, .requests = incidentIoRequests, .readResponse = rejectErrorInSuccess, .import = {{"incidentio"}, "url alert_source_token ~authorization.credentials:alert_source_token max_alerts metadata"},
-};
+        .type = "incidentio",
+        .name = "incident.io",
+        .description = sendsTo("incident.io"),
+        .options = incidentIoOptions(),
+        .aliases = "maxAlerts:max_alerts",
+        .toleratedSettings = "http_config.authorization.type",
+        .formerOptions = "url max_alerts",
+        .mayRepeat = false,
+        .hasAlertmanagerFormat = always<true>,
+        .requests = incidentIoRequests,
+        .readResponse = rejectErrorInSuccess,
+        .import = {{"incidentio"}, "url alert_source_token ~authorization.credentials:alert_source_token max_alerts metadata"},
+    };
 }
 
 } // namespace mdash

@@ -15,21 +15,38 @@ std::vector<IntegrationOption> jiraOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "", u"https://example.atlassian.net/rest/api/3"_s}, {"user*", Text, userText("integrationOptions.user", u"User"_s)}, {"password*", Text, userText("integrationOptions.jiraPassword", u"Password or API token"_s)}, {"api_token*", Text, userText("integrationOptions.personalToken", u"Personal access token"_s)},
-{"project!", Template, userText("integrationOptions.project", u"Project key"_s)}, {"issue_type!", Template, userText("integrationOptions.issueType", u"Issue type"_s)},
-{"summary", Template, userText("integrationOptions.summary", u"Summary"_s), R"({{ template "jira.default.summary" . }})"}, {"description", LongTemplate, userText("integrationOptions.description", u"Description"_s), R"({{ template "jira.default.description" . }})"}, {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"},
-{"labels", TemplateJson, userText("integrationOptions.labels", u"Labels"_s), "", userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"(["alert", "{{ .CommonLabels.team }}"])"_s)},
-{"fields", TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "", userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"({"components": [{"name": "Database"}]})"_s)},
-{"resolve_transition", Text, userText("integrationOptions.resolveTransition", u"Transition when resolved"_s)}, {"reopen_transition", Text, userText("integrationOptions.reopenTransition", u"Transition to reopen"_s)},
-{"reopen_duration", Duration, userText("integrationOptions.reopenWithin", u"Reopen only within"_s)}, {"wont_fix_resolution", Text, userText("integrationOptions.wontFix", u"Never reopen with the resolution"_s)},
-{"update_summary", Switch, userText("integrationOptions.updateSummary", u"Update the summary"_s), "true"}, {"update_description", Switch, userText("integrationOptions.updateDescription", u"Update the description"_s), "true"},
-{"dedup_key_field", Number, userText("integrationOptions.keyField", u"Custom field for the incident key"_s)}, {"api_type", Choice, userText("integrationOptions.edition", u"Edition"_s), "auto", {}, "auto cloud datacenter"}, matchReOption(),
-};
+        {"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "", u"https://example.atlassian.net/rest/api/3"_s},
+        {"user*", Text, userText("integrationOptions.user", u"User"_s)},
+        {"password*", Text, userText("integrationOptions.jiraPassword", u"Password or API token"_s)},
+        {"api_token*", Text, userText("integrationOptions.personalToken", u"Personal access token"_s)},
+        {"project!", Template, userText("integrationOptions.project", u"Project key"_s)},
+        {"issue_type!", Template, userText("integrationOptions.issueType", u"Issue type"_s)},
+        {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), R"({{ template "jira.default.summary" . }})"},
+        {"description", LongTemplate, userText("integrationOptions.description", u"Description"_s),
+         R"({{ template "jira.default.description" . }})"},
+        {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"},
+        {"labels", TemplateJson, userText("integrationOptions.labels", u"Labels"_s), "",
+         userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
+                  uR"(["alert", "{{ .CommonLabels.team }}"])"_s)},
+        {"fields", TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "",
+         userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
+                  uR"({"components": [{"name": "Database"}]})"_s)},
+        {"resolve_transition", Text, userText("integrationOptions.resolveTransition", u"Transition when resolved"_s)},
+        {"reopen_transition", Text, userText("integrationOptions.reopenTransition", u"Transition to reopen"_s)},
+        {"reopen_duration", Duration, userText("integrationOptions.reopenWithin", u"Reopen only within"_s)},
+        {"wont_fix_resolution", Text, userText("integrationOptions.wontFix", u"Never reopen with the resolution"_s)},
+        {"update_summary", Switch, userText("integrationOptions.updateSummary", u"Update the summary"_s), "true"},
+        {"update_description", Switch, userText("integrationOptions.updateDescription", u"Update the description"_s), "true"},
+        {"dedup_key_field", Number, userText("integrationOptions.keyField", u"Custom field for the incident key"_s)},
+        {"api_type", Choice, userText("integrationOptions.edition", u"Edition"_s), "auto", {}, "auto cloud datacenter"},
+        matchReOption(),
+    };
 }
 
 UserText jiraProblem(const IntegrationSettings &settings)
 {
-    return settings.isPresent("api_token") || settings.isPresent("tlsConfig.clientKey") ? UserText() : firstMissing(settings, {"user", "password"});
+    return settings.isPresent("api_token") || settings.isPresent("tlsConfig.clientKey") ? UserText()
+                                                                                        : firstMissing(settings, {"user", "password"});
 }
 
 Result<void> adaptJiraImport(ReceiverImport::Texts &settings)
@@ -54,7 +71,8 @@ Millis jiraReopenTime(const OutgoingNotification &message)
 {
     if (!message.isFiring() || !message.settings.isSet("reopen_transition"))
         return {};
-    return message.settings.isSet("reopen_duration") ? parseDuration(message.settings.text("reopen_duration")).value_or(Millis()) : Millis::max();
+    return message.settings.isSet("reopen_duration") ? parseDuration(message.settings.text("reopen_duration")).value_or(Millis())
+                                                     : Millis::max();
 }
 
 std::string jiraQuery(const OutgoingNotification &message)
@@ -176,7 +194,8 @@ private:
         const QDateTime resolved = QDateTime::fromString(fields["resolutiondate"].text(), Qt::ISODateWithMs);
         const Millis age = resolved.isValid() ? m_message.claim.claimedAt - fromEpochMillis(resolved.toMSecsSinceEpoch()) : Millis();
         const std::string_view resolution = fields["resolution"]["name"].string();
-        return std::max(age, Millis()) < jiraReopenTime(m_message) && (resolution.empty() || resolution != m_message.settings.text("wont_fix_resolution"));
+        return std::max(age, Millis()) < jiraReopenTime(m_message) &&
+               (resolution.empty() || resolution != m_message.settings.text("wont_fix_resolution"));
     }
 
     [[nodiscard]] EgressRequest request(const std::string &method, std::string_view path, std::string body = {}) const
@@ -187,7 +206,8 @@ private:
         made.isLookup = method == "GET";
         made.headers.emplace_back("Accept-Language", "en");
         if (settings.isSet("api_token"))
-            made.headers.emplace_back("Authorization", std::string(settings.value("http_config.authorization.type").string("Bearer")) + ' ' + settings.text("api_token"));
+            made.headers.emplace_back("Authorization", std::string(settings.value("http_config.authorization.type").string("Bearer")) +
+                                                           ' ' + settings.text("api_token"));
         made.basicUser = settings.text("user");
         made.basicPassword = settings.secret("password");
         return made;
@@ -201,7 +221,12 @@ private:
         EgressRequest made = request("POST", isCloud ? "search/jql" : "search");
         made.url = QByteArray::fromStdString(made.url).replace("/api/2/search/jql", "/api/3/search/jql").toStdString();
         made.isLookup = true;
-        JsonWriter(made.body).beginObject().member("jql", jiraQuery(m_message)).member("maxResults", 2).rawMember("fields", R"(["status"])").endObject();
+        JsonWriter(made.body)
+            .beginObject()
+            .member("jql", jiraQuery(m_message))
+            .member("maxResults", 2)
+            .rawMember("fields", R"(["status"])")
+            .endObject();
         return made;
     }
 
@@ -265,10 +290,14 @@ private:
         QStringList names;
         for (const JsonValue &each : result.json["transitions"].elements()) {
             if (each["name"].string() == wanted)
-                return proceed(outcome, request("POST", issuePath() + "/transitions", R"({"transition":{"id":)" + each["id"].json() + "}}"), &JiraAttempt::readWritten);
+                return proceed(outcome, request("POST", issuePath() + "/transitions", R"({"transition":{"id":)" + each["id"].json() + "}}"),
+                               &JiraAttempt::readWritten);
             names.append(each["name"].text());
         }
-        outcome.report = {.result = DeliveryResult::Rejected, .detail = userText("integrations.noTransition", u"the issue %1 has no transition \"%2\", only: %3"_s, responseExcerpt(m_message, m_key), wanted, responseExcerpt(m_message, names.join(u", "_s).toStdString()))};
+        outcome.report = {.result = DeliveryResult::Rejected,
+                          .detail = userText("integrations.noTransition", u"the issue %1 has no transition \"%2\", only: %3"_s,
+                                             responseExcerpt(m_message, m_key), wanted,
+                                             responseExcerpt(m_message, names.join(u", "_s).toStdString()))};
     }
 
     const OutgoingNotification &m_message;
@@ -283,14 +312,29 @@ private:
 IntegrationType jiraIntegration()
 {
     return {
-.type = "jira", .name = "Jira", .description = userText("integrationTypes.jira", u"Creates, updates and resolves issues in Jira"_s), .options = jiraOptions(), .toleratedSettings = "http_config.authorization.type", .formerOptions = "api_url project issue_type summary description priority",
-.problem = jiraProblem, .titleOption = "summary", .messageOption = "description", .maxLength = 32'767, .mayRepeat = false, .hasIncidents = true, .earlierReceipt = always<EarlierReceipt::Always>,
-.requests = [](const OutgoingNotification &message) { return ServiceRequests{JiraAttempt(message).firstRequest()}; },
-.readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { JiraAttempt(result.message).readFirst(result, outcome); },
-.import = {{"jira"}, "api_url ~basic_auth.username:user ~basic_auth.password:password ~authorization.credentials:api_token"
-" ~bearer_token:api_token ~authorization.type summary.template:summary summary.enable_update:update_summary"
-" description.template:description description.enable_update:update_description", true, adaptJiraImport}, .terraformNames = {{"update_summary", ""}, {"update_description", ""}, {"api_type", ""}},
-};
+        .type = "jira",
+        .name = "Jira",
+        .description = userText("integrationTypes.jira", u"Creates, updates and resolves issues in Jira"_s),
+        .options = jiraOptions(),
+        .toleratedSettings = "http_config.authorization.type",
+        .formerOptions = "api_url project issue_type summary description priority",
+        .problem = jiraProblem,
+        .titleOption = "summary",
+        .messageOption = "description",
+        .maxLength = 32'767,
+        .mayRepeat = false,
+        .hasIncidents = true,
+        .earlierReceipt = always<EarlierReceipt::Always>,
+        .requests = [](const OutgoingNotification &message) { return ServiceRequests{JiraAttempt(message).firstRequest()}; },
+        .readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { JiraAttempt(result.message).readFirst(result, outcome); },
+        .import = {{"jira"},
+                   "api_url ~basic_auth.username:user ~basic_auth.password:password ~authorization.credentials:api_token"
+                   " ~bearer_token:api_token ~authorization.type summary.template:summary summary.enable_update:update_summary"
+                   " description.template:description description.enable_update:update_description",
+                   true,
+                   adaptJiraImport},
+        .terraformNames = {{"update_summary", ""}, {"update_description", ""}, {"api_type", ""}},
+    };
 }
 
 } // namespace mdash

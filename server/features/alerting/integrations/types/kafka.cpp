@@ -10,9 +10,15 @@ std::vector<IntegrationOption> kafkaOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"kafkaRestProxy!", Url, u"URL"_s}, {"kafkaTopic!", Template, userText("integrationOptions.topic", u"Topic"_s)}, {"username", Text, userText("integrationOptions.user", u"User"_s)}, {"password*", Text, userText("integrationOptions.password", u"Password"_s)}, {"apiVersion", Choice, userText("integrationOptions.apiVersion", u"API version"_s), "v2", {}, "v2 v3"},
-{"kafkaClusterId", Template, userText("integrationOptions.clusterId", u"Cluster ID (v3)"_s)}, {"description", Template, userText("integrationOptions.description", u"Description"_s), defaultTitleTemplate}, {"details", LongTemplate, userText("integrationOptions.details", u"Details"_s), defaultMessageTemplate},
-};
+        {"kafkaRestProxy!", Url, u"URL"_s},
+        {"kafkaTopic!", Template, userText("integrationOptions.topic", u"Topic"_s)},
+        {"username", Text, userText("integrationOptions.user", u"User"_s)},
+        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        {"apiVersion", Choice, userText("integrationOptions.apiVersion", u"API version"_s), "v2", {}, "v2 v3"},
+        {"kafkaClusterId", Template, userText("integrationOptions.clusterId", u"Cluster ID (v3)"_s)},
+        {"description", Template, userText("integrationOptions.description", u"Description"_s), defaultTitleTemplate},
+        {"details", LongTemplate, userText("integrationOptions.details", u"Details"_s), defaultMessageTemplate},
+    };
 }
 
 bool isKafkaV3(const IntegrationSettings &settings)
@@ -42,7 +48,8 @@ ServiceRequests kafkaRequests(const OutgoingNotification &message)
     const std::string topic = "topics/" + asPathSegment(message.rendered("kafkaTopic"));
     EgressRequest request = jsonPost(message.settings.text("kafkaRestProxy"), {});
     if (isKafkaV3(message.settings)) {
-        request.url = urlWithPath(request.url, "v3/clusters/" + asPathSegment(message.rendered("kafkaClusterId")) + '/' + topic + "/records");
+        request.url =
+            urlWithPath(request.url, "v3/clusters/" + asPathSegment(message.rendered("kafkaClusterId")) + '/' + topic + "/records");
         request.body = R"({"value":{"type":"JSON","data":)" + kafkaRecord(message) + "}}";
         request.headers.emplace_back("Accept", "application/json");
     } else {
@@ -71,9 +78,19 @@ void readKafkaResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType kafkaIntegration()
 {
     return {
-.type = "kafka", .name = "Kafka REST Proxy", .description = sendsTo("Kafka REST Proxy"), .options = kafkaOptions(), .formerOptions = "kafkaRestProxy! kafkaTopic! username description details",
-.problem = kafkaProblem, .titleOption = "description", .messageOption = "details", .hasIncidents = true, .requests = kafkaRequests, .readResponse = readKafkaResponse, .terraformNames = {{"kafkaRestProxy", "rest_proxy_url"}, {"kafkaTopic", "topic"}, {"kafkaClusterId", "cluster_id"}},
-};
+        .type = "kafka",
+        .name = "Kafka REST Proxy",
+        .description = sendsTo("Kafka REST Proxy"),
+        .options = kafkaOptions(),
+        .formerOptions = "kafkaRestProxy! kafkaTopic! username description details",
+        .problem = kafkaProblem,
+        .titleOption = "description",
+        .messageOption = "details",
+        .hasIncidents = true,
+        .requests = kafkaRequests,
+        .readResponse = readKafkaResponse,
+        .terraformNames = {{"kafkaRestProxy", "rest_proxy_url"}, {"kafkaTopic", "topic"}, {"kafkaClusterId", "cluster_id"}},
+    };
 }
 
 } // namespace mdash

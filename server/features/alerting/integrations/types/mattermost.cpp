@@ -13,15 +13,34 @@ std::vector<IntegrationOption> mattermostOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"webhook_url*!", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)}, {"channel", Template, userText("integrationOptions.channel", u"Channel"_s)}, titleOption(), {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
-{"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate}, {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)}, {"fallback", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate}, fieldsOption(),
-{"color", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"}, {"username", Template, userText("integrationOptions.username", u"Username"_s), senderName}, {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)}, {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
-{"author_name", Template, userText("integrationOptions.author", u"Author"_s)}, {"author_link", Template, userText("integrationOptions.authorLink", u"Author link"_s)}, {"author_icon", Template, userText("integrationOptions.authorIcon", u"Author icon"_s)},
-{"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)}, {"thumb_url", Template, userText("integrationOptions.thumbnailUrl", u"Thumbnail URL"_s)}, {"footer", Template, userText("integrationOptions.footer", u"Footer"_s)}, {"footer_icon", Template, userText("integrationOptions.footerIcon", u"Footer icon"_s)},
-{"attachments", TemplateJson, userText("integrationOptions.attachments", u"Attachments"_s), "", userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"([{"title": "{{ .Status }}"}])"_s)},
-{"type", Template, userText("integrationOptions.messageType", u"Message type"_s)}, {"props.card", LongTemplate, userText("integrationOptions.sidebarText", u"Text in the sidebar"_s)}, {"priority.priority", Template, userText("integrationOptions.priority", u"Priority"_s), "", u"standard, important, urgent"_s, "standard important urgent"},
-{"priority.requested_ack", Switch, userText("integrationOptions.requestAck", u"Request an acknowledgement"_s)}, {"priority.persistent_notifications", Switch, userText("integrationOptions.persistent", u"Repeat urgent notifications"_s)},
-};
+        {"webhook_url*!", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)},
+        {"channel", Template, userText("integrationOptions.channel", u"Channel"_s)},
+        titleOption(),
+        {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
+        {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
+        {"fallback", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate},
+        fieldsOption(),
+        {"color", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"},
+        {"username", Template, userText("integrationOptions.username", u"Username"_s), senderName},
+        {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
+        {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
+        {"author_name", Template, userText("integrationOptions.author", u"Author"_s)},
+        {"author_link", Template, userText("integrationOptions.authorLink", u"Author link"_s)},
+        {"author_icon", Template, userText("integrationOptions.authorIcon", u"Author icon"_s)},
+        {"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)},
+        {"thumb_url", Template, userText("integrationOptions.thumbnailUrl", u"Thumbnail URL"_s)},
+        {"footer", Template, userText("integrationOptions.footer", u"Footer"_s)},
+        {"footer_icon", Template, userText("integrationOptions.footerIcon", u"Footer icon"_s)},
+        {"attachments", TemplateJson, userText("integrationOptions.attachments", u"Attachments"_s), "",
+         userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s, uR"([{"title": "{{ .Status }}"}])"_s)},
+        {"type", Template, userText("integrationOptions.messageType", u"Message type"_s)},
+        {"props.card", LongTemplate, userText("integrationOptions.sidebarText", u"Text in the sidebar"_s)},
+        {"priority.priority", Template, userText("integrationOptions.priority", u"Priority"_s), "", u"standard, important, urgent"_s,
+         "standard important urgent"},
+        {"priority.requested_ack", Switch, userText("integrationOptions.requestAck", u"Request an acknowledgement"_s)},
+        {"priority.persistent_notifications", Switch, userText("integrationOptions.persistent", u"Repeat urgent notifications"_s)},
+    };
 }
 
 /// Mattermost rejects an acknowledgement or repetition that the priority does not allow.
@@ -40,7 +59,8 @@ void writeMattermostPriority(JsonWriter &json, const OutgoingNotification &messa
 /// Writes the members of @p rendered that belong to an attachment, and closes the object.
 void endMattermostAttachment(JsonWriter &json, const JsonValue &rendered)
 {
-    for (const char *name : {"title", "text", "fallback", "color", "pretext", "author_name", "author_link", "author_icon", "title_link", "thumb_url", "footer", "footer_icon", "image_url"})
+    for (const char *name : {"title", "text", "fallback", "color", "pretext", "author_name", "author_link", "author_icon", "title_link",
+                             "thumb_url", "footer", "footer_icon", "image_url"})
         writeText(json, name, std::string(rendered[name].string()));
     writeAttachmentFields(json, rendered["fields"], std::nullopt);
     json.endObject();
@@ -60,7 +80,8 @@ ServiceRequests mattermostRequests(const OutgoingNotification &message)
     for (const JsonValue &attachment : attachments)
         endMattermostAttachment(json.beginObject(), attachment);
     if (attachments.empty())
-        endMattermostAttachment(json.beginObject().member("title", message.title()).member("text", message.truncatedText()), message.payload()["rendered"]);
+        endMattermostAttachment(json.beginObject().member("title", message.title()).member("text", message.truncatedText()),
+                                message.payload()["rendered"]);
     json.endArray().endObject();
     return {std::move(request)};
 }
@@ -70,9 +91,19 @@ ServiceRequests mattermostRequests(const OutgoingNotification &message)
 IntegrationType mattermostIntegration()
 {
     return {
-.type = "mattermost", .name = "Mattermost", .description = sendsTo("Mattermost"), .options = mattermostOptions(), .formerOptions = "channel username text",
-.titleOption = "title", .messageOption = "text", .maxLength = 16'383, .escape = always<escapedForChat>, .requests = mattermostRequests, .readResponse = rejectErrorInSuccess, .import = {{"mattermost"}, "webhook_url username title title_link text fallback color"},
-};
+        .type = "mattermost",
+        .name = "Mattermost",
+        .description = sendsTo("Mattermost"),
+        .options = mattermostOptions(),
+        .formerOptions = "channel username text",
+        .titleOption = "title",
+        .messageOption = "text",
+        .maxLength = 16'383,
+        .escape = always<escapedForChat>,
+        .requests = mattermostRequests,
+        .readResponse = rejectErrorInSuccess,
+        .import = {{"mattermost"}, "webhook_url username title title_link text fallback color"},
+    };
 }
 
 } // namespace mdash

@@ -14,10 +14,19 @@ std::vector<IntegrationOption> mqttOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"brokerUrl!", Text, userText("integrationOptions.brokerUrl", u"Broker URL"_s), "", u"tcp://example.org:1883, ssl://example.org:8883"_s}, {"topic!", Text, userText("integrationOptions.topic", u"Topic"_s)}, {"username", Text, userText("integrationOptions.user", u"User"_s)}, {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
-{"messageFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "json", {}, "json text"}, messageOption(), {"qos", Choice, u"QoS"_s, "0", userText("integrationOptions.qosHelp", u"With 0, a broker does not report a forbidden topic."_s), "0 1 2"}, {"retain", Switch, userText("integrationOptions.retain", u"Retain the message"_s)},
-{"clientId", Text, userText("integrationOptions.clientId", u"Client ID"_s), "", userText("integrationOptions.clientIdHelp", u"If set, notifications are sent one at a time."_s)},
-};
+        {"brokerUrl!", Text, userText("integrationOptions.brokerUrl", u"Broker URL"_s), "",
+         u"tcp://example.org:1883, ssl://example.org:8883"_s},
+        {"topic!", Text, userText("integrationOptions.topic", u"Topic"_s)},
+        {"username", Text, userText("integrationOptions.user", u"User"_s)},
+        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        {"messageFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "json", {}, "json text"},
+        messageOption(),
+        {"qos", Choice, u"QoS"_s, "0", userText("integrationOptions.qosHelp", u"With 0, a broker does not report a forbidden topic."_s),
+         "0 1 2"},
+        {"retain", Switch, userText("integrationOptions.retain", u"Retain the message"_s)},
+        {"clientId", Text, userText("integrationOptions.clientId", u"Client ID"_s), "",
+         userText("integrationOptions.clientIdHelp", u"If set, notifications are sent one at a time."_s)},
+    };
 }
 
 QUrl mqttBroker(const IntegrationSettings &settings)
@@ -43,7 +52,10 @@ std::string mqttConnectionUrl(const IntegrationSettings &settings)
 UserText mqttProblem(const IntegrationSettings &settings)
 {
     if (mqttConnectionUrl(settings).empty())
-        return invalidSetting("brokerUrl", userText("expected.brokerUrl", u"a URL that starts with tcp:// or ssl://"_s), settings.text("brokerUrl")).value().detail;
+        return invalidSetting("brokerUrl", userText("expected.brokerUrl", u"a URL that starts with tcp:// or ssl://"_s),
+                              settings.text("brokerUrl"))
+            .value()
+            .detail;
     if (const std::string topic = settings.text("topic"); topic.find_first_of("+#") != topic.npos)
         return invalidSetting("topic", userText("expected.mqttTopic", u"a topic without + and #"_s), topic).value().detail;
     for (const std::string_view name : {"brokerUrl", "topic", "clientId", "username", "password"}) {
@@ -88,13 +100,24 @@ DeliveryReport mqttReport(const MqttPublication::Progress &progress)
 {
     using enum DeliveryResult;
     // The reason codes that a retry does not change, with their names in the specification.
-    static const std::map<int, std::string> permanent{{0x85, "Client Identifier not valid"}, {0x86, "Bad User Name or Password"}, {0x87, "Not authorized"}, {0x8a, "Banned"}, {0x90, "Topic Name invalid"}, {0x95, "Packet too large"}, {0x9a, "Retain not supported"}, {0x9b, "QoS not supported"}};
+    static const std::map<int, std::string> permanent{{0x85, "Client Identifier not valid"},
+                                                      {0x86, "Bad User Name or Password"},
+                                                      {0x87, "Not authorized"},
+                                                      {0x8a, "Banned"},
+                                                      {0x90, "Topic Name invalid"},
+                                                      {0x95, "Packet too large"},
+                                                      {0x9a, "Retain not supported"},
+                                                      {0x9b, "QoS not supported"}};
     if (progress.isConfirmed)
         return {.result = Delivered};
     if (permanent.contains(progress.refusal))
-        return {.result = Rejected, .detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, progress.refusal, permanent.at(progress.refusal))};
+        return {.result = Rejected,
+                .detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, progress.refusal,
+                                   permanent.at(progress.refusal))};
     return {.result = progress.isConnected ? Ambiguous : NotDelivered,
-            .detail = progress.refusal != 0 ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, progress.refusal) : userText("integrations.brokerClosed", u"the broker closed the connection without a confirmation"_s)};
+            .detail = progress.refusal != 0
+                          ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, progress.refusal)
+                          : userText("integrations.brokerClosed", u"the broker closed the connection without a confirmation"_s)};
 }
 
 /// Version 5 is tried first, because 3.1.1 acknowledges a message that it drops.
@@ -112,10 +135,20 @@ void readMqttResponse(bool isVersion5, const ServiceResponse &result, SendOutcom
 IntegrationType mqttIntegration()
 {
     return {
-.type = "mqtt", .name = "MQTT", .description = sendsTo("MQTT"), .transport = IntegrationType::Transport::Socket, .options = mqttOptions(), .formerOptions = "brokerUrl topic message username",
-.problem = mqttProblem, .messageOption = "message", .allowsEmptyTexts = true, .sendsAlertmanagerGroupKey = true, .exclusiveKey = mqttSession, .requests = [](const OutgoingNotification &message) { return ServiceRequests{mqttRequest(message, true)}; },
-.readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { readMqttResponse(true, result, outcome); },
-};
+        .type = "mqtt",
+        .name = "MQTT",
+        .description = sendsTo("MQTT"),
+        .transport = IntegrationType::Transport::Socket,
+        .options = mqttOptions(),
+        .formerOptions = "brokerUrl topic message username",
+        .problem = mqttProblem,
+        .messageOption = "message",
+        .allowsEmptyTexts = true,
+        .sendsAlertmanagerGroupKey = true,
+        .exclusiveKey = mqttSession,
+        .requests = [](const OutgoingNotification &message) { return ServiceRequests{mqttRequest(message, true)}; },
+        .readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { readMqttResponse(true, result, outcome); },
+    };
 }
 
 } // namespace mdash

@@ -10,9 +10,17 @@ std::vector<IntegrationOption> onCallOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"url!", UrlTemplate, u"URL"_s}, {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"}, {"username", Text, userText("integrationOptions.user", u"User"_s)}, {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
-{"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"}, {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)}, {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0", userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)}, titleOption(), messageOption(),
-};
+        {"url!", UrlTemplate, u"URL"_s},
+        {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"},
+        {"username", Text, userText("integrationOptions.user", u"User"_s)},
+        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        {"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"},
+        {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)},
+        {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
+         userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
+        titleOption(),
+        messageOption(),
+    };
 }
 
 ServiceRequests onCallRequests(const OutgoingNotification &message)
@@ -29,9 +37,20 @@ ServiceRequests onCallRequests(const OutgoingNotification &message)
 IntegrationType onCallIntegration()
 {
     return {
-.type = "oncall", .name = "Grafana OnCall", .description = sendsTo("Grafana OnCall"), .options = onCallOptions(), .formerOptions = "url httpMethod username authorization_scheme title message",
-.hasSecretInPath = true, .titleOption = "title", .messageOption = "message", .mayRepeat = false, .sendsAlertmanagerGroupKey = true, .requests = onCallRequests, .readResponse = rejectErrorInSuccess, .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}},
-};
+        .type = "oncall",
+        .name = "Grafana OnCall",
+        .description = sendsTo("Grafana OnCall"),
+        .options = onCallOptions(),
+        .formerOptions = "url httpMethod username authorization_scheme title message",
+        .hasSecretInPath = true,
+        .titleOption = "title",
+        .messageOption = "message",
+        .mayRepeat = false,
+        .sendsAlertmanagerGroupKey = true,
+        .requests = onCallRequests,
+        .readResponse = rejectErrorInSuccess,
+        .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}},
+    };
 }
 
 } // namespace mdash

@@ -16,21 +16,21 @@ std::vector<IntegrationOption> opsgenieOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"apiKey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
-    {"apiUrl", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.opsgenie.com/v2/alerts"},
-    {"message", Template, userText("integrationOptions.message", u"Message"_s), defaultTitleTemplate},
-    descriptionOption(),
-    {"autoClose", Switch, userText("integrationOptions.autoClose", u"Close the alert when it resolves"_s), "true"},
-    {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), "",
-     userText("integrationOptions.opsgeniePriorityHelp", u"P1 to P5."_s), "P1 P2 P3 P4 P5"},
-    {"overridePriority", Switch, userText("integrationOptions.overridePriority", u"Override the priority with the label og_priority"_s),
-     "true"},
-    {"sendTagsAs", Choice, userText("integrationOptions.sendLabelsAs", u"Send labels as"_s), "tags", {}, "tags details both"},
-    {"responders", TemplatePairs, userText("integrationOptions.responders", u"Responders"_s), "",
-     userText("integrationOptions.respondersHelp",
-              u"One per line, such as team: ops. The types are team, user, escalation and schedule."_s)},
-    matchReOption(),
-};
+        {"apiKey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+        {"apiUrl", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.opsgenie.com/v2/alerts"},
+        {"message", Template, userText("integrationOptions.message", u"Message"_s), defaultTitleTemplate},
+        descriptionOption(),
+        {"autoClose", Switch, userText("integrationOptions.autoClose", u"Close the alert when it resolves"_s), "true"},
+        {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), "",
+         userText("integrationOptions.opsgeniePriorityHelp", u"P1 to P5."_s), "P1 P2 P3 P4 P5"},
+        {"overridePriority", Switch, userText("integrationOptions.overridePriority", u"Override the priority with the label og_priority"_s),
+         "true"},
+        {"sendTagsAs", Choice, userText("integrationOptions.sendLabelsAs", u"Send labels as"_s), "tags", {}, "tags details both"},
+        {"responders", TemplatePairs, userText("integrationOptions.responders", u"Responders"_s), "",
+         userText("integrationOptions.respondersHelp",
+                  u"One per line, such as team: ops. The types are team, user, escalation and schedule."_s)},
+        matchReOption(),
+    };
 }
 
 Result<void> checkOpsgenieResponders(const IntegrationSettings &settings, bool isChanged)
@@ -46,16 +46,11 @@ Result<void> checkOpsgenieResponders(const IntegrationSettings &settings, bool i
 
 Result<void> adaptOpsgenieImport(ReceiverImport::Texts &settings)
 {
-if (settings.contains(u"apiUrl"_s))
-settings.insert(u"apiUrl"_s, fromUtf8(urlWithPath(settings.value(u"apiUrl"_s).toStdString(), "v2/alerts")));
-settings.insert(u"sendTagsAs"_s, u"details"_s);
+    if (settings.contains(u"apiUrl"_s))
+        settings.insert(u"apiUrl"_s, fromUtf8(urlWithPath(settings.value(u"apiUrl"_s).toStdString(), "v2/alerts")));
+    settings.insert(u"sendTagsAs"_s, u"details"_s);
     return {};
 }
-
-
-
-
-
 
 void writeOpsgenieLabels(JsonWriter &json, const OutgoingNotification &message)
 {
@@ -155,7 +150,6 @@ FollowUpRequest opsgenieStatusRequest(const OutgoingNotification &message, const
     return {std::move(request), delay, outcomeOf};
 }
 
-
 ServiceRequests opsgenieRequests(const OutgoingNotification &message)
 {
     constexpr qsizetype maxMessageLength = 130, maxNoteLength = 15'000;
@@ -191,10 +185,21 @@ void readOpsgenieResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType opsgenieIntegration()
 {
     return {
-.type = "opsgenie", .name = "OpsGenie", .description = userText("integrationTypes.opsgenie", u"Creates and closes alerts in OpsGenie"_s),
-.options = opsgenieOptions(),
-.check = checkOpsgenieResponders, .titleOption = "message", .messageOption = "description", .maxLength = 15'000, .mayRepeat = false, .hasIncidents = true, .requests = opsgenieRequests, .readResponse = readOpsgenieResponse, .import = {{"opsgenie"}, "api_key:apiKey api_url:apiUrl message description priority responders", true, adaptOpsgenieImport}, .terraformNames = {{"apiUrl", "url"}},
-};
+        .type = "opsgenie",
+        .name = "OpsGenie",
+        .description = userText("integrationTypes.opsgenie", u"Creates and closes alerts in OpsGenie"_s),
+        .options = opsgenieOptions(),
+        .check = checkOpsgenieResponders,
+        .titleOption = "message",
+        .messageOption = "description",
+        .maxLength = 15'000,
+        .mayRepeat = false,
+        .hasIncidents = true,
+        .requests = opsgenieRequests,
+        .readResponse = readOpsgenieResponse,
+        .import = {{"opsgenie"}, "api_key:apiKey api_url:apiUrl message description priority responders", true, adaptOpsgenieImport},
+        .terraformNames = {{"apiUrl", "url"}},
+    };
 }
 
 } // namespace mdash

@@ -11,39 +11,36 @@ std::vector<IntegrationOption> pagerDutyOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"integrationKey*!", Text, userText("integrationOptions.integrationKey", u"Integration key"_s)},
-    {"severity", Template, userText("integrationOptions.severity", u"Severity"_s), "critical",
-     userText("integrationOptions.severityHelp", u"critical, error, warning or info."_s), "critical error warning info"},
-    {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), defaultTitleTemplate},
-    {"class", Template, userText("integrationOptions.class", u"Class"_s), "default"},
-    {"component", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
-    {"group", Template, userText("integrationOptions.group", u"Group"_s), "default"},
-    {"source", Template, userText("integrationOptions.source", u"Source"_s), "{{ .ExternalURL }}"},
-    {"client", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
-    {"client_url", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
-    {"details", TemplatePairs, userText("integrationOptions.details", u"Details"_s),
-     "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
-     "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
-     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-    {"links", TemplatePairs, userText("integrationOptions.links", u"Links"_s), "",
-     userText("integrationOptions.linksHelp", u"One name: value per line. The names are 1.href, 1.text, 2.href and so on."_s), "href text"},
-    {"images", TemplatePairs, userText("integrationOptions.images", u"Images"_s), "",
-     userText("integrationOptions.imagesHelp", u"One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on."_s), "src alt href"},
-    {"url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://events.pagerduty.com/v2/enqueue"},
-    matchReOption(),
-};
+        {"integrationKey*!", Text, userText("integrationOptions.integrationKey", u"Integration key"_s)},
+        {"severity", Template, userText("integrationOptions.severity", u"Severity"_s), "critical",
+         userText("integrationOptions.severityHelp", u"critical, error, warning or info."_s), "critical error warning info"},
+        {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), defaultTitleTemplate},
+        {"class", Template, userText("integrationOptions.class", u"Class"_s), "default"},
+        {"component", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
+        {"group", Template, userText("integrationOptions.group", u"Group"_s), "default"},
+        {"source", Template, userText("integrationOptions.source", u"Source"_s), "{{ .ExternalURL }}"},
+        {"client", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
+        {"client_url", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
+        {"details", TemplatePairs, userText("integrationOptions.details", u"Details"_s),
+         "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
+         "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"links", TemplatePairs, userText("integrationOptions.links", u"Links"_s), "",
+         userText("integrationOptions.linksHelp", u"One name: value per line. The names are 1.href, 1.text, 2.href and so on."_s),
+         "href text"},
+        {"images", TemplatePairs, userText("integrationOptions.images", u"Images"_s), "",
+         userText("integrationOptions.imagesHelp", u"One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on."_s),
+         "src alt href"},
+        {"url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://events.pagerduty.com/v2/enqueue"},
+        matchReOption(),
+    };
 }
 
 Result<void> adaptPagerDutyImport(ReceiverImport::Texts &settings)
 {
-settings.insert(u"severity"_s, settings.value(u"severity"_s, u"error"_s));
+    settings.insert(u"severity"_s, settings.value(u"severity"_s, u"error"_s));
     return {};
 }
-
-
-
-
-
 
 void writePagerDutyPayload(JsonWriter &json, const OutgoingNotification &message)
 {
@@ -92,7 +89,6 @@ void writePagerDutyItems(JsonWriter &json, std::string_view name, const PagerDut
     json.endArray();
 }
 
-
 ServiceRequests pagerDutyRequests(const OutgoingNotification &message)
 {
     std::string body;
@@ -117,12 +113,22 @@ ServiceRequests pagerDutyRequests(const OutgoingNotification &message)
 IntegrationType pagerDutyIntegration()
 {
     return {
-.type = "pagerduty", .name = "PagerDuty", .description = userText("integrationTypes.pagerDuty", u"Triggers and resolves incidents in PagerDuty"_s),
-.options = pagerDutyOptions(),
-.hasSecretInBody = true, .titleOption = "summary", .mayRepeat = false, .hasIncidents = true, .requests = pagerDutyRequests, .import = {{"pagerduty"},
-     "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
-     " client_url details links images", true, adaptPagerDutyImport},
-};
+        .type = "pagerduty",
+        .name = "PagerDuty",
+        .description = userText("integrationTypes.pagerDuty", u"Triggers and resolves incidents in PagerDuty"_s),
+        .options = pagerDutyOptions(),
+        .hasSecretInBody = true,
+        .titleOption = "summary",
+        .mayRepeat = false,
+        .hasIncidents = true,
+        .requests = pagerDutyRequests,
+        .import =
+            {{"pagerduty"},
+             "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
+             " client_url details links images",
+             true,
+             adaptPagerDutyImport},
+    };
 }
 
 } // namespace mdash

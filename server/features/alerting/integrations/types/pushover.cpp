@@ -11,38 +11,35 @@ std::vector<IntegrationOption> pushoverOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"apiToken*!", Text, userText("integrationOptions.apiToken", u"API token"_s)},
-    {"userKey*!", Text, userText("integrationOptions.userKey", u"User key"_s)},
-    {"device", Template, userText("integrationOptions.devices", u"Devices"_s), "",
-     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
-    {"priority", Template, userText("integrationOptions.firingPriority", u"Priority while firing"_s), "0",
-     userText("integrationOptions.pushoverPriorityHelp", u"From -2 to 2. Priority 2 repeats until it is acknowledged."_s), "-2 -1 0 1 2"},
-    {"okPriority", Template, userText("integrationOptions.resolvedPriority", u"Priority when resolved"_s), "0", {}, "-2 -1 0 1 2"},
-    {"retry", Number, userText("integrationOptions.retry", u"Retry interval (seconds)"_s), "60",
-     userText("integrationOptions.retryHelp", u"For priority 2. At least 30."_s)},
-    {"expire", Number, userText("integrationOptions.expire", u"Expire after (seconds)"_s), "3600",
-     userText("integrationOptions.expireHelp", u"For priority 2. At most 10800."_s)},
-    {"sound", Template, userText("integrationOptions.firingSound", u"Sound while firing"_s)},
-    {"okSound", Template, userText("integrationOptions.resolvedSound", u"Sound when resolved"_s)},
-    titleOption(),
-    messageOption(),
-    {"html", Choice, userText("integrationOptions.messageAsHtml", u"Show the message as HTML"_s), "", {}, "true false"},
-    {"uploadImage", Switch, userText("integrationOptions.attachImage", u"Attach the image"_s), "true"},
-    {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.pushover.net/1/messages.json"},
-};
+        {"apiToken*!", Text, userText("integrationOptions.apiToken", u"API token"_s)},
+        {"userKey*!", Text, userText("integrationOptions.userKey", u"User key"_s)},
+        {"device", Template, userText("integrationOptions.devices", u"Devices"_s), "",
+         userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+        {"priority", Template, userText("integrationOptions.firingPriority", u"Priority while firing"_s), "0",
+         userText("integrationOptions.pushoverPriorityHelp", u"From -2 to 2. Priority 2 repeats until it is acknowledged."_s),
+         "-2 -1 0 1 2"},
+        {"okPriority", Template, userText("integrationOptions.resolvedPriority", u"Priority when resolved"_s), "0", {}, "-2 -1 0 1 2"},
+        {"retry", Number, userText("integrationOptions.retry", u"Retry interval (seconds)"_s), "60",
+         userText("integrationOptions.retryHelp", u"For priority 2. At least 30."_s)},
+        {"expire", Number, userText("integrationOptions.expire", u"Expire after (seconds)"_s), "3600",
+         userText("integrationOptions.expireHelp", u"For priority 2. At most 10800."_s)},
+        {"sound", Template, userText("integrationOptions.firingSound", u"Sound while firing"_s)},
+        {"okSound", Template, userText("integrationOptions.resolvedSound", u"Sound when resolved"_s)},
+        titleOption(),
+        messageOption(),
+        {"html", Choice, userText("integrationOptions.messageAsHtml", u"Show the message as HTML"_s), "", {}, "true false"},
+        {"uploadImage", Switch, userText("integrationOptions.attachImage", u"Attach the image"_s), "true"},
+        {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.pushover.net/1/messages.json"},
+    };
 }
 
 Result<void> adaptPushoverImport(ReceiverImport::Texts &settings)
 {
-settings.insert(u"html"_s, settings.value(u"html"_s, u"false"_s));
-settings.insert(u"okPriority"_s, settings.value(u"priority"_s, u"0"_s));
-settings.insert(u"priority"_s, settings.value(u"priority"_s, u"2"_s));
+    settings.insert(u"html"_s, settings.value(u"html"_s, u"false"_s));
+    settings.insert(u"okPriority"_s, settings.value(u"priority"_s, u"0"_s));
+    settings.insert(u"priority"_s, settings.value(u"priority"_s, u"2"_s));
     return {};
 }
-
-
-
-
 
 ServiceRequests pushoverRequests(const OutgoingNotification &message)
 {
@@ -54,14 +51,14 @@ ServiceRequests pushoverRequests(const OutgoingNotification &message)
         std::clamp(fromUtf8(message.rendered(message.isFiring() ? "priority" : "okPriority")).toInt(), -emergency, emergency);
     SettingPairs form;
     form.emplace_back("token", settings.text("apiToken"));
-form.emplace_back("user", settings.text("userKey"));
-form.emplace_back("priority", std::to_string(priority));
+    form.emplace_back("user", settings.text("userKey"));
+    form.emplace_back("priority", std::to_string(priority));
     form.emplace_back("title", truncateToLength(message.title(), maxTitleLength));
-form.emplace_back("message", message.truncatedText());
+    form.emplace_back("message", message.truncatedText());
     if (std::ssize(message.link()) <= maxLinkLength) {
         form.emplace_back("url", message.link());
-form.emplace_back("url_title", "Show alerts");
-}
+        form.emplace_back("url_title", "Show alerts");
+    }
     if (priority == emergency) {
         form.emplace_back("retry", std::to_string(std::max(settings.number("retry"), minRetry)));
         form.emplace_back("expire", std::to_string(std::clamp(settings.number("expire"), minRetry, maxExpiry)));
@@ -74,8 +71,8 @@ form.emplace_back("url_title", "Show alerts");
         form.emplace_back("html", "1");
     if (!message.image.empty()) {
         form.emplace_back("attachment_base64", QByteArray::fromStdString(message.image).toBase64().toStdString());
-form.emplace_back("attachment_type", "image/png");
-}
+        form.emplace_back("attachment_type", "image/png");
+    }
     return {formPost(settings.text("apiUrl"), form)};
 }
 
@@ -91,11 +88,24 @@ void readPushoverResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType pushoverIntegration()
 {
     return {
-.type = "pushover", .name = "Pushover", .description = userText("integrationTypes.pushover", u"Sends notifications through Pushover"_s),
-.options = pushoverOptions(),
-.hasSecretInBody = true, .titleOption = "title", .messageOption = "message", .maxLength = 1'024, .escape = [](const IntegrationSettings &settings) { return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr; },
-.uploadsImage = [](const IntegrationSettings &settings) { return settings.isOn("uploadImage"); }, .requests = pushoverRequests, .readResponse = readPushoverResponse, .import = {{"pushover"}, "token:apiToken user_key:userKey title message device sound priority retry expire html", true, adaptPushoverImport}, .terraformNames = {{"html", ""}},
-};
+        .type = "pushover",
+        .name = "Pushover",
+        .description = userText("integrationTypes.pushover", u"Sends notifications through Pushover"_s),
+        .options = pushoverOptions(),
+        .hasSecretInBody = true,
+        .titleOption = "title",
+        .messageOption = "message",
+        .maxLength = 1'024,
+        .escape = [](const IntegrationSettings &settings) { return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr; },
+        .uploadsImage = [](const IntegrationSettings &settings) { return settings.isOn("uploadImage"); },
+        .requests = pushoverRequests,
+        .readResponse = readPushoverResponse,
+        .import = {{"pushover"},
+                   "token:apiToken user_key:userKey title message device sound priority retry expire html",
+                   true,
+                   adaptPushoverImport},
+        .terraformNames = {{"html", ""}},
+    };
 }
 
 } // namespace mdash

@@ -12,10 +12,23 @@ std::vector<IntegrationOption> rocketChatOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://open.rocket.chat/"}, {"token*!", Text, userText("integrationOptions.token", u"Token"_s)}, {"token_id*!", Text, userText("integrationOptions.userId", u"User ID"_s)}, {"channel!", Template, userText("integrationOptions.channel", u"Channel"_s)}, titleOption(), {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
-{"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate}, {"message_text", Template, userText("integrationOptions.pretext", u"Text above the message"_s)}, fieldsOption(), shortFieldsOption(), buttonsOption(), {"color", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"},
-{"emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)}, {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)}, {"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)}, {"thumb_url", Template, userText("integrationOptions.thumbnailUrl", u"Thumbnail URL"_s)},
-};
+        {"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://open.rocket.chat/"},
+        {"token*!", Text, userText("integrationOptions.token", u"Token"_s)},
+        {"token_id*!", Text, userText("integrationOptions.userId", u"User ID"_s)},
+        {"channel!", Template, userText("integrationOptions.channel", u"Channel"_s)},
+        titleOption(),
+        {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
+        {"message_text", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
+        fieldsOption(),
+        shortFieldsOption(),
+        buttonsOption(),
+        {"color", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"},
+        {"emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
+        {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
+        {"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)},
+        {"thumb_url", Template, userText("integrationOptions.thumbnailUrl", u"Thumbnail URL"_s)},
+    };
 }
 
 ServiceRequests rocketChatRequests(const OutgoingNotification &message)
@@ -47,9 +60,19 @@ void readRocketChatResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType rocketChatIntegration()
 {
     return {
-.type = "rocketchat", .name = "Rocket.Chat", .description = sendsTo("Rocket.Chat"), .options = rocketChatOptions(), .toleratedSettings = "link_names", .formerOptions = "api_url channel title text",
-.titleOption = "title", .messageOption = "text", .escape = always<escapedForChat>, .requests = rocketChatRequests, .readResponse = readRocketChatResponse, .import = {{"rocketchat"}, "api_url token token_id title title_link text emoji icon_url", false},
-};
+        .type = "rocketchat",
+        .name = "Rocket.Chat",
+        .description = sendsTo("Rocket.Chat"),
+        .options = rocketChatOptions(),
+        .toleratedSettings = "link_names",
+        .formerOptions = "api_url channel title text",
+        .titleOption = "title",
+        .messageOption = "text",
+        .escape = always<escapedForChat>,
+        .requests = rocketChatRequests,
+        .readResponse = readRocketChatResponse,
+        .import = {{"rocketchat"}, "api_url token token_id title title_link text emoji icon_url", false},
+    };
 }
 
 } // namespace mdash

@@ -11,15 +11,22 @@ std::vector<IntegrationOption> sensuGoOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"url!", Url, u"URL"_s}, {"apikey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)}, {"entity", Template, userText("integrationOptions.entity", u"Entity"_s), "default"}, {"check", Template, userText("integrationOptions.check", u"Check"_s), "default"}, {"namespace", Template, userText("integrationOptions.namespace", u"Namespace"_s), "default"}, {"handler", Template, userText("integrationOptions.handler", u"Handler"_s)}, messageOption(),
-};
+        {"url!", Url, u"URL"_s},
+        {"apikey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+        {"entity", Template, userText("integrationOptions.entity", u"Entity"_s), "default"},
+        {"check", Template, userText("integrationOptions.check", u"Check"_s), "default"},
+        {"namespace", Template, userText("integrationOptions.namespace", u"Namespace"_s), "default"},
+        {"handler", Template, userText("integrationOptions.handler", u"Handler"_s)},
+        messageOption(),
+    };
 }
 
 ServiceRequests sensuGoRequests(const OutgoingNotification &message)
 {
     constexpr int critical = 2, secondsOfDay = 86'400;
     const std::string_view space = message.rendered("namespace");
-    EgressRequest request = jsonPost(urlWithPath(message.settings.text("url"), "api/core/v2/namespaces/" + asPathSegment(space) + "/events"), {});
+    EgressRequest request =
+        jsonPost(urlWithPath(message.settings.text("url"), "api/core/v2/namespaces/" + asPathSegment(space) + "/events"), {});
     request.headers.emplace_back("Authorization", "Key " + message.settings.text("apikey"));
     JsonWriter json(request.body);
     json.beginObject().member("ruleUrl", message.link()).key("entity").beginObject().key("metadata").beginObject();
@@ -38,9 +45,17 @@ ServiceRequests sensuGoRequests(const OutgoingNotification &message)
 IntegrationType sensuGoIntegration()
 {
     return {
-.type = "sensugo", .name = "Sensu Go", .description = sendsTo("Sensu Go"), .options = sensuGoOptions(), .formerOptions = "url! entity check handler namespace message",
-.messageOption = "message", .mayRepeat = false, .requests = sensuGoRequests, .readResponse = rejectErrorInSuccess, .terraformNames = {{"apikey", "api_key"}},
-};
+        .type = "sensugo",
+        .name = "Sensu Go",
+        .description = sendsTo("Sensu Go"),
+        .options = sensuGoOptions(),
+        .formerOptions = "url! entity check handler namespace message",
+        .messageOption = "message",
+        .mayRepeat = false,
+        .requests = sensuGoRequests,
+        .readResponse = rejectErrorInSuccess,
+        .terraformNames = {{"apikey", "api_key"}},
+    };
 }
 
 } // namespace mdash

@@ -13,36 +13,41 @@ std::vector<IntegrationOption> slackOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
-     userText("integrationOptions.slackUrlHelp", u"Set either this URL, or a token and a recipient."_s)},
-    {"token*", Text, userText("integrationOptions.token", u"Token"_s)},
-    {"recipient", Template, userText("integrationOptions.recipient", u"Recipient"_s), "",
-     userText("integrationOptions.slackRecipientHelp", u"A channel or user, by name or ID."_s)},
-    {"editInPlace", Switch, userText("integrationOptions.editMessage", u"Edit the message when the group changes"_s), "",
-     userText("integrationOptions.needsToken", u"Requires a token."_s)},
-{"replyInThread", Switch, userText("integrationOptions.replyInThread", u"Post updates in the thread of the first message"_s), "", userText("integrationOptions.needsToken", u"Requires a token."_s)},
-titleOption(),
-{"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s)},
-{"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
-    {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
-fieldsOption(), shortFieldsOption(), buttonsOption(),
-{"color", Template, userText("integrationOptions.colour", u"Colour"_s)},
-    {"footer", Template, u"Footer"_s, R"({{ template "slack.default.footer" . }})"},
-    {"username", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
-    {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
-    {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
-    {"mentionUsers", Template, userText("integrationOptions.mentionUsers", u"Mention users"_s), "",
-     userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
-    {"mentionGroups", Template, userText("integrationOptions.mentionGroups", u"Mention groups"_s), "",
-     userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
-    {"mentionChannel", Choice, userText("integrationOptions.mentionChannel", u"Mention the channel"_s), "", {}, "here channel"},
-    {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://slack.com/api/chat.postMessage"},
-};
+        {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+         userText("integrationOptions.slackUrlHelp", u"Set either this URL, or a token and a recipient."_s)},
+        {"token*", Text, userText("integrationOptions.token", u"Token"_s)},
+        {"recipient", Template, userText("integrationOptions.recipient", u"Recipient"_s), "",
+         userText("integrationOptions.slackRecipientHelp", u"A channel or user, by name or ID."_s)},
+        {"editInPlace", Switch, userText("integrationOptions.editMessage", u"Edit the message when the group changes"_s), "",
+         userText("integrationOptions.needsToken", u"Requires a token."_s)},
+        {"replyInThread", Switch, userText("integrationOptions.replyInThread", u"Post updates in the thread of the first message"_s), "",
+         userText("integrationOptions.needsToken", u"Requires a token."_s)},
+        titleOption(),
+        {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s)},
+        {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
+        {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
+        fieldsOption(),
+        shortFieldsOption(),
+        buttonsOption(),
+        {"color", Template, userText("integrationOptions.colour", u"Colour"_s)},
+        {"footer", Template, u"Footer"_s, R"({{ template "slack.default.footer" . }})"},
+        {"username", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
+        {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
+        {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
+        {"mentionUsers", Template, userText("integrationOptions.mentionUsers", u"Mention users"_s), "",
+         userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
+        {"mentionGroups", Template, userText("integrationOptions.mentionGroups", u"Mention groups"_s), "",
+         userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
+        {"mentionChannel", Choice, userText("integrationOptions.mentionChannel", u"Mention the channel"_s), "", {}, "here channel"},
+        {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://slack.com/api/chat.postMessage"},
+    };
 }
 
 UserText slackProblem(const IntegrationSettings &settings)
 {
-    return settings.isPresent("url") || (settings.isPresent("token") && settings.isSet("recipient")) ? UserText() : userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
+    return settings.isPresent("url") || (settings.isPresent("token") && settings.isSet("recipient"))
+               ? UserText()
+               : userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
 }
 
 Result<void> checkSlackSettings(const IntegrationSettings &settings, bool isChanged)
@@ -52,25 +57,24 @@ Result<void> checkSlackSettings(const IntegrationSettings &settings, bool isChan
     if (!settings.isPresent("url"))
         return fail(ErrorCode::InvalidInput, slackProblem(settings));
     if (isChanged && settings.isOn("editInPlace"))
-        return fail(ErrorCode::InvalidInput, withLabel(u"editInPlace"_s, userText("routing.editNeedsToken", u"expected a token, because a webhook cannot edit its messages"_s)));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"editInPlace"_s,
+                              userText("routing.editNeedsToken", u"expected a token, because a webhook cannot edit its messages"_s)));
     if (isChanged && settings.isOn("replyInThread"))
-        return fail(ErrorCode::InvalidInput, withLabel(u"replyInThread"_s, userText("routing.threadNeedsToken", u"expected a token, because a webhook cannot reply to its messages"_s)));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"replyInThread"_s,
+                              userText("routing.threadNeedsToken", u"expected a token, because a webhook cannot reply to its messages"_s)));
     return {};
 }
 
 Result<void> adaptSlackImport(ReceiverImport::Texts &settings)
 {
-if (settings.contains(u"token"_s) && settings.value(u"url"_s).endsWith("chat.postMessage"_L1))
-settings.insert(u"endpointUrl"_s, settings.take(u"url"_s));
-if (settings.contains(u"url"_s))
-settings.remove(u"token"_s);
+    if (settings.contains(u"token"_s) && settings.value(u"url"_s).endsWith("chat.postMessage"_L1))
+        settings.insert(u"endpointUrl"_s, settings.take(u"url"_s));
+    if (settings.contains(u"url"_s))
+        settings.remove(u"token"_s);
     return {};
 }
-
-
-
-
-
 
 constexpr std::string_view slackNeedsNewPost = "{}"; // a receipt value
 
@@ -81,11 +85,13 @@ struct SlackPost
 
 EarlierReceipt slackReceipt(const IntegrationSettings &settings)
 {
-    return settings.isOn("replyInThread") ? EarlierReceipt::Always : settings.isOn("editInPlace") ? EarlierReceipt::UnlessReminder : EarlierReceipt::None;
+    return settings.isOn("replyInThread") ? EarlierReceipt::Always
+           : settings.isOn("editInPlace") ? EarlierReceipt::UnlessReminder
+                                          : EarlierReceipt::None;
 }
 
-/// The post that @p message replaces or replies to. It must have the same recipient, and one of the alerts must have fired continuously since it was
-/// posted.
+/// The post that @p message replaces or replies to. It must have the same recipient, and one of the alerts must have fired continuously
+/// since it was posted.
 std::optional<SlackPost> firstSlackPost(const OutgoingNotification &message)
 {
     const auto document = JsonDocument::parse(message.receipt);
@@ -141,7 +147,6 @@ void writeSlackAttachment(JsonWriter &json, const OutgoingNotification &message)
         .endObject();
 }
 
-
 EgressRequest slackRequest(const OutgoingNotification &message, bool mayEdit)
 {
     const IntegrationSettings &settings = message.settings;
@@ -182,7 +187,8 @@ void readSlackPostResponse(const ServiceResponse &result, SendOutcome &outcome)
         if (!message.isFiring() || slackReceipt(message.settings) == EarlierReceipt::None || result.json["ts"].string().empty())
             return;
         JsonWriter json(outcome.receipt);
-        const SlackPost post = firstSlackPost(message).value_or(SlackPost{std::string(result.json["channel"].string()), std::string(result.json["ts"].string())});
+        const SlackPost post = firstSlackPost(message).value_or(
+            SlackPost{std::string(result.json["channel"].string()), std::string(result.json["ts"].string())});
         json.beginObject().member("channel", post.channel).member("ts", post.ts);
         json.member("recipient", message.rendered("recipient"))
             .member("at", formatTimestamp(epochMillisOf(message.claim.decidedAt)))
@@ -217,14 +223,34 @@ void readSlackResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType slackIntegration()
 {
     return {
-.type = "slack", .name = "Slack", .description = userText("integrationTypes.slack", u"Sends notifications to a Slack channel"_s),
-.options = slackOptions(),
-.check = checkSlackSettings, .problem = slackProblem, .titleOption = "title", .messageOption = "text", .maxLength = 8'000, .escape = always<escapedAngles>, .earlierReceipt = slackReceipt, .requests = slackRequests, .readResponse = readSlackResponse, .import = {{"slack"},
-     "api_url:url app_url:endpointUrl app_token:token ~bearer_token:token ~authorization.credentials:token channel:recipient title text"
-     " color footer username icon_emoji icon_url update_message:editInPlace post_updates_to_thread:replyInThread"
-" title_link pretext fields short_fields actions",
-     false, adaptSlackImport}, .terraformNames = {{"replyInThread", ""}, {"editInPlace", ""}, {"title_link", ""}, {"pretext", ""}, {"fields", ""}, {"short_fields", ""}, {"actions", ""}},
-};
+        .type = "slack",
+        .name = "Slack",
+        .description = userText("integrationTypes.slack", u"Sends notifications to a Slack channel"_s),
+        .options = slackOptions(),
+        .check = checkSlackSettings,
+        .problem = slackProblem,
+        .titleOption = "title",
+        .messageOption = "text",
+        .maxLength = 8'000,
+        .escape = always<escapedAngles>,
+        .earlierReceipt = slackReceipt,
+        .requests = slackRequests,
+        .readResponse = readSlackResponse,
+        .import =
+            {{"slack"},
+             "api_url:url app_url:endpointUrl app_token:token ~bearer_token:token ~authorization.credentials:token channel:recipient title text"
+             " color footer username icon_emoji icon_url update_message:editInPlace post_updates_to_thread:replyInThread"
+             " title_link pretext fields short_fields actions",
+             false,
+             adaptSlackImport},
+        .terraformNames = {{"replyInThread", ""},
+                           {"editInPlace", ""},
+                           {"title_link", ""},
+                           {"pretext", ""},
+                           {"fields", ""},
+                           {"short_fields", ""},
+                           {"actions", ""}},
+    };
 }
 
 } // namespace mdash

@@ -13,10 +13,21 @@ std::vector<IntegrationOption> snsOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"topic_arn", Template, userText("integrationOptions.topicArn", u"Topic ARN"_s), "", userText("integrationOptions.snsTargetHelp", u"Set either this, a target ARN or a phone number."_s)},
-{"sigv4.access_key*", Text, userText("integrationOptions.accessKey", u"Access key"_s)}, {"sigv4.secret_key*", Text, userText("integrationOptions.secretKey", u"Secret key"_s)}, {"sigv4.region", Text, userText("integrationOptions.region", u"Region"_s), "", userText("integrationOptions.regionHelp", u"If empty, that of the ARN."_s)},
-{"target_arn", Template, userText("integrationOptions.targetArn", u"Target ARN"_s)}, {"phone_number", Template, userText("integrationOptions.phoneNumber", u"Phone number"_s)}, {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate}, messageOption(), {"attributes", TemplatePairs, userText("integrationOptions.attributes", u"Attributes"_s), "", userText("integrationOptions.headersHelp", u"One name: value per line."_s)}, {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s)}, matchReOption(),
-};
+        {"topic_arn", Template, userText("integrationOptions.topicArn", u"Topic ARN"_s), "",
+         userText("integrationOptions.snsTargetHelp", u"Set either this, a target ARN or a phone number."_s)},
+        {"sigv4.access_key*", Text, userText("integrationOptions.accessKey", u"Access key"_s)},
+        {"sigv4.secret_key*", Text, userText("integrationOptions.secretKey", u"Secret key"_s)},
+        {"sigv4.region", Text, userText("integrationOptions.region", u"Region"_s), "",
+         userText("integrationOptions.regionHelp", u"If empty, that of the ARN."_s)},
+        {"target_arn", Template, userText("integrationOptions.targetArn", u"Target ARN"_s)},
+        {"phone_number", Template, userText("integrationOptions.phoneNumber", u"Phone number"_s)},
+        {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
+        messageOption(),
+        {"attributes", TemplatePairs, userText("integrationOptions.attributes", u"Attributes"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s)},
+        matchReOption(),
+    };
 }
 
 std::string snsRegion(const IntegrationSettings &settings)
@@ -30,7 +41,9 @@ UserText snsProblem(const IntegrationSettings &settings)
     const bool hasKeys = settings.isPresent("sigv4.access_key") && settings.isPresent("sigv4.secret_key");
     const bool hasRole = settings.isSet("sigv4.role_arn") || settings.isSet("assumeRoleARN");
     if (hasRole || !hasKeys)
-        return withLabel(hasRole ? u"sigv4.role_arn"_s : u"sigv4.access_key, sigv4.secret_key"_s, userText("integrations.snsNeedsKeys", u"expected static keys; roles, profiles and the node's own identity are not supported"_s));
+        return withLabel(hasRole ? u"sigv4.role_arn"_s : u"sigv4.access_key, sigv4.secret_key"_s,
+                         userText("integrations.snsNeedsKeys",
+                                  u"expected static keys; roles, profiles and the node's own identity are not supported"_s));
     if (!settings.isSet("topic_arn") && !settings.isSet("target_arn") && !settings.isSet("phone_number"))
         return firstMissing(settings, {"topic_arn"});
     const std::string region = snsRegion(settings); // it becomes part of the host
@@ -63,7 +76,8 @@ SettingPairs snsForm(const OutgoingNotification &message)
     const std::string text = truncatedForSns(message.settings, message.text());
     SettingPairs form{{"Action", "Publish"}, {"Version", "2010-03-31"}, {"Message", text}};
     form.emplace_back("Subject", truncateToLength(fromUtf8(message.title()).replace(controls, u" "_s).toStdString(), maxSubjectLength));
-    for (const auto &[field, setting] : SettingPairs{{"TopicArn", "topic_arn"}, {"TargetArn", "target_arn"}, {"PhoneNumber", "phone_number"}}) {
+    for (const auto &[field, setting] :
+         SettingPairs{{"TopicArn", "topic_arn"}, {"TargetArn", "target_arn"}, {"PhoneNumber", "phone_number"}}) {
         if (!message.rendered(setting).empty())
             form.emplace_back(field, message.rendered(setting));
     }
@@ -89,13 +103,16 @@ ServiceRequests snsRequests(const OutgoingNotification &message)
 
 void readSnsResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
-    const auto element = [xml = fromUtf8(result.body)](const QString &name) { return xml.section(u'<' + name + u'>', 1).section(u'<', 0, 0); };
+    const auto element = [xml = fromUtf8(result.body)](const QString &name) {
+        return xml.section(u'<' + name + u'>', 1).section(u'<', 0, 0);
+    };
     requireConfirmation(outcome, !element(u"MessageId"_s).isEmpty());
     const QString code = element(u"Code"_s);
     if (code.contains("Throttl"_L1)) // with status 400
         outcome.report.result = DeliveryResult::NotDelivered;
     if (!code.isEmpty())
-        outcome.report.detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, result.status, responseExcerpt(result.message, code.toStdString() + ": " + element(u"Message"_s).toStdString()));
+        outcome.report.detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, result.status,
+                                         responseExcerpt(result.message, code.toStdString() + ": " + element(u"Message"_s).toStdString()));
 }
 
 } // namespace
@@ -103,11 +120,23 @@ void readSnsResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType snsIntegration()
 {
     return {
-.type = "sns", .name = "AWS SNS", .description = sendsTo("AWS SNS"), .options = snsOptions(), .aliases = "topic:topic_arn accessKey:sigv4.access_key secretKey:sigv4.secret_key body:message", // from the Terraform provider
-.toleratedSettings = "authProvider sigv4.role_arn assumeRoleARN", .formerOptions = "api_url sigv4.region topic_arn subject message",
-.hasSecretInBody = true, // in effect: the signature is valid for one host
-.problem = snsProblem, .titleOption = "subject", .messageOption = "message", .isTooLong = [](const IntegrationSettings &settings, std::string_view text) { return truncatedForSns(settings, text) != text; }, .hasIncidents = true, .requests = snsRequests, .readResponse = readSnsResponse, .import = {{"sns"}, "api_url subject message"},
-};
+        .type = "sns",
+        .name = "AWS SNS",
+        .description = sendsTo("AWS SNS"),
+        .options = snsOptions(),
+        .aliases = "topic:topic_arn accessKey:sigv4.access_key secretKey:sigv4.secret_key body:message", // from the Terraform provider
+        .toleratedSettings = "authProvider sigv4.role_arn assumeRoleARN",
+        .formerOptions = "api_url sigv4.region topic_arn subject message",
+        .hasSecretInBody = true, // in effect: the signature is valid for one host
+        .problem = snsProblem,
+        .titleOption = "subject",
+        .messageOption = "message",
+        .isTooLong = [](const IntegrationSettings &settings, std::string_view text) { return truncatedForSns(settings, text) != text; },
+        .hasIncidents = true,
+        .requests = snsRequests,
+        .readResponse = readSnsResponse,
+        .import = {{"sns"}, "api_url subject message"},
+    };
 }
 
 } // namespace mdash

@@ -13,12 +13,12 @@ std::vector<IntegrationOption> teamsOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
-     userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)},
-    titleOption(),
-    {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
-    {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},
-};
+        {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+         userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)},
+        titleOption(),
+        {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
+        {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},
+    };
 }
 
 /// Whether @p url belongs to an Office 365 connector rather than a workflow.
@@ -30,11 +30,11 @@ bool isTeamsConnectorUrl(std::string_view url)
 
 UserText teamsWarning(const IntegrationSettings &settings)
 {
-return isTeamsConnectorUrl(settings.text("url")) ? userText("routing.teamsConnectorRetired", u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s) : UserText();
+    return isTeamsConnectorUrl(settings.text("url"))
+               ? userText("routing.teamsConnectorRetired",
+                          u"Microsoft has retired Office 365 connectors: replace the URL with one from the Workflows app in Teams"_s)
+               : UserText();
 }
-
-
-
 
 /// A connector confirms only with `1`, and a workflow with status 202. Behind another URL, there may also be a relay with its own response.
 bool isTeamsConfirmation(const ServiceResponse &result)
@@ -45,7 +45,6 @@ bool isTeamsConfirmation(const ServiceResponse &result)
         return text == "1";
     return result.status != 200 || std::ranges::count(confirmations, text) > 0 || (result.json.isObject() && result.json["error"].isNull());
 }
-
 
 ServiceRequests teamsRequests(const OutgoingNotification &message)
 {
@@ -90,11 +89,21 @@ void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType teamsIntegration()
 {
     return {
-.type = "teams", .name = "Microsoft Teams", .description = userText("integrationTypes.teams", u"Sends notifications to a Microsoft Teams channel"_s),
-.options = teamsOptions(),
-.hasSecretInPath = true, .warning = teamsWarning, .titleOption = "title", .messageOption = "message", .maxBytes = 11'000, // the whole request may have 28 KB in UTF-16
-.escape = always<escapedForTeams>, .requests = teamsRequests, .readResponse = readTeamsResponse, .import = {{"msteams", "msteamsv2"}, "webhook_url:url title text:message"}, .terraformNames = {{"sectiontitle", "section_title"}},
-};
+        .type = "teams",
+        .name = "Microsoft Teams",
+        .description = userText("integrationTypes.teams", u"Sends notifications to a Microsoft Teams channel"_s),
+        .options = teamsOptions(),
+        .hasSecretInPath = true,
+        .warning = teamsWarning,
+        .titleOption = "title",
+        .messageOption = "message",
+        .maxBytes = 11'000, // the whole request may have 28 KB in UTF-16
+        .escape = always<escapedForTeams>,
+        .requests = teamsRequests,
+        .readResponse = readTeamsResponse,
+        .import = {{"msteams", "msteamsv2"}, "webhook_url:url title text:message"},
+        .terraformNames = {{"sectiontitle", "section_title"}},
+    };
 }
 
 } // namespace mdash

@@ -13,47 +13,42 @@ std::vector<IntegrationOption> telegramOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"bottoken*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
-    {"chatid!", Text, userText("integrationOptions.chatId", u"Chat ID"_s)},
-    {"message_thread_id", Number, userText("integrationOptions.threadId", u"Thread ID"_s)},
-    messageOption(),
-    {"parse_mode", Choice, userText("integrationOptions.markup", u"Markup"_s), "HTML", {}, "HTML Markdown MarkdownV2 None"},
-    {"escapeValues", Choice, userText("integrationOptions.escapeHtml", u"Escape values in HTML templates"_s), "", {}, "true false"},
-    {"disable_web_page_preview", Switch, userText("integrationOptions.disableLinkPreviews", u"Disable link previews"_s)},
-    {"protect_content", Switch, userText("integrationOptions.protectContent", u"Prevent forwarding and saving"_s)},
-    {"disable_notifications", Switch, userText("integrationOptions.silent", u"Send silently"_s)},
-    {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.telegram.org"},
-};
+        {"bottoken*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
+        {"chatid!", Text, userText("integrationOptions.chatId", u"Chat ID"_s)},
+        {"message_thread_id", Number, userText("integrationOptions.threadId", u"Thread ID"_s)},
+        messageOption(),
+        {"parse_mode", Choice, userText("integrationOptions.markup", u"Markup"_s), "HTML", {}, "HTML Markdown MarkdownV2 None"},
+        {"escapeValues", Choice, userText("integrationOptions.escapeHtml", u"Escape values in HTML templates"_s), "", {}, "true false"},
+        {"disable_web_page_preview", Switch, userText("integrationOptions.disableLinkPreviews", u"Disable link previews"_s)},
+        {"protect_content", Switch, userText("integrationOptions.protectContent", u"Prevent forwarding and saving"_s)},
+        {"disable_notifications", Switch, userText("integrationOptions.silent", u"Send silently"_s)},
+        {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.telegram.org"},
+    };
 }
 
 bool isTooLongForTelegram(const IntegrationSettings &settings, std::string_view message)
 {
-return telegramLength(fromUtf8(message), settings.text("parse_mode")) > maxTelegramTextLength;
+    return telegramLength(fromUtf8(message), settings.text("parse_mode")) > maxTelegramTextLength;
 }
 
 IntegrationType::Escape telegramEscape(const IntegrationSettings &settings)
 {
-const std::string mode = settings.text("parse_mode");
-return mode == "HTML" ? tmpl::escapedHtml : mode == "Markdown" ? escapedMarkdown : mode == "MarkdownV2" ? escapedMarkdownV2 : nullptr;
+    const std::string mode = settings.text("parse_mode");
+    return mode == "HTML" ? tmpl::escapedHtml : mode == "Markdown" ? escapedMarkdown : mode == "MarkdownV2" ? escapedMarkdownV2 : nullptr;
 }
 
 bool escapesTelegramValues(const IntegrationSettings &settings)
 {
-return settings.text("parse_mode") == "HTML" && settings.isOnUnlessSet("escapeValues", true);
+    return settings.text("parse_mode") == "HTML" && settings.isOnUnlessSet("escapeValues", true);
 }
 
 Result<void> adaptTelegramImport(ReceiverImport::Texts &settings)
 {
-if (settings.value(u"parse_mode"_s, u"HTML"_s).isEmpty())
-settings.insert(u"parse_mode"_s, u"None"_s);
-settings.insert(u"escapeValues"_s, u"true"_s);
+    if (settings.value(u"parse_mode"_s, u"HTML"_s).isEmpty())
+        settings.insert(u"parse_mode"_s, u"None"_s);
+    settings.insert(u"escapeValues"_s, u"true"_s);
     return {};
 }
-
-
-
-
-
 
 constexpr std::string_view telegramNeedsPlainText = "plain"; // a receipt value
 
@@ -125,7 +120,6 @@ FollowUpRequest requestToMigratedChat(const std::string &chatId, const OutgoingN
     return {.request = telegramRequestTo(chatId, message), .outcomeOf = outcomeOf};
 }
 
-
 ServiceRequests telegramRequests(const OutgoingNotification &message)
 {
     return {telegramRequestTo(message.settings.text("chatid"), message)};
@@ -149,10 +143,24 @@ void readTelegramResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType telegramIntegration()
 {
     return {
-.type = "telegram", .name = "Telegram", .description = userText("integrationTypes.telegram", u"Sends notifications to a Telegram chat"_s),
-.options = telegramOptions(),
-.toleratedSettings = "disable_notification", .messageOption = "message", .isTooLong = isTooLongForTelegram, .escape = telegramEscape, .escapesValues = escapesTelegramValues, .uploadsImage = always<true>, .requests = telegramRequests, .readResponse = readTelegramResponse, .import = {{"telegram"}, "bot_token:bottoken chat_id:chatid api_url:apiUrl message parse_mode disable_notifications message_thread_id", true, adaptTelegramImport}, .terraformNames = {{"bottoken", "token"}, {"chatid", "chat_id"}, {"escapeValues", ""}},
-};
+        .type = "telegram",
+        .name = "Telegram",
+        .description = userText("integrationTypes.telegram", u"Sends notifications to a Telegram chat"_s),
+        .options = telegramOptions(),
+        .toleratedSettings = "disable_notification",
+        .messageOption = "message",
+        .isTooLong = isTooLongForTelegram,
+        .escape = telegramEscape,
+        .escapesValues = escapesTelegramValues,
+        .uploadsImage = always<true>,
+        .requests = telegramRequests,
+        .readResponse = readTelegramResponse,
+        .import = {{"telegram"},
+                   "bot_token:bottoken chat_id:chatid api_url:apiUrl message parse_mode disable_notifications message_thread_id",
+                   true,
+                   adaptTelegramImport},
+        .terraformNames = {{"bottoken", "token"}, {"chatid", "chat_id"}, {"escapeValues", ""}},
+    };
 }
 
 } // namespace mdash

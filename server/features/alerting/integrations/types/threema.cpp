@@ -10,8 +10,13 @@ std::vector<IntegrationOption> threemaOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"gateway_id!", Text, userText("integrationOptions.gatewayId", u"Gateway ID"_s)}, {"recipient_id!", Text, userText("integrationOptions.recipient", u"Recipient"_s)}, {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)}, titleOption(), descriptionOption(), {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://msgapi.threema.ch/send_simple"},
-};
+        {"gateway_id!", Text, userText("integrationOptions.gatewayId", u"Gateway ID"_s)},
+        {"recipient_id!", Text, userText("integrationOptions.recipient", u"Recipient"_s)},
+        {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        titleOption(),
+        descriptionOption(),
+        {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://msgapi.threema.ch/send_simple"},
+    };
 }
 
 UserText threemaProblem(const IntegrationSettings &settings)
@@ -32,7 +37,10 @@ ServiceRequests threemaRequests(const OutgoingNotification &message)
     text += "\n\n*Message:*\n" + message.truncatedText() + "\n*URL:* " + message.link() + '\n';
     if (const std::string image = message.imageUrl(); !image.empty())
         text += "*Image:* " + image + '\n';
-    return {formPost(settings.text("apiUrl"), {{"from", settings.text("gateway_id")}, {"to", settings.text("recipient_id")}, {"secret", settings.text("api_secret")}, {"text", truncateToBytes(text, bytesOfText)}})};
+    return {formPost(settings.text("apiUrl"), {{"from", settings.text("gateway_id")},
+                                               {"to", settings.text("recipient_id")},
+                                               {"secret", settings.text("api_secret")},
+                                               {"text", truncateToBytes(text, bytesOfText)}})};
 }
 
 } // namespace
@@ -40,9 +48,20 @@ ServiceRequests threemaRequests(const OutgoingNotification &message)
 IntegrationType threemaIntegration()
 {
     return {
-.type = "threema", .name = "Threema Gateway", .description = sendsTo("Threema Gateway"), .options = threemaOptions(), .formerOptions = "gateway_id! recipient_id! api_secret! title description",
-.hasSecretInBody = true, .problem = threemaProblem, .titleOption = "title", .messageOption = "description", .maxBytes = 2'800, .requests = threemaRequests, .readResponse = rejectErrorInSuccess, .terraformNames = {{"apiUrl", ""}},
-};
+        .type = "threema",
+        .name = "Threema Gateway",
+        .description = sendsTo("Threema Gateway"),
+        .options = threemaOptions(),
+        .formerOptions = "gateway_id! recipient_id! api_secret! title description",
+        .hasSecretInBody = true,
+        .problem = threemaProblem,
+        .titleOption = "title",
+        .messageOption = "description",
+        .maxBytes = 2'800,
+        .requests = threemaRequests,
+        .readResponse = rejectErrorInSuccess,
+        .terraformNames = {{"apiUrl", ""}},
+    };
 }
 
 } // namespace mdash

@@ -11,29 +11,26 @@ std::vector<IntegrationOption> victorOpsOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"url*!", UrlTemplate, userText("integrationOptions.restEndpointUrl", u"REST endpoint URL"_s), "",
-     userText("integrationOptions.restEndpointHelp", u"Includes the API key and the routing key."_s)},
-    {"messageType", Template, userText("integrationOptions.messageType", u"Message type"_s), "CRITICAL",
-     userText("integrationOptions.messageTypeHelp", u"CRITICAL, WARNING or INFO."_s), "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
-    titleOption(),
-    descriptionOption(),
-    matchReOption(),
-};
+        {"url*!", UrlTemplate, userText("integrationOptions.restEndpointUrl", u"REST endpoint URL"_s), "",
+         userText("integrationOptions.restEndpointHelp", u"Includes the API key and the routing key."_s)},
+        {"messageType", Template, userText("integrationOptions.messageType", u"Message type"_s), "CRITICAL",
+         userText("integrationOptions.messageTypeHelp", u"CRITICAL, WARNING or INFO."_s), "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
+        titleOption(),
+        descriptionOption(),
+        matchReOption(),
+    };
 }
 
 Result<void> adaptVictorOpsImport(ReceiverImport::Texts &settings)
 {
-const QString key = settings.take(u"api_key"_s), routing = settings.take(u"routing_key"_s);
-if (key.isEmpty() || routing.isEmpty() || routing.contains("{{"_L1))
-return fail(ErrorCode::InvalidInput, userText("import.victorOpsKeys", u"expected an api_key and a routing_key that is not a template"_s));
-const QString base = settings.value(u"url"_s, u"https://alert.victorops.com/integrations/generic/20131114/alert"_s);
-settings.insert(u"url"_s, fromUtf8(urlWithPath(base.toStdString(), key.toStdString() + '/' + routing.toStdString())));
+    const QString key = settings.take(u"api_key"_s), routing = settings.take(u"routing_key"_s);
+    if (key.isEmpty() || routing.isEmpty() || routing.contains("{{"_L1))
+        return fail(ErrorCode::InvalidInput,
+                    userText("import.victorOpsKeys", u"expected an api_key and a routing_key that is not a template"_s));
+    const QString base = settings.value(u"url"_s, u"https://alert.victorops.com/integrations/generic/20131114/alert"_s);
+    settings.insert(u"url"_s, fromUtf8(urlWithPath(base.toStdString(), key.toStdString() + '/' + routing.toStdString())));
     return {};
 }
-
-
-
-
 
 ServiceRequests victorOpsRequests(const OutgoingNotification &message)
 {
@@ -64,11 +61,22 @@ void readVictorOpsResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType victorOpsIntegration()
 {
     return {
-.type = "victorops", .name = "VictorOps", .description = userText("integrationTypes.victorOps", u"Sends alerts to VictorOps"_s),
-.options = victorOpsOptions(),
-.titleOption = "title", .messageOption = "description", .maxLength = 20'480, .mayRepeat = false, .hasIncidents = true, .requests = victorOpsRequests, .readResponse = readVictorOpsResponse, .import = {{"victorops"},
-     "api_url:url api_key routing_key message_type:messageType entity_display_name:title state_message:description", true, adaptVictorOpsImport},
-};
+        .type = "victorops",
+        .name = "VictorOps",
+        .description = userText("integrationTypes.victorOps", u"Sends alerts to VictorOps"_s),
+        .options = victorOpsOptions(),
+        .titleOption = "title",
+        .messageOption = "description",
+        .maxLength = 20'480,
+        .mayRepeat = false,
+        .hasIncidents = true,
+        .requests = victorOpsRequests,
+        .readResponse = readVictorOpsResponse,
+        .import = {{"victorops"},
+                   "api_url:url api_key routing_key message_type:messageType entity_display_name:title state_message:description",
+                   true,
+                   adaptVictorOpsImport},
+    };
 }
 
 } // namespace mdash

@@ -10,8 +10,11 @@ std::vector<IntegrationOption> webexOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"bot_token*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)}, {"room_id!", Template, userText("integrationOptions.roomId", u"Room ID"_s)}, messageOption(), {"api_url", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://webexapis.com/v1/messages"},
-};
+        {"bot_token*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
+        {"room_id!", Template, userText("integrationOptions.roomId", u"Room ID"_s)},
+        messageOption(),
+        {"api_url", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://webexapis.com/v1/messages"},
+    };
 }
 
 ServiceRequests webexRequests(const OutgoingNotification &message)
@@ -39,9 +42,20 @@ void readWebexResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType webexIntegration()
 {
     return {
-.type = "webex", .name = "Cisco Webex Teams", .description = sendsTo("Cisco Webex Teams"), .options = webexOptions(), .toleratedSettings = "http_config.authorization.type", .formerOptions = "bot_token! room_id! api_url message",
-.messageOption = "message", .maxBytes = 7'439, .escape = always<escapedForChat>, .requests = webexRequests, .readResponse = readWebexResponse, .import = {{"webex"}, "api_url room_id message ~authorization.credentials:bot_token ~bearer_token:bot_token"}, .terraformNames = {{"bot_token", "token"}},
-};
+        .type = "webex",
+        .name = "Cisco Webex Teams",
+        .description = sendsTo("Cisco Webex Teams"),
+        .options = webexOptions(),
+        .toleratedSettings = "http_config.authorization.type",
+        .formerOptions = "bot_token! room_id! api_url message",
+        .messageOption = "message",
+        .maxBytes = 7'439,
+        .escape = always<escapedForChat>,
+        .requests = webexRequests,
+        .readResponse = readWebexResponse,
+        .import = {{"webex"}, "api_url room_id message ~authorization.credentials:bot_token ~bearer_token:bot_token"},
+        .terraformNames = {{"bot_token", "token"}},
+    };
 }
 
 } // namespace mdash

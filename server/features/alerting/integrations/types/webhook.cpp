@@ -1,8 +1,8 @@
 #include "base/asciitext.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/integrations/typesupport.h"
-#include "platform/crypto/digest.h"
 #include "features/alerting/integrations/urltemplate.h"
+#include "platform/crypto/digest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,52 +14,54 @@ std::vector<IntegrationOption> webhookOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-    {"url!", UrlTemplate, u"URL"_s, "", {}, noopUrl},
-    {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"},
-    {"username", Text, userText("integrationOptions.user", u"User"_s)},
-    {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
-    {"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"},
-    {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)},
-    {"headers", Pairs, userText("integrationOptions.extraHeaders", u"Extra headers"_s), "",
-     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-    {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
-     userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
-    titleOption(),
-    messageOption(),
-    {"payloadFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "grafana", {}, "grafana alertmanager"},
-    matchReOption(),
-    {"payload.template", LongTemplate, userText("integrationOptions.customPayload", u"Custom payload"_s), "",
-     userText("integrationOptions.customPayloadHelp", u"Replaces the whole body."_s)},
-    {"payload.vars", Pairs, userText("integrationOptions.payloadVariables", u"Payload variables"_s), "",
-     userText("integrationOptions.payloadVariablesHelp", u"One name: value per line. Use them in the template as .Vars.name."_s)},
-    {"hmacConfig.secret*", Text, userText("integrationOptions.signingSecret", u"Signing secret"_s), "",
-     userText("integrationOptions.signingSecretHelp", u"Signs the body with HMAC-SHA256."_s)},
-    {"hmacConfig.header", Text, userText("integrationOptions.signatureHeader", u"Signature header"_s), "X-Grafana-Alerting-Signature"},
-    {"hmacConfig.timestampHeader", Text, userText("integrationOptions.timestampHeader", u"Timestamp header"_s), "",
-     userText("integrationOptions.timestampHeaderHelp", u"If set, a timestamp is sent in this header and included in the signature."_s)},
-    {"http_config.oauth2.token_url", Url, userText("integrationOptions.oauthTokenUrl", u"OAuth2 token URL"_s)},
-    {"http_config.oauth2.client_id", Text, userText("integrationOptions.oauthClientId", u"OAuth2 client ID"_s)},
-    {"http_config.oauth2.client_secret*", Text, userText("integrationOptions.oauthClientSecret", u"OAuth2 client secret"_s)},
-    {"http_config.oauth2.scopes", Lines, userText("integrationOptions.oauthScopes", u"OAuth2 scopes"_s), "",
-     userText("integrationOptions.scopesHelp", u"Separated by spaces or line breaks."_s)},
-    {"http_config.oauth2.endpoint_params", Pairs, userText("integrationOptions.oauthParameters", u"OAuth2 parameters"_s), "",
-     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-    {"http_config.oauth2.tls_config.insecureSkipVerify", Switch,
-     userText("integrationOptions.oauthSkipTlsVerify", u"OAuth2: skip TLS verification"_s)},
-    {"http_config.oauth2.tls_config.caCertificate*", Lines, userText("integrationOptions.oauthCaCertificate", u"OAuth2 CA certificate"_s)},
-    {"http_config.oauth2.tls_config.clientCertificate*", Lines,
-     userText("integrationOptions.oauthClientCertificate", u"OAuth2 client certificate"_s)},
-    {"http_config.oauth2.tls_config.clientKey*", Lines, userText("integrationOptions.oauthClientKey", u"OAuth2 client key"_s)},
-    {"http_config.oauth2.proxy_config.proxy_url", Url, userText("integrationOptions.oauthProxyUrl", u"OAuth2 proxy URL"_s), "",
-     userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
-    {"http_config.oauth2.proxy_config.no_proxy", Text, userText("integrationOptions.oauthNoProxy", u"OAuth2: no proxy for"_s), "",
-     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
-    {"http_config.oauth2.proxy_config.proxy_connect_header", Pairs,
-     userText("integrationOptions.oauthProxyHeaders", u"OAuth2 proxy headers"_s), "",
-     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-    {"http_config.oauth2.proxy_config.proxy_from_environment", Switch,
-     userText("integrationOptions.oauthProxyFromEnvironment", u"OAuth2: use the node's proxy"_s)},
-};
+        {"url!", UrlTemplate, u"URL"_s, "", {}, noopUrl},
+        {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"},
+        {"username", Text, userText("integrationOptions.user", u"User"_s)},
+        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        {"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"},
+        {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)},
+        {"headers", Pairs, userText("integrationOptions.extraHeaders", u"Extra headers"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
+         userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
+        titleOption(),
+        messageOption(),
+        {"payloadFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "grafana", {}, "grafana alertmanager"},
+        matchReOption(),
+        {"payload.template", LongTemplate, userText("integrationOptions.customPayload", u"Custom payload"_s), "",
+         userText("integrationOptions.customPayloadHelp", u"Replaces the whole body."_s)},
+        {"payload.vars", Pairs, userText("integrationOptions.payloadVariables", u"Payload variables"_s), "",
+         userText("integrationOptions.payloadVariablesHelp", u"One name: value per line. Use them in the template as .Vars.name."_s)},
+        {"hmacConfig.secret*", Text, userText("integrationOptions.signingSecret", u"Signing secret"_s), "",
+         userText("integrationOptions.signingSecretHelp", u"Signs the body with HMAC-SHA256."_s)},
+        {"hmacConfig.header", Text, userText("integrationOptions.signatureHeader", u"Signature header"_s), "X-Grafana-Alerting-Signature"},
+        {"hmacConfig.timestampHeader", Text, userText("integrationOptions.timestampHeader", u"Timestamp header"_s), "",
+         userText("integrationOptions.timestampHeaderHelp",
+                  u"If set, a timestamp is sent in this header and included in the signature."_s)},
+        {"http_config.oauth2.token_url", Url, userText("integrationOptions.oauthTokenUrl", u"OAuth2 token URL"_s)},
+        {"http_config.oauth2.client_id", Text, userText("integrationOptions.oauthClientId", u"OAuth2 client ID"_s)},
+        {"http_config.oauth2.client_secret*", Text, userText("integrationOptions.oauthClientSecret", u"OAuth2 client secret"_s)},
+        {"http_config.oauth2.scopes", Lines, userText("integrationOptions.oauthScopes", u"OAuth2 scopes"_s), "",
+         userText("integrationOptions.scopesHelp", u"Separated by spaces or line breaks."_s)},
+        {"http_config.oauth2.endpoint_params", Pairs, userText("integrationOptions.oauthParameters", u"OAuth2 parameters"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"http_config.oauth2.tls_config.insecureSkipVerify", Switch,
+         userText("integrationOptions.oauthSkipTlsVerify", u"OAuth2: skip TLS verification"_s)},
+        {"http_config.oauth2.tls_config.caCertificate*", Lines,
+         userText("integrationOptions.oauthCaCertificate", u"OAuth2 CA certificate"_s)},
+        {"http_config.oauth2.tls_config.clientCertificate*", Lines,
+         userText("integrationOptions.oauthClientCertificate", u"OAuth2 client certificate"_s)},
+        {"http_config.oauth2.tls_config.clientKey*", Lines, userText("integrationOptions.oauthClientKey", u"OAuth2 client key"_s)},
+        {"http_config.oauth2.proxy_config.proxy_url", Url, userText("integrationOptions.oauthProxyUrl", u"OAuth2 proxy URL"_s), "",
+         userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
+        {"http_config.oauth2.proxy_config.no_proxy", Text, userText("integrationOptions.oauthNoProxy", u"OAuth2: no proxy for"_s), "",
+         userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+        {"http_config.oauth2.proxy_config.proxy_connect_header", Pairs,
+         userText("integrationOptions.oauthProxyHeaders", u"OAuth2 proxy headers"_s), "",
+         userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+        {"http_config.oauth2.proxy_config.proxy_from_environment", Switch,
+         userText("integrationOptions.oauthProxyFromEnvironment", u"OAuth2: use the node's proxy"_s)},
+    };
 }
 
 /// Examples have such a placeholder as their URL, and Grafana stores it.
@@ -78,19 +80,17 @@ Result<void> checkWebhookSettings(const IntegrationSettings &settings, bool isCh
 
 UserText webhookWarning(const IntegrationSettings &settings)
 {
-return isBareHostName(settings.text("url")) ? userText("routing.webhookWithoutScheme", u"notifications to this webhook fail, because its URL does not start with http:// or https://"_s) : UserText();
+    return isBareHostName(settings.text("url"))
+               ? userText("routing.webhookWithoutScheme",
+                          u"notifications to this webhook fail, because its URL does not start with http:// or https://"_s)
+               : UserText();
 }
 
 Result<void> adaptWebhookImport(ReceiverImport::Texts &settings)
 {
-settings.insert(u"payloadFormat"_s, u"alertmanager"_s);
+    settings.insert(u"payloadFormat"_s, u"alertmanager"_s);
     return {};
 }
-
-
-
-
-
 
 void signWebhook(EgressRequest &request, const OutgoingNotification &message)
 {
@@ -111,7 +111,6 @@ std::string webhookBody(const OutgoingNotification &message)
         return std::string(custom);
     return hasAlertmanagerFormat(message.settings) ? alertmanagerWebhookBody(message.payload()) : message.claim.payload;
 }
-
 
 ServiceRequests webhookRequests(const OutgoingNotification &message)
 {
@@ -134,18 +133,32 @@ ServiceRequests webhookRequests(const OutgoingNotification &message)
 IntegrationType webhookIntegration()
 {
     return {
-.type = "webhook", .name = "Webhook", .description = userText("integrationTypes.webhook", u"Sends notifications to a URL as JSON"_s),
-.options = webhookOptions(),
-.check = checkWebhookSettings, .warning = webhookWarning, .titleOption = "title", .messageOption = "message", .allowsEmptyTexts = true, .mayRepeat = false, .hasAlertmanagerFormat = [](const IntegrationSettings &settings) { return settings.text("payloadFormat") == "alertmanager"; }, .requests = webhookRequests, .import = {{"webhook"},
-     "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
-     " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
-     " ~oauth2.client_id ~oauth2.client_secret ~oauth2.token_url ~oauth2.scopes ~oauth2.endpoint_params"
-     " ~oauth2.tls_config.insecure_skip_verify:~oauth2.tls_config.insecureSkipVerify ~oauth2.tls_config.ca:~oauth2.tls_config.caCertificate"
-     " ~oauth2.tls_config.cert:~oauth2.tls_config.clientCertificate ~oauth2.tls_config.key:~oauth2.tls_config.clientKey"
-     " ~oauth2.proxy_url:~oauth2.proxy_config.proxy_url ~oauth2.no_proxy:~oauth2.proxy_config.no_proxy"
-     " ~oauth2.proxy_connect_header:~oauth2.proxy_config.proxy_connect_header"
-     " ~oauth2.proxy_from_environment:~oauth2.proxy_config.proxy_from_environment", true, adaptWebhookImport}, .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}, {"payloadFormat", ""}},
-};
+        .type = "webhook",
+        .name = "Webhook",
+        .description = userText("integrationTypes.webhook", u"Sends notifications to a URL as JSON"_s),
+        .options = webhookOptions(),
+        .check = checkWebhookSettings,
+        .warning = webhookWarning,
+        .titleOption = "title",
+        .messageOption = "message",
+        .allowsEmptyTexts = true,
+        .mayRepeat = false,
+        .hasAlertmanagerFormat = [](const IntegrationSettings &settings) { return settings.text("payloadFormat") == "alertmanager"; },
+        .requests = webhookRequests,
+        .import =
+            {{"webhook"},
+             "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
+             " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
+             " ~oauth2.client_id ~oauth2.client_secret ~oauth2.token_url ~oauth2.scopes ~oauth2.endpoint_params"
+             " ~oauth2.tls_config.insecure_skip_verify:~oauth2.tls_config.insecureSkipVerify ~oauth2.tls_config.ca:~oauth2.tls_config.caCertificate"
+             " ~oauth2.tls_config.cert:~oauth2.tls_config.clientCertificate ~oauth2.tls_config.key:~oauth2.tls_config.clientKey"
+             " ~oauth2.proxy_url:~oauth2.proxy_config.proxy_url ~oauth2.no_proxy:~oauth2.proxy_config.no_proxy"
+             " ~oauth2.proxy_connect_header:~oauth2.proxy_config.proxy_connect_header"
+             " ~oauth2.proxy_from_environment:~oauth2.proxy_config.proxy_from_environment",
+             true,
+             adaptWebhookImport},
+        .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}, {"payloadFormat", ""}},
+    };
 }
 
 } // namespace mdash

@@ -12,9 +12,16 @@ std::vector<IntegrationOption> weChatOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"corp_id!", Template, userText("integrationOptions.corporationId", u"Company ID"_s)}, {"agent_id!", Template, userText("integrationOptions.agentId", u"Agent ID"_s)}, {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)}, {"to_user", Template, userText("integrationOptions.recipient", u"Recipient"_s)}, {"to_party", Template, userText("integrationOptions.departments", u"Departments"_s)}, {"to_tag", Template, userText("integrationOptions.tags", u"Tags"_s)},
-{"message_type", Choice, userText("integrationOptions.messageType", u"Message type"_s), "text", {}, "text markdown"}, messageOption(), {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://qyapi.weixin.qq.com/cgi-bin/"},
-};
+        {"corp_id!", Template, userText("integrationOptions.corporationId", u"Company ID"_s)},
+        {"agent_id!", Template, userText("integrationOptions.agentId", u"Agent ID"_s)},
+        {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        {"to_user", Template, userText("integrationOptions.recipient", u"Recipient"_s)},
+        {"to_party", Template, userText("integrationOptions.departments", u"Departments"_s)},
+        {"to_tag", Template, userText("integrationOptions.tags", u"Tags"_s)},
+        {"message_type", Choice, userText("integrationOptions.messageType", u"Message type"_s), "text", {}, "text markdown"},
+        messageOption(),
+        {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://qyapi.weixin.qq.com/cgi-bin/"},
+    };
 }
 
 WeComPost weChatPost(const OutgoingNotification &message)
@@ -35,10 +42,19 @@ WeComPost weChatPost(const OutgoingNotification &message)
 IntegrationType weChatIntegration()
 {
     return {
-.type = "wechat", .name = "WeChat", .description = sendsTo("WeChat"), .options = weChatOptions(), .formerOptions = "api_url corp_id agent_id to_user message",
-.messageOption = "message", .maxBytes = WeComPost::maxContentBytes, .escape = always<escapedForChat>, .requests = [](const OutgoingNotification &message) { return ServiceRequests{weChatPost(message).firstRequest()}; },
-.readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { weChatPost(result.message).readResponse(result, outcome); }, .import = {{"wechat"}, "api_url api_secret api_corp_id:corp_id corp_id agent_id to_user to_party to_tag message", false},
-};
+        .type = "wechat",
+        .name = "WeChat",
+        .description = sendsTo("WeChat"),
+        .options = weChatOptions(),
+        .formerOptions = "api_url corp_id agent_id to_user message",
+        .messageOption = "message",
+        .maxBytes = WeComPost::maxContentBytes,
+        .escape = always<escapedForChat>,
+        .requests = [](const OutgoingNotification &message) { return ServiceRequests{weChatPost(message).firstRequest()}; },
+        .readResponse = [](const ServiceResponse &result,
+                           SendOutcome &outcome) { weChatPost(result.message).readResponse(result, outcome); },
+        .import = {{"wechat"}, "api_url api_secret api_corp_id:corp_id corp_id agent_id to_user to_party to_tag message", false},
+    };
 }
 
 } // namespace mdash

@@ -11,9 +11,17 @@ std::vector<IntegrationOption> weComOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-{"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "", userText("integrationOptions.weComUrlHelp", u"For a group robot. An application needs the next three settings instead."_s)}, {"corp_id", Text, userText("integrationOptions.corporationId", u"Company ID"_s)}, {"agent_id", Text, userText("integrationOptions.agentId", u"Agent ID"_s)}, {"secret*", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
-{"touser", Text, userText("integrationOptions.recipient", u"Recipient"_s), "@all"}, {"msgtype", Choice, userText("integrationOptions.messageType", u"Message type"_s), "markdown", {}, "markdown text"}, titleOption(), messageOption(), {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://qyapi.weixin.qq.com"},
-};
+        {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+         userText("integrationOptions.weComUrlHelp", u"For a group robot. An application needs the next three settings instead."_s)},
+        {"corp_id", Text, userText("integrationOptions.corporationId", u"Company ID"_s)},
+        {"agent_id", Text, userText("integrationOptions.agentId", u"Agent ID"_s)},
+        {"secret*", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        {"touser", Text, userText("integrationOptions.recipient", u"Recipient"_s), "@all"},
+        {"msgtype", Choice, userText("integrationOptions.messageType", u"Message type"_s), "markdown", {}, "markdown text"},
+        titleOption(),
+        messageOption(),
+        {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://qyapi.weixin.qq.com"},
+    };
 }
 
 constexpr std::size_t bytesOfWeComTitle = 300;
@@ -22,7 +30,8 @@ UserText weComProblem(const IntegrationSettings &settings)
 {
     if (settings.isPresent("url"))
         return {};
-    return settings.isPresent("secret") || settings.isSet("corp_id") ? firstMissing(settings, {"corp_id", "agent_id", "secret"}) : firstMissing(settings, {"url"});
+    return settings.isPresent("secret") || settings.isSet("corp_id") ? firstMissing(settings, {"corp_id", "agent_id", "secret"})
+                                                                     : firstMissing(settings, {"url"});
 }
 
 std::string truncatedForWeCom(const IntegrationSettings &settings, std::string_view message)
@@ -41,7 +50,12 @@ WeComPost weComPost(const OutgoingNotification &message)
     const std::string content = truncateToBytes(title, bytesOfWeComTitle) + '\n' + truncatedForWeCom(settings, message.text());
     WeComPost post{urlWithPath(settings.text("endpointUrl"), "cgi-bin"), settings.text("corp_id"), settings.text("secret")};
     JsonWriter json(post.body);
-    json.beginObject().member("msgtype", kind).key(kind).beginObject().member("content", isText ? content : "# " + content + '\n').endObject();
+    json.beginObject()
+        .member("msgtype", kind)
+        .key(kind)
+        .beginObject()
+        .member("content", isText ? content : "# " + content + '\n')
+        .endObject();
     if (!settings.isSet("url"))
         json.member("agentid", settings.text("agent_id")).member("touser", settings.text("touser"));
     json.endObject();
@@ -67,9 +81,20 @@ void readWeComResponse(const ServiceResponse &result, SendOutcome &outcome)
 IntegrationType weComIntegration()
 {
     return {
-.type = "wecom", .name = "WeCom", .description = sendsTo("WeCom"), .options = weComOptions(), .formerOptions = "agent_id corp_id touser msgtype title message",
-.problem = weComProblem, .titleOption = "title", .messageOption = "message", .isTooLong = [](const IntegrationSettings &settings, std::string_view text) { return truncatedForWeCom(settings, text) != text; }, .escape = always<escapedForChat>, .requests = weComRequests, .readResponse = readWeComResponse, .terraformNames = {{"msgtype", "msg_type"}, {"touser", "to_user"}, {"endpointUrl", ""}},
-};
+        .type = "wecom",
+        .name = "WeCom",
+        .description = sendsTo("WeCom"),
+        .options = weComOptions(),
+        .formerOptions = "agent_id corp_id touser msgtype title message",
+        .problem = weComProblem,
+        .titleOption = "title",
+        .messageOption = "message",
+        .isTooLong = [](const IntegrationSettings &settings, std::string_view text) { return truncatedForWeCom(settings, text) != text; },
+        .escape = always<escapedForChat>,
+        .requests = weComRequests,
+        .readResponse = readWeComResponse,
+        .terraformNames = {{"msgtype", "msg_type"}, {"touser", "to_user"}, {"endpointUrl", ""}},
+    };
 }
 
 } // namespace mdash

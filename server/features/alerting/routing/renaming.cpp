@@ -1,0 +1,49 @@
+#include "features/alerting/routing/renaming.h"
+
+#include "base/json.h"
+
+#include <functional>
+
+namespace mdash {
+
+namespace {
+
+void editPolicies(NotificationPolicy &policy, const std::function<void(NotificationPolicy &)> &edit)
+{
+    edit(policy);
+    for (NotificationPolicy &child : policy.routes)
+        editPolicies(child, edit);
+}
+
+void renameFallbacks(NotificationDocument &document, const QString &previous, const QString &name)
+{
+    std::string quoted;
+    JsonWriter(quoted).value(name);
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations) {
+            if (const auto settings = JsonDocument::parse(each.settings); settings && settings->root()["fallbackTo"].text() == previous)
+                each.settings = withMembersOfObject(each.settings, {{"fallbackTo", quoted}});
+        }
+    }
+}
+
+} // namespace
+
+void renameContactPoint(NotificationDocument &document, StoredContactPoint &point, const QString &name)
+{
+    const QString previous = std::exchange(point.name, name);
+    editPolicies(document.policies,
+                 [&](NotificationPolicy &policy) { policy.receiver = policy.receiver == previous ? name : policy.receiver; });
+    renameFallbacks(document, previous, name);
+}
+
+void renameMuteTiming(NotificationDocument &document, MuteTiming &muteTiming, const QString &name)
+{
+    const std::string previous = std::exchange(muteTiming.name, name).toStdString();
+    editPolicies(document.policies, [&](NotificationPolicy &policy) {
+        std::ranges::replace(policy.muteTimings, previous, name.toStdString());
+        std::ranges::replace(policy.activeTimings, previous, name.toStdString());
+    });
+}
+
+} // namespace mdash

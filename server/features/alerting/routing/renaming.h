@@ -1,0 +1,12 @@
+#pragma once
+
+#include "features/alerting/routing/notificationdocument.h"
+
+namespace mdash {
+
+// These rename an object and what refers to it in the document. NotificationsService::change() then updates the rules.
+
+void renameContactPoint(NotificationDocument &document, StoredContactPoint &point, const QString &name);
+void renameMuteTiming(NotificationDocument &document, MuteTiming &muteTiming, const QString &name);
+
+} // namespace mdash

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QMap>
+#include <QStringList>
+
+namespace mdash {
+
+/// A warning for each file and directory below @p root from which provisioning reads nothing. Hidden and empty ones are not named.
+[[nodiscard]] QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString> &environment,
+                                             const QStringList &otherFolders);
+
+} // namespace mdash

@@ -1,0 +1,105 @@
+"""Alerting under /apis shows the objects of /api, and adds named policy trees."""
+import json
+
+import pytest
+from alertingresources import SPECS, TIMINGS, AlertingResources
+from alertscenario import ALERTMANAGER, PROVISIONING, AlertScenario
+from ports import wait_until
+from receiver import Receiver
+
+pytestmark = pytest.mark.once_on("postgres")
+CONFIG = f"{ALERTMANAGER}/config/api/v1/alerts"
+CHOICE = {"type": "NamedRoutingTree", "routingTree": "payments"}
+
+
+@pytest.fixture(scope="module")
+def users(node):
+    scenario = AlertScenario(node, None, prom="http://127.0.0.1:9")
+    for role in "Viewer", "Editor":
+        user = scenario.call("POST", "/api/admin/users", {"login": role.lower(), "password": "long password"})
+        scenario.call("PATCH", f"/api/org/users/{user['id']}", {"role": role})
+    return [node.api(), node.api("editor", "long password"), node.api("viewer", "long password")]
+
+
+@pytest.fixture
+def scenario(make_node, tmp_path):
+    with Receiver(tmp_path) as receiver:
+        yield AlertScenario(make_node().start(), receiver)
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_an_object_is_read_back_as_written_and_a_stale_write_is_refused(users, kind):
+    client, (spec, change) = AlertingResources(users[0], kind), SPECS[kind]
+    before = client.names()
+    client("POST", body=client.draft(), status=201, dryRun="All")
+    assert "spec.colour" in client("POST", body=client.draft(colour=1), status=400)["message"] and client.names() == before
+    name = client.create()
+    client("POST", body=client.draft(), status=409)
+    first = client("GET", name)
+    assert first["spec"] == spec
+    client("PUT", name, first | {"spec": spec | change})
+    client("PUT", name, first, status=409)
+    assert client("GET", name)["spec"] == spec | change
+    client("DELETE", name)
+    assert client.names() == before
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_viewers_change_nothing_and_editors_nothing_that_is_provisioned(users, kind):
+    admin, editor, viewer = (AlertingResources(api, kind) for api in users)
+    provisioned = {"grafana.com/provenance": "api"}
+    viewer("POST", body=admin.draft(), status=403)
+    editor("POST", body=admin.draft(annotations=provisioned), status=403)
+    name = admin.create(annotations=provisioned)
+    editor("PUT", name, admin.draft(**SPECS[kind][1]), status=409)
+    editor("DELETE", name, status=409)
+    admin("DELETE", name)
+
+
+def test_a_secret_is_kept_but_never_shown(users):
+    client = AlertingResources(users[0], "Receiver")
+    name = client.create(title="Secret", integrations=[{"type": "dingding", "settings": {"url": "http://127.0.0.1:9/hidden"}}])
+    again = client("PUT", name, client("GET", name))
+    assert again["spec"]["integrations"][0]["secureFields"] == {"url": True}
+    assert "hidden" not in json.dumps(again) + users[0]("GET", f"{PROVISIONING}/contact-points/export").text
+
+
+def test_a_rule_notifies_through_its_tree_which_the_older_routes_neither_show_nor_delete(scenario):
+    trees, rules = AlertingResources(scenario.api, "RoutingTree"), AlertingResources(scenario.api, "AlertRule")
+    points = {"rest": [{}], "pay": [{}]}
+    scenario.configure(points)
+    rules("POST", body=rules.draft(notificationSettings=CHOICE), status=400)
+    trees.create(name="payments", defaults={"receiver": "pay", **TIMINGS})
+    rules.create(notificationSettings=CHOICE)
+    scenario.configure(points, [{"receiver": "rest"}])
+    [message] = scenario.notified("One", 1)
+    assert message["receiver"] == "pay" and set(message["commonLabels"]) == {"alertname", "grafana_folder", "team"}
+    rule = scenario.call("GET", f"{PROVISIONING}/alert-rules/one")
+    assert (rule["notification_settings"], rule["labels"]) == ({"policy": "payments"}, {"team": "db"})
+    for path in CONFIG, f"{PROVISIONING}/policies", f"{PROVISIONING}/policies/export":
+        assert "payments" not in scenario.api("GET", path).text
+    scenario.call("PUT", f"{PROVISIONING}/policies", {"receiver": "rest"})
+    scenario.call("DELETE", f"{PROVISIONING}/policies")
+    scenario.api("DELETE", CONFIG)
+    trees("DELETE", "payments", status=409)
+    assert trees.names() == ["payments", "user-defined"]
+
+
+def test_imported_manifests_keep_the_tree_of_a_rule(scenario):
+    trees, rules = AlertingResources(scenario.api, "RoutingTree"), AlertingResources(scenario.api, "AlertRule")
+    manifests = [rules.draft(notificationSettings=CHOICE), trees.draft("payments", defaults={"receiver": "One"}),
+                 AlertingResources(None, "Receiver").draft()]
+    scenario.call("POST", "/api/alerting/import", {"files": [{"name": each["kind"], "content": json.dumps(each)} for each in manifests]})
+    assert rules("GET", "one")["spec"]["notificationSettings"] == CHOICE
+    assert trees("GET", "payments")["spec"]["defaults"]["receiver"] == "One"
+
+
+def test_a_running_rule_that_leads_to_the_placeholder_is_a_cluster_warning(scenario):
+    def warnings():
+        return [each["text"] for each in scenario.call("GET", "/api/cluster")["findings"] if each["kind"] == "alert-placeholder"]
+    rules = AlertingResources(scenario.api, "AlertRule")
+    AlertingResources(scenario.api, "Receiver").create()
+    rules.create(title="Lost")
+    wait_until(lambda: '"Lost"' in "".join(warnings()), 30, "the warning names the rule", 0.2)
+    rules.merge("one", {"spec": {"notificationSettings": {"receiver": "One"}}})
+    wait_until(lambda: not warnings(), 30, "the warning has ended", 0.2)

@@ -1,0 +1,50 @@
+"""An incident has one Jira issue, whatever happens to the node that creates it."""
+import pytest
+from httpmock import HttpMock
+from jiramock import Jira
+from ports import wait_until
+from test_alertmanager_receivers import moment
+from test_integrations import POINTS, request, states
+
+pytestmark = pytest.mark.once_on("postgres")
+
+
+def connect(node, mock, **settings):
+    request(node, "POST", POINTS, {"uid": "jira", "name": "jira", "type": "jira", "settings": {
+        "api_url": f"{mock.url}/rest/api/3", "api_token": "t", "project": "OPS", "issue_type": "Bug", "resolve_transition": "Close",
+        **settings}})
+    request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "jira", "group_wait": "0s", "group_interval": "1s"})
+
+
+def post_alert(node, is_firing):
+    alert = {"labels": {"alertname": "Disk"}} | ({} if is_firing else {"endsAt": moment(0)})
+    assert node.api()("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[alert]).ok
+
+
+def wait_for_sent(node, count):
+    wait_until(lambda: states(node, "jira") == ["sent"] * count, 90, f"{count} notifications are sent", 0.2)
+
+
+@pytest.mark.parametrize("settings, expected", [({}, ["done", "new"]), ({"reopen_transition": "Reopen"}, ["new"])])
+def test_an_issue_follows_its_alert_although_the_search_never_finds_it(make_node, settings, expected):
+    node, jira = make_node().start(), Jira(lag=100)
+    with HttpMock(jira) as mock:
+        connect(node, mock, **settings)
+        for count, wanted in enumerate((["new"], ["done"], expected), 1):
+            post_alert(node, count != 2)
+            wait_for_sent(node, count)
+            assert jira.states() == wanted
+
+
+@pytest.mark.only_on("postgres")
+def test_a_node_that_dies_before_the_confirmation_causes_no_second_issue(make_cluster):
+    first, second = make_cluster(2, start=False).nodes
+    jira = Jira(lag=1, on_created=first.kill)
+    with HttpMock(jira) as mock:
+        connect(first.start(), mock, timeout="5s")
+        post_alert(first, True)
+        wait_until(lambda: not first.is_running(), 30, "the issue is created")
+        wait_for_sent(second.start(), 1)
+        post_alert(second, False)
+        wait_for_sent(second, 2)
+        assert jira.states() == ["done"]
