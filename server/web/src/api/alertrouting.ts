@@ -42,6 +42,7 @@ const integrationDecoder = editable(
     uid: string,
     name: string,
     disableResolveMessage: boolean,
+    edited: boolean,
     secureFields: record(boolean),
     secureSettings: record(string),
     warnings: array(string),
@@ -74,6 +75,8 @@ const inhibitionDecoder = editable(
     target_match: record(unknown),
     target_match_re: record(unknown),
     equal: array(string),
+    name: string,
+    provenance: string,
   },
 )
 const routingDecoder = editable(
@@ -86,7 +89,12 @@ const routingDecoder = editable(
   {},
 )
 const configDecoder = editable(
-  { template_files: labelsDecoder, template_file_provenances: labelsDecoder, alertmanager_config: routingDecoder },
+  {
+    template_files: labelsDecoder,
+    template_file_provenances: labelsDecoder,
+    tree_provenances: labelsDecoder,
+    alertmanager_config: routingDecoder,
+  },
   {},
 )
 
@@ -161,14 +169,18 @@ export const timeIntervalsOf = (timing: MuteTiming): TimeInterval[] =>
   timing.time_intervals.map((one) => timeIntervalDecoder(one, '')).flatMap((read) => (read.ok ? [read.value] : []))
 
 const CONFIG = 'api/alertmanager/grafana/config/api/v1'
-export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts`, configDecoder, signal)
-export const saveConfig = (config: Config) => post(`${CONFIG}/alerts?checkVersion=true`, config, listIn('warnings', string))
+export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts?namedTrees=true`, configDecoder, signal)
+export const saveConfig = (config: Config) => post(`${CONFIG}/alerts?checkVersion=true&namedTrees=true`, config, listIn('warnings', string))
 export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers', array(notifierDecoder), signal)
 export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
 export const findRouteMatches = (routeRequest: RouteRequest, signal: AbortSignal) =>
   post('api/alerting/routes', routeRequest, listIn('routes', routeMatchDecoder), signal)
-export const renderTemplate = (name: string, template: string, signal: AbortSignal) =>
-  post(`${CONFIG}/templates/test`, { name, template }, renderedDecoder, signal)
+export const renderTemplate = (
+  name: string,
+  template: string,
+  alerts: { labels: LabelSet; annotations: LabelSet }[],
+  signal: AbortSignal,
+) => post(`${CONFIG}/templates/test`, { name, template, ...(alerts.length > 0 && { alerts }) }, renderedDecoder, signal)
 
 /** Sends a test notification. The response body holds the reason for a failure, regardless of the status code. */
 export async function testIntegration(name: string, integration: Integration): Promise<Result<IntegrationTestResult>> {

@@ -66,7 +66,7 @@ export const ruleDecoder = editable(
     alert_name: string,
     keep_firing_for: string,
     missing_series_evals_to_resolve: number,
-    notification_settings: editable({ receiver: string }, GROUPING),
+    notification_settings: editable({}, { ...GROUPING, receiver: string, policy: string }),
     notification_routes: array(editable({ receiver: string }, GROUPING)),
     record: editable({ metric: string, from: string }, { target_datasource_uid: string }),
   },
@@ -129,7 +129,7 @@ export type Expression = Decoded<typeof expressionDecoder>
 /** A query or an expression of a rule. */
 export type Step = Decoded<typeof stepDecoder>
 export type Rule = Decoded<typeof ruleDecoder>
-export type Grouping = Omit<NonNullable<Rule['notification_settings']>, 'receiver'>
+export type Grouping = Omit<NonNullable<Rule['notification_settings']>, 'receiver' | 'policy'>
 export type StoredRule = Decoded<typeof storedDecoder>
 export type RuleDraft = Omit<StoredRule, 'canEdit'> & { isIntervalChosen?: boolean }
 export type RuleRow = Decoded<typeof rowDecoder>

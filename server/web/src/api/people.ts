@@ -77,8 +77,9 @@ export const deleteOrganisation = (id: number): WriteResult => sendWrite('DELETE
 export const switchOrganisation = (id: number): WriteResult => sendWrite('POST', `api/user/using/${id}`)
 export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', member)
 export const lookUpMembers = plainList('api/org/users/lookup', object({ userId: number, login: string, name: withDefault(string, '') }))
-export const addMember = (orgId: number, loginOrEmail: string, role: string): WriteResult =>
-  sendWrite('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role })
+const addedMember = object({ userId: optional(number), warnings: withDefault(array(string), []) })
+export const addMember = (orgId: number, loginOrEmail: string, role: string) =>
+  write('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role }, addedMember)
 export const setMemberRole = (orgId: number, userId: number, role: string): WriteResult =>
   sendWrite('PATCH', `api/orgs/${orgId}/users/${userId}`, { role })
 /** This route keeps the user's account, even if the user belongs to no other organisation. */
@@ -99,7 +100,7 @@ export type Invitation = Decoded<typeof invitation>
 export const listInvitations = plainList('api/org/invites', invitation)
 /** Returns a `userId` if the user already had an account and was added as a member directly. */
 export const invite = (invitationForm: { loginOrEmail: string; name: string; role: string; sendEmail: boolean }) =>
-  write('POST', 'api/org/invites', invitationForm, object({ userId: optional(number) }))
+  write('POST', 'api/org/invites', invitationForm, addedMember)
 export const revokeInvitation = (code: string): WriteResult => sendWrite('PATCH', `api/org/invites/${code}/revoke`)
 
 const team = object({ id: number, name: string, email: string, memberCount: number })

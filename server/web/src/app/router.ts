@@ -3,6 +3,7 @@ import { signal } from '@preact/signals'
 import type { ComponentType } from 'preact'
 import { basePath, send } from '../api/client'
 import { organisationIn, tabOrganisation } from '../api/organisation'
+import { pageOfAlertmanagerLink } from './alertmanagerlinks'
 
 export type PageProps = { params: Record<string, string> }
 export type PageModule = { default: ComponentType<PageProps> }
@@ -28,7 +29,7 @@ let routes: Route[] = []
 function read(): Place {
   const base = basePath()
   const path = location.pathname.startsWith(base) ? location.pathname.slice(base.length) : location.pathname.slice(1)
-  return { path: path.replace(/\/+$/, ''), query: new URLSearchParams(location.search), hash: location.hash }
+  return { path: path.replace(/^\/+|\/+$/g, ''), query: new URLSearchParams(location.search), hash: location.hash }
 }
 
 /** Values of `:names` if the path fits the pattern. */
@@ -62,6 +63,9 @@ export function url(path: string): string {
 }
 
 async function show(): Promise<void> {
+  const ofAlertmanager = pageOfAlertmanagerLink(location.hash)
+  if (ofAlertmanager || location.pathname.startsWith(`${basePath()}/`))
+    history.replaceState(history.state, '', url(ofAlertmanager ?? read().path + location.search + location.hash))
   const here = read()
   place.value = here
   for (const route of routes) {

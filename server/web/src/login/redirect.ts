@@ -12,5 +12,7 @@ export function safePath(wanted: string | null | undefined, origin: string): str
 /** The page that the URL names for after the sign-in. Grafana calls the parameter `redirectTo`. */
 export function returnPath(): string | undefined {
   const query = new URLSearchParams(location.search)
+  // The server never sees the fragment, which holds the page in a link that was built for Alertmanager.
+  if (location.hash.startsWith('#/')) return safePath(location.pathname.replace(/login$/, '') + location.hash.replaceAll('\\', '%5C'), location.origin)
   return safePath(query.get('redirect') ?? query.get('redirectTo'), location.origin)
 }

@@ -141,3 +141,9 @@ function useEscape(form: { current: HTMLElement | null }, leave: () => Promise<v
     return () => dialog?.removeEventListener('keydown', onKey)
   })
 }
+
+/** Shows the warnings of a successful response, and returns it. */
+export function showWarnings<T extends { warnings: string[] }>(response: Result<T>): Result<T> {
+  if (response.ok) for (const warning of response.value.warnings) toast(warning, { state: 'warning' })
+  return response
+}

@@ -4,7 +4,7 @@ import { Check, TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { PagedList, usePages } from '../../ui/pagedlist'
-import { FormDialog } from '../../ui/saving'
+import { FormDialog, showWarnings } from '../../ui/saving'
 import type { Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
 import type { SubpageParams } from '../area'
@@ -50,7 +50,11 @@ function NewInvitation({ onResponse, onClose }: CloseProps & { onResponse: () =>
       narrow
       title={t('admin.inviteTitle')}
       submitLabel={t('admin.invite')}
-      save={() => invite({ ...offer, loginOrEmail: invitee }).finally(onResponse)}
+      save={() =>
+        invite({ ...offer, loginOrEmail: invitee })
+          .then(showWarnings)
+          .finally(onResponse)
+      }
       onClose={onClose}
       onSaved={({ userId }) => toast(userId ? t('admin.joined', invitee) : invited)}
     >

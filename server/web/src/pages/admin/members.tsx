@@ -108,7 +108,7 @@ type Props = CloseProps & {
   title: string
   label: string
   find: Finder
-  add: (chosen: string, role: string) => Promise<Result<null>>
+  add: (chosen: string, role: string) => Promise<Result<unknown>>
   onSaved: () => void
 }
 

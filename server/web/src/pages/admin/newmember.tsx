@@ -10,7 +10,7 @@ import { TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { SearchPicker } from '../../ui/picker'
-import { FormDialog } from '../../ui/saving'
+import { FormDialog, showWarnings } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 import { PersonFields } from '../profile/profileform'
 import { RoleField, type CloseProps } from './cells'
@@ -30,7 +30,7 @@ export function NewMember({ orgId, ...dialog }: CloseProps & { orgId: number; on
     return created
   }
   const add = (): Promise<Result<unknown>> | Result<unknown> =>
-    chosen ? addMember(orgId, chosen.value, role) : nothingSelected(t('admin.user'))
+    chosen ? addMember(orgId, chosen.value, role).then(showWarnings) : nothingSelected(t('admin.user'))
   return (
     <FormDialog
       {...dialog}

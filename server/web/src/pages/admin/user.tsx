@@ -23,7 +23,7 @@ import { TextField } from '../../ui/field'
 import { FormCard } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
-import { reportResult } from '../../ui/saving'
+import { reportResult, showWarnings } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData, type Data } from '../../ui/usedata'
 import type { SubpageParams } from '../area'
@@ -176,7 +176,7 @@ function Memberships({
           title={t('admin.join')}
           label={t('datasources.organization')}
           find={findOrganisations}
-          add={(orgId, role) => addMember(Number(orgId), login, role)}
+          add={(orgId, role) => addMember(Number(orgId), login, role).then(showWarnings)}
           onSaved={memberships.again}
           onClose={close}
         />

@@ -16,9 +16,23 @@ const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').repla
 export const matcherText = (matcher: Matcher): string =>
   `${/[=!~,\s{}"]/.test(matcher.name) ? quote(matcher.name) : matcher.name}${operatorOf(matcher)}${quote(matcher.value)}`
 
-/** Parses a matcher from a notification link: `name=value`, with the value taken literally. */
+/** The `matcher` parameter of a silence link: `name=value`, or both in quotes if that would be read differently. */
+export const linkMatcherText = (name: string, value: string): string =>
+  /[=!~"]/.test(name) || value.startsWith('~') ? `${quote(name)}=${quote(value)}` : `${name}=${value}`
+
+/** The matchers of a link in our form or in Alertmanager's. Do not use them if one is `unreadable`: the rest would match more. */
+export function linkedMatchers(query: URLSearchParams): { matchers: Matcher[]; unreadable: string | undefined } {
+  const parts = [
+    ...query.getAll('matcher').map((text) => ({ text, read: parseMatcher(text) })),
+    ...query.getAll('filter').map((text) => ({ text, read: parseMatchers(text) })),
+  ]
+  return { matchers: parts.flatMap(({ read }) => read ?? []), unreadable: parts.find(({ read }) => !read)?.text }
+}
+
+/** Parses a `matcher` parameter. Its value is taken literally unless the name is in quotes. */
 export function parseMatcher(text: string): Matcher | undefined {
-  const [, name, operator, value] = /^\s*([^=!~\s]+)\s*(=~|!~|!=|=)(.*)$/s.exec(text) ?? []
+  if (text.startsWith('"')) return parseMatchers(text)?.find((_one, _index, all) => all.length === 1)
+  const [, name, operator, value] = /^\s*([^=!~\s][^=!~]*?)\s*(=~|!~|!=|=)(.*)$/s.exec(text) ?? []
   return name && operator ? withOperator({ name, value: value ?? '', isRegex: false, isEqual: true }, operator) : undefined
 }
 

@@ -75,7 +75,7 @@ export function notificationColumns(nkey: string | undefined): Column<LoggedNoti
       title: t('alerting.note'),
       hide: 'narrow',
       cell: (notification) => (
-        <span class="soft alert-note clip" title={notification.error}>
+        <span class="soft alert-note alert-why">
           {notification.error || (notification.finishedAt ? lengthText(notification.finishedAt - notification.decidedAt) : '')}
         </span>
       ),

@@ -22,6 +22,7 @@ import type { SubpageProps } from './subpageprops'
 import { Filter, Labels, Timestamp, MasterDetail, NoMatches, ListPlaceholder, useList } from './parts'
 import { deliveryTotals, reloadDeliveryTotals } from './undelivered'
 import { notificationResult } from './statelabels'
+import { withLocalTimes } from './localtimes'
 import sendIcon from 'icon:send'
 
 const POLL_INTERVAL_MS = 5000
@@ -197,7 +198,11 @@ function NotNotified(): JSX.Element | null {
               </>
             ),
           },
-          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{row.sentence || row.reason}</span> },
+          {
+            id: 'why',
+            title: t('alerting.whyNot'),
+            cell: (row) => <span class="alert-why">{withLocalTimes(row.sentence) || row.reason}</span>,
+          },
           {
             id: 'next',
             title: t('alerting.nextLook'),

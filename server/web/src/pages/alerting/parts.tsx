@@ -182,8 +182,8 @@ type FilterState<Choice> = {
   clear: () => void
 }
 
-export function useFilter<Choice>(all: Choice): FilterState<Choice> {
-  const [text, onText] = useState('')
+export function useFilter<Choice>(all: Choice, initialText = ''): FilterState<Choice> {
+  const [text, onText] = useState(initialText)
   const [choice, onChoice] = useState(all)
   const clear = (): void => {
     onText('')

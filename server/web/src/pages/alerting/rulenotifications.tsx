@@ -12,6 +12,7 @@ import { RULE_LABELS } from './labelsets'
 import { usePolled } from './loading'
 import { AlertName, RequestState, Labels, Timestamp, ShowMore } from './parts'
 import { instanceState } from './statelabels'
+import { withLocalTimes } from './localtimes'
 
 const POLL_INTERVAL_MS = 5000
 
@@ -60,7 +61,8 @@ export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
                   <p key={index}>
                     <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.notified') : t('alerting.notNotified')}</span>{' '}
                     <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
-                    <span class="soft">{one.sentence}</span> {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
+                    <span class="soft">{withLocalTimes(one.sentence)}</span>{' '}
+                    {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
                   </p>
                 ))}
               </li>

@@ -12,11 +12,14 @@ import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { useLive } from '../../ui/uselive'
 import { useAlertmanager } from './alertmanagers'
-import { SecondsField } from './forms/fields'
+import { ParsedField, SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
 import { FormDialog, validationFailure } from '../../ui/saving'
 import { isRuleMatcher, matchesEverything, matcherOf, matcherText, namedMatchers } from './matchers'
 import { Labels } from './parts'
+import { place } from '../../app/router'
+import { resolveTime } from '../../dashboards/time/timetext'
+import { dateText, isoTimeText, zoneName } from '../../dashboards/time/zone'
 
 const HOUR = 3_600_000
 const DURATIONS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR)
@@ -33,11 +36,11 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
   const ofRule = alertmanager ? undefined : start.find(isRuleMatcher)
   const [matchers, setMatchers] = useState(start.length > 0 ? start.filter((one) => one !== ofRule) : [matcherOf([])])
   const [length, setLength] = useState(silence ? UNCHANGED : String(DEFAULT_DURATION_MS))
-  const [comment, setComment] = useState(silence?.comment ?? '')
+  const [comment, setComment] = useState(silence?.comment ?? place.value.query.get('comment') ?? '')
   const [seconds, setSeconds] = useState(DEFAULT_DURATION_MS / 1000)
   // Keep the order of the matchers, or the server would replace the silence with a new one.
   const named = ofRule ? namedMatchers(matchers).toSpliced(start.indexOf(ofRule), 0, ofRule) : namedMatchers(matchers)
-  const begin = silence && Date.parse(silence.startsAt) > Date.now() ? Date.parse(silence.startsAt) : Date.now()
+  const { begin, startsAt, startField } = useStart(silence)
   const end =
     silence && length === UNCHANGED
       ? Date.parse(silence.endsAt)
@@ -49,7 +52,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     const draft = {
       ...(silence ? { id: silence.id } : {}),
       matchers: named,
-      startsAt: silence ? silence.startsAt : new Date(begin).toISOString(),
+      startsAt,
       endsAt: new Date(end).toISOString(),
       createdBy: silence?.createdBy || user.value?.login || '',
       comment: comment.trim(),
@@ -72,8 +75,10 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
       }}
     >
       {ofRule && <SilencedRule uid={ofRule.value} />}
+      <TextField label={t('alerting.comment')} value={comment} onValue={setComment} help={t('alerting.commentHelp')} maxLength={1000} />
       <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />
       <AffectedAlerts matchers={named} />
+      {startField}
       <SelectField
         label={t('alerting.howLong')}
         value={length}
@@ -82,9 +87,32 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
         options={silence ? [{ value: UNCHANGED, text: t('alerting.asItIs') }, ...lengths] : lengths}
       />
       {length === OTHER && <SecondsField label={t('alerting.length')} value={seconds} onValue={setSeconds} />}
-      <TextField label={t('alerting.comment')} value={comment} onValue={setComment} help={t('alerting.commentHelp')} maxLength={1000} />
     </FormDialog>
   )
+}
+
+/** The duration counts from `begin`. A silence that has started keeps its start. */
+function useStart(silence: Silence | undefined): { begin: number; startsAt: string; startField: JSX.Element | false } {
+  const [zone, stored] = [zoneName(timeZone.value), silence ? Date.parse(silence.startsAt) : 0]
+  const [chosen, setChosen] = useState(stored)
+  const begin = Math.max(chosen, Date.now())
+  const parse = (text: string): number | undefined => {
+    if (!text.trim()) return 0
+    const at = resolveTime(text.trim(), { now: Date.now(), zone }) ?? 0
+    return at > Date.now() - 60_000 ? at : undefined
+  }
+  const startField = (!silence || stored > Date.now()) && (
+    <ParsedField
+      label={t('alerting.silenceStart', zone)}
+      placeholder={t('alerting.silenceStartHint', `${dateText(Date.now(), zone)} 22:00`)}
+      value={chosen}
+      onValue={setChosen}
+      show={(at) => (at ? isoTimeText(at, zone, 'minute') : '')}
+      parse={parse}
+      expected={t('alerting.silenceStartExpected')}
+    />
+  )
+  return { begin, startField, startsAt: silence && chosen === stored ? silence.startsAt : new Date(begin).toISOString() }
 }
 
 function SilencedRule({ uid }: { uid: string }): JSX.Element {

@@ -17,11 +17,12 @@ import { reportResult } from '../../ui/saving'
 import { AlertmanagerScope, useAlertmanager } from './alertmanagers'
 import { ruleUrl } from './urls'
 import { usePolled } from './loading'
-import { isRuleMatcher, matcherText, parseMatcher } from './matchers'
+import { isRuleMatcher, linkedMatchers, matcherText } from './matchers'
 import type { SubpageProps } from './subpageprops'
 import { Chips, Timestamp, ListPlaceholder, ShowMore, useList } from './parts'
 import { SilenceForm } from './silenceform'
 import { silenceState } from './statelabels'
+import { UnreadableLink } from './unreadablelink'
 import plus from 'icon:plus'
 import silenceIcon from 'icon:bell-off'
 
@@ -52,7 +53,7 @@ function SilenceList({ onReady }: SubpageProps): JSX.Element {
     setChanged(undefined)
     if (isNew) navigate(listPath)
   }
-  const linked = place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])
+  const { matchers: linked, unreadable } = linkedMatchers(place.value.query)
   const mayCreate = maySilence(alertmanager) || (!alertmanager && may('alert.rules:write') && linked.some(isRuleMatcher))
   const ids = place.value.query.getAll('id')
   const sorted = silences.value?.filter((one) => ids.length === 0 || ids.includes(one.id)).toSorted(byStateAndEnd)
@@ -88,7 +89,7 @@ function SilenceList({ onReady }: SubpageProps): JSX.Element {
           )}
         </section>
       )}
-      {((isNew && mayCreate) || changed) && (
+      {((isNew && mayCreate && unreadable === undefined) || changed) && (
         <SilenceForm
           key={changed?.id ?? 'new'}
           silence={changed}
@@ -103,6 +104,7 @@ function SilenceList({ onReady }: SubpageProps): JSX.Element {
 
 const LinkNotices = ({ listPath, isDenied, isFiltered }: { listPath: string; isDenied: boolean; isFiltered: boolean }): JSX.Element => (
   <>
+    <UnreadableLink />
     {isDenied && (
       <Banner state="warning" word={t('alerting.notPermittedWord')}>
         {t('alerting.silenceDenied')}

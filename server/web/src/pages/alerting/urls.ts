@@ -3,6 +3,7 @@ import type { LabelSet } from '../../api/alertcalls'
 import { withQuery } from '../../api/client'
 import { url } from '../../app/router'
 import { hasRule, RULE_UID_LABEL, shownLabels } from './labelsets'
+import { linkMatcherText } from './matchers'
 
 export const ruleUrl = (uid: string): string => url(`alerting/grafana/${encodeURIComponent(uid)}/view`)
 export const notificationUrl = (message: string): string => url(withQuery('alerting/deliveries', { message }))
@@ -23,5 +24,7 @@ export function panelUrl(dashboardUid: string, panelId: string | undefined, vari
 /** With a rule uid, the silence covers only that rule's alerts and uses the permissions of the rule's folder. */
 export function silenceUrl(ruleUid: string, labels: LabelSet = {}, alertmanager?: string): string {
   const pairs = hasRule({ ruleUid }) ? [[RULE_UID_LABEL, ruleUid], ...shownLabels(labels)] : shownLabels(labels)
-  return url(withQuery('alerting/silence/new', { alertmanager, matcher: pairs.map((pair) => pair.join('=')) }))
+  return url(
+    withQuery('alerting/silence/new', { alertmanager, matcher: pairs.map(([name = '', value = '']) => linkMatcherText(name, value)) }),
+  )
 }

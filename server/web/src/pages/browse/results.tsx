@@ -13,6 +13,9 @@ import { Table, type Column } from '../../ui/table'
 import { Star } from '../star'
 import { Tags } from '../tags'
 import { addressOf, LIMIT, type Filter, type Listing, type Row } from './listing'
+import { ok } from '../../api/result'
+import { search } from '../../api/search'
+import { useData } from '../../ui/usedata'
 import folderIcon from 'icon:folder'
 import searchIcon from 'icon:search'
 
@@ -57,6 +60,8 @@ export function Results({ listing, loading, filter, selected, onSelected }: Resu
 }
 
 function Nothing({ searching, folder }: { searching: boolean; folder: boolean }): JSX.Element {
+  const below = useData(`below ${searching || folder}`, async (signal) => (searching || folder ? ok([]) : search({ limit: 1 }, signal))).value
+  if (below?.length) return <Blank state="unknown" icon={folderIcon} title={t('browse.noneAtTop')}>{t('browse.noneAtTopDo')}</Blank>
   if (searching) {
     return <Blank state="unknown" icon={searchIcon} title={t('browse.noneFound')} acts={<Button label={t('browse.clearFilter')} onClick={() => navigate(place.peek().path)} />}>{t('browse.noneFoundDo')}</Blank>
   }

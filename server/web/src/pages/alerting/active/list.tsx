@@ -31,6 +31,7 @@ import { measuredText, ruleState } from '../statelabels'
 import { AcknowledgeForm } from './acknowledge'
 import { AlertActions, isInhibited, isSilenced, SuppressionBadges } from './badges'
 import { FiringGroups, loadFiring } from './groups'
+import { linkedMatchers, tripleOf } from '../matchers'
 import bellIcon from 'icon:bell'
 
 const POLL_INTERVAL_MS = 5000
@@ -55,6 +56,12 @@ const textsOf = ({ labels, annotations, receivers }: ActiveAlert): string[] => [
   ...receivers.map((one) => one.name),
 ]
 
+/** The search text for a link that was built for Alertmanager. Other operators than = stay in it, so that they are not lost unseen. */
+function linkedSearch(query: URLSearchParams): string {
+  const { matchers, unreadable } = linkedMatchers(query)
+  return [query.get('receiver'), unreadable, ...matchers.map((one) => tripleOf(one).join(''))].filter(Boolean).join(' ')
+}
+
 /** Sorts unsuppressed alerts first, then newest first. */
 const byUrgency = (a: ActiveAlert, b: ActiveAlert): number =>
   Number(isUnsuppressed(b)) - Number(isUnsuppressed(a)) ||
@@ -71,7 +78,7 @@ export const ActiveAlerts = ({ onReady }: SubpageProps): JSX.Element => (
 function AlertList({ onReady }: SubpageProps): JSX.Element {
   const alertmanager = useAlertmanager()
   const list = useList((signal) => loadFiring(signal, alertmanager), POLL_INTERVAL_MS, onReady)
-  const [routing, filter] = [useRouting(), useFilter<Kind>('all')]
+  const [routing, filter] = [useRouting(), useFilter<Kind>('all', linkedSearch(place.value.query))]
   const [acknowledging, setAcknowledging] = useState<ActiveAlert>()
   if (!list.value || (alertmanager && list.error && list.value.alerts.length === 0)) return <ListPlaceholder list={list} />
   const { alerts, groups } = list.value

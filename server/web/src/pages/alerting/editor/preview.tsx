@@ -33,6 +33,7 @@ function routeRequests(rule: Rule, instances: Preview['instances']): RouteReques
   const alerts = (instances.length > 0 ? instances.slice(0, MAX_ROUTED) : [rule]).map(({ labels }) => ({
     labels: { alertname: rule.alert_name ?? rule.title, ...labels },
     ruleUid: rule.uid,
+    notification_settings: rule.notification_settings,
     folderUid: hasFolderLabel ? rule.folderUID : '', // the server adds the folder label, which may be a path
   }))
   const own = ownRoutes(rule).map((route) => ({ labels: {}, ...alerts[0], notification_settings: route }))

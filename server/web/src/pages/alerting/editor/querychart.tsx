@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import type { TimeSeriesBody } from '../../../../generated/api'
 import type { Condition, Evaluator, Rule, Step } from '../../../api/alertrules'
-import { runQuery } from '../../../api/queries'
+import { runQuery, type Frame } from '../../../api/queries'
 import { ok, type Result } from '../../../api/result'
 import { timeZone } from '../../../app/session'
 import { createEnvironment } from '../../../dashboards/environment'
@@ -14,7 +14,7 @@ import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import { graphOf } from '../../../queries/frameviews'
 import { useDebouncedRequest } from '../../../ui/typing'
-import { RequestState } from '../parts'
+import { RequestState, Rows, ShowMore } from '../parts'
 import { conditionsOn, isInstant, isQueryEmpty, thresholdsOf, withInstant } from './steps'
 import chartIcon from 'icon:chart-line'
 import '../../../panels/panels.css'
@@ -23,7 +23,25 @@ const MIN_SECONDS = 3600
 const POINTS = 300
 const noop = (): void => {}
 
-async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<TimeSeriesBody | null>> {
+type Shown = { graph: TimeSeriesBody | undefined; table: Frame | undefined }
+
+/** For a result without times, such as that of an SQL table query. */
+function QueryRows({ frame: { schema, data } }: { frame: Frame }): JSX.Element {
+  const columns = schema.fields.map(({ name }, column) => ({
+    id: String(column),
+    title: name,
+    cell: (row: number) => String(data.values[column]?.[row] ?? ''),
+  }))
+  return (
+    <div class="scroll-x">
+      <ShowMore of={[...(data.values[0] ?? []).keys()]}>
+        {(rows) => <Rows label={t('alerting.result')} rows={rows} columns={columns} none="" />}
+      </ShowMore>
+    </div>
+  )
+}
+
+async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Shown | null>> {
   const to = Date.now()
   const rangeSeconds = step.relativeTimeRange?.from ?? 0
   const from = to - 1000 * (isInstant(step) || rangeSeconds === 0 ? Math.max(MIN_SECONDS, rangeSeconds) : rangeSeconds)
@@ -36,7 +54,9 @@ async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Tim
     intervalMs: Math.max(Number(step.model['intervalMs']) || 0, Math.ceil((to - from) / POINTS / 1000) * 1000),
   }
   const response = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
-  return response.ok ? ok(graphOf(response.value, { from, to }) ?? null) : response
+  return response.ok
+    ? ok({ graph: graphOf(response.value, { from, to }), table: response.value.find((frame) => frame.data.values[0]?.length) })
+    : response
 }
 
 /** Extends the axis to include the thresholds, however far they are from the values. */
@@ -61,7 +81,7 @@ export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Elem
   const none = useSignal([])
   const environment = useMemo(() => createEnvironment(timeZone, none, { select: noop, zoomIn: noop, zoomOut: noop }), [])
   const conditions = conditionsOn(rule, step.refId)
-  const body = useMemo(() => graph.value && withThresholds(graph.value, conditions), [graph.value, JSON.stringify(conditions)])
+  const body = useMemo(() => graph.value?.graph && withThresholds(graph.value.graph, conditions), [graph.value, JSON.stringify(conditions)])
   return (
     <PanelContext.Provider value={environment}>
       <div class="alert-chart">
@@ -69,6 +89,8 @@ export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Elem
           {() =>
             body ? (
               <TimeSeriesPanel body={body} title={t('alerting.queryNamed', step.refId)} panelKey={step.refId} />
+            ) : graph.value?.table ? (
+              <QueryRows frame={graph.value.table} />
             ) : (
               <Blank
                 state="unknown"

@@ -22,6 +22,7 @@ import { AnnotationFields } from './annotationfields'
 import { AdvancedSteps, SimpleSteps } from './stepfields'
 import { fitsSimpleForm, ownRoutes, withRecording } from './steps'
 import type { SectionProps } from './sectionprops'
+import { TreeField } from '../routing/treefield'
 
 type Folders = ReturnType<typeof useFolders>
 
@@ -60,7 +61,7 @@ export function Sections({
       </Section>
       <Section title={t('alerting.health')}>
         <GroupFields {...props} value={draft} onValue={onValue} />
-        {mode.isAdvanced && <EvaluationFields {...props} />}
+        {mode.isAdvanced ? <EvaluationFields {...props} /> : !rule.record && <NoDataField {...props} />}
       </Section>
       {!rule.record && (
         <>
@@ -218,6 +219,15 @@ function GroupFields({ rule, change, showErrors, value: draft, onValue }: Sectio
 
 const FAILURE_STATES = { Alerting: msg('alerting.firing'), OK: msg('alerting.normal'), KeepLast: msg('alerting.keepLast') }
 
+const NoDataField = ({ rule, change }: Pick<SectionProps, 'rule' | 'change'>): JSX.Element => (
+  <PickField
+    label={t('alerting.onNoData')}
+    value={rule.noDataState}
+    onValue={(noDataState) => change({ noDataState })}
+    options={labelledChoices({ NoData: msg('alerting.noData'), ...FAILURE_STATES })}
+  />
+)
+
 const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
   <>
     {!rule.record && (
@@ -236,12 +246,7 @@ const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
           />
         </div>
         <div class="alert-fields">
-          <PickField
-            label={t('alerting.onNoData')}
-            value={rule.noDataState}
-            onValue={(noDataState) => change({ noDataState })}
-            options={labelledChoices({ NoData: msg('alerting.noData'), ...FAILURE_STATES })}
-          />
+          <NoDataField rule={rule} change={change} />
           <PickField
             label={t('alerting.onError')}
             value={rule.execErrState}
@@ -283,10 +288,17 @@ function ReceiverFields({ rule, change, isAdvanced }: SectionProps): JSX.Element
       <PickField
         label={t('alerting.contactPoint')}
         value={own?.receiver ?? ''}
-        onValue={(receiver) => change({ notification_settings: receiver ? { ...own, receiver } : undefined })}
+        onValue={(receiver) => change({ notification_settings: receiver ? { ...own, policy: undefined, receiver } : undefined })}
         options={withEmptyOption(t('alerting.byPolicies'), contactPointChoices(routing))}
       />
-      {own && isAdvanced && (
+      {!own?.receiver && (
+        <TreeField
+          root={routing?.route}
+          value={own?.policy ?? ''}
+          onValue={(policy) => change({ notification_settings: policy ? { policy } : undefined })}
+        />
+      )}
+      {own?.receiver && isAdvanced && (
         <GroupingFields
           value={own}
           onValue={(next) => change({ notification_settings: next })}

@@ -171,7 +171,9 @@ export function conditionsOn(rule: Rule, refId: string): Condition[] {
 
 /** A rule migrated from a legacy panel alert has one route per notification channel. */
 export const ownRoutes = (rule: Rule): NonNullable<Rule['notification_routes']> =>
-  [rule.notification_settings ?? [], rule.notification_routes ?? []].flat()
+  [rule.notification_settings ?? [], rule.notification_routes ?? []]
+    .flat()
+    .filter((one): one is typeof one & { receiver: string } => one.receiver !== undefined)
 
 /** A resample expression has its own time range, which is kept equal to that of its input query. */
 export function withResampledRanges(steps: Step[]): Step[] {

@@ -1,13 +1,16 @@
 // Repeatable groups of fields.
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { LabelSet } from '../../../api/alertcalls'
-import type { Matcher } from '../../../api/alerting'
+import { listFiring, type Matcher } from '../../../api/alerting'
 import { Button } from '../../../ui/button'
 import { SelectField, TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { matcherOf, operatorOf, OPERATORS, withOperator } from '../matchers'
 import { TextAreaField, plainChoices, type ValueProps } from './fields'
+import { useData } from '../../../ui/usedata'
+import { useAlertmanager } from '../alertmanagers'
+import { shownLabels } from '../labelsets'
 import plusIcon from 'icon:plus'
 import xIcon from 'icon:x'
 
@@ -57,16 +60,33 @@ export function Repeated<T>({ value, onValue, legend, add, drop, initial, boxed,
 
 const VERBATIM = { autocomplete: 'off', spellcheck: false }
 
+const MAX_SUGGESTIONS = 500
+
+const Suggestions = ({ id, of }: { id: string; of: string[] }): JSX.Element => (
+  <datalist id={id}>
+    {[...new Set(of)].slice(0, MAX_SUGGESTIONS).map((one) => (
+      <option key={one} value={one} />
+    ))}
+  </datalist>
+)
+
+/** Suggests the labels and values of the firing alerts. */
 export function MatcherFields(props: ValueProps<Matcher[]> & { legend: string }): JSX.Element {
+  const [id, alertmanager] = [useId(), useAlertmanager()]
+  const firing = useData(`firing ${alertmanager}`, (signal) => listFiring(signal, [], alertmanager)).value
+  const labels = useMemo(() => firing?.flatMap((alert) => shownLabels(alert.labels)) ?? [], [firing])
   return (
     <Repeated {...props} add={t('alerting.addMatcher')} drop={t('alerting.removeMatcher')} initial={matcherOf([])}>
-      {(matcher, change) => (
+      {(matcher, change, index) => (
         <>
+          {index === 0 && <Suggestions id={id} of={labels.map(([name]) => name)} />}
+          <Suggestions id={`${id}-${index}`} of={labels.flatMap(([name, value]) => (name === matcher.name ? value : []))} />
           <TextField
             label={t('alerting.label')}
             value={matcher.name}
             onValue={(name) => change({ ...matcher, name })}
             placeholder="alertname"
+            list={id}
             error={matcher.value && !matcher.name.trim() ? t('alerting.nameMissing') : undefined}
             {...VERBATIM}
           />
@@ -78,7 +98,13 @@ export function MatcherFields(props: ValueProps<Matcher[]> & { legend: string })
               options={plainChoices([...OPERATORS])}
             />
           </div>
-          <TextField label={t('alerting.value')} value={matcher.value} onValue={(value) => change({ ...matcher, value })} {...VERBATIM} />
+          <TextField
+            label={t('alerting.value')}
+            list={`${id}-${index}`}
+            value={matcher.value}
+            onValue={(value) => change({ ...matcher, value })}
+            {...VERBATIM}
+          />
         </>
       )}
     </Repeated>

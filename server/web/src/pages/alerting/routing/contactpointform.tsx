@@ -5,7 +5,7 @@ import { unknown } from '../../../api/decode'
 import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
-import { t } from '../../../ui/i18n'
+import { msg, t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
 import { withEmptyOption } from '../forms/choices'
 import { TextAreaField, DurationField, JsonField, PickField, plainChoices, type ValueProps } from '../forms/fields'
@@ -14,19 +14,21 @@ import { FormDialog } from '../../../ui/saving'
 import { nameError } from './configedit'
 import { settingAt, withSettingAt } from './settingpaths'
 import { TestButton } from './testbutton'
+import { Menu } from '../../../ui/menu'
 
 export const NEW_INTEGRATION: Integration = { type: 'email', settings: {} }
 
 type Props = {
   first: ContactPoint
   names: string[]
+  calls: string[] // of the stored templates
   notifiers: Notifier[]
   save: (contactPoint: ContactPoint) => Promise<Result<unknown>>
   onClose: () => void
 }
 
 /** Edits a contact point and its integrations. The server defines the settings of each integration type. */
-export function ContactPointForm({ first, names, notifiers, save, onClose }: Props): JSX.Element {
+export function ContactPointForm({ first, names, calls, notifiers, save, onClose }: Props): JSX.Element {
   const [name, setName] = useState(first.name)
   const [integrations, setIntegrations] = useState(first.grafana_managed_receiver_configs)
   const types = notifiers
@@ -36,7 +38,9 @@ export function ContactPointForm({ first, names, notifiers, save, onClose }: Pro
   return (
     <FormDialog
       title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newPoint')}
-      save={() => save({ ...first, name: name.trim(), grafana_managed_receiver_configs: integrations })}
+      save={() =>
+        save({ ...first, name: name.trim(), grafana_managed_receiver_configs: integrations.map((one) => ({ ...one, edited: true })) })
+      }
       onSaved={() => toast(t('alerting.saved'))}
       onClose={onClose}
     >
@@ -62,6 +66,7 @@ export function ContactPointForm({ first, names, notifiers, save, onClose }: Pro
             <PickField label={t('alerting.type')} value={one.type} onValue={(type) => change({ type, settings: {} })} options={types} />
             <SettingFields
               key={one.type}
+              calls={calls}
               value={one}
               onValue={change}
               notifier={notifiers.find(({ type }) => type === one.type)}
@@ -81,6 +86,27 @@ const DELIVERY_SETTINGS = new Set(['delivery', 'fallbackAfter', 'fallbackTo'])
 /** How many settings to show for a type that has no required settings because it can be configured in several ways. */
 const INITIALLY_SHOWN = 3
 
+/** By the prefix of the settings' names. The first match counts. */
+const SECTIONS = {
+  'http_config.oauth2': msg('alerting.oauthSettings'),
+  http_config: msg('alerting.proxySettings'),
+  tlsConfig: msg('alerting.tlsSettings'),
+  hmacConfig: msg('alerting.signatureSettings'),
+  '': msg('alerting.moreSettings'),
+}
+
+function TemplateMenu({ calls, onCall }: { calls: string[]; onCall: (call: string) => void }): JSX.Element {
+  const label = t('alerting.useTemplate')
+  return (
+    <Menu
+      align="start"
+      label={label}
+      items={calls.map((call) => ({ label: call, run: () => onCall(call) }))}
+      trigger={(button) => <Button {...button} small kind="ghost" label={label} />}
+    />
+  )
+}
+
 const withSetting = (integration: Integration, name: string, setting: unknown): Integration => ({
   ...integration,
   settings: withSettingAt(integration.settings, name, setting === '' ? undefined : setting),
@@ -91,31 +117,45 @@ function SettingFields({
   onValue,
   notifier,
   others,
-}: ValueProps<Integration> & { notifier: Notifier | undefined; others: string[] }): JSX.Element {
+  calls = [],
+}: ValueProps<Integration> & { notifier: Notifier | undefined; others: string[]; calls?: string[] }): JSX.Element {
   const own = (notifier?.options ?? []).filter(
     ({ propertyName, showWhen }) =>
       !DELIVERY_SETTINGS.has(propertyName) && (!showWhen?.field || value.settings[showWhen.field] === showWhen.is),
   )
-  const main = own.some((one) => one.required) ? own.filter((one) => one.required) : own.slice(0, INITIALLY_SHOWN)
+  const main = own.slice(0, own.findLastIndex((one) => one.required) + 1 || INITIALLY_SHOWN)
+  const sections = Object.entries(SECTIONS)
+  const sectionOf = ({ propertyName }: NotifierOption) => sections.find(([prefix]) => propertyName.startsWith(prefix))?.[1]
   const field = (option: NotifierOption): JSX.Element =>
     option.secure ? (
       <SecretField key={option.propertyName} option={option} value={value} onValue={onValue} />
     ) : (
-      <OptionField
-        key={option.propertyName}
-        option={option}
-        value={settingAt(value.settings, option.propertyName)}
-        onValue={(next) => onValue(withSetting(value, option.propertyName, next))}
-      />
+      <div key={option.propertyName}>
+        <OptionField
+          option={option}
+          value={settingAt(value.settings, option.propertyName)}
+          onValue={(next) => onValue(withSetting(value, option.propertyName, next))}
+        />
+        {calls.length > 0 && option.placeholder.startsWith('{{ template') && (
+          <TemplateMenu calls={calls} onCall={(call) => onValue(withSetting(value, option.propertyName, call))} />
+        )}
+      </div>
     )
 
   return (
     <>
       {main.map(field)}
-      <details class="alert-more">
-        <summary>{t('alerting.moreSettings')}</summary>
-        <div class="stack">{own.filter((one) => !main.includes(one)).map(field)}</div>
-      </details>
+      {sections.toReversed().map(([prefix, title]) => {
+        const options = own.slice(main.length).filter((one) => sectionOf(one) === title)
+        return (
+          options.length > 0 && (
+            <details key={prefix} class="alert-more">
+              <summary>{t(title)}</summary>
+              <div class="stack">{options.map(field)}</div>
+            </details>
+          )
+        )
+      })}
       <details class="alert-more">
         <summary>{t('alerting.deliveryAndFallback')}</summary>
         <DeliveryFields value={value} onValue={onValue} notifier={notifier} others={others} />

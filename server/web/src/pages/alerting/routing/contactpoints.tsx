@@ -29,6 +29,8 @@ import { NEW_INTEGRATION, ContactPointForm } from './contactpointform'
 import type { ConfigProps } from './configprops'
 import { allPolicies, mapPolicies } from './policypaths'
 import { TestButton } from './testbutton'
+import { ExportMenu } from '../exportmenu'
+import { templateCalls } from './templatecalls'
 import plusIcon from 'icon:plus'
 
 const POLL_INTERVAL_MS = 10_000
@@ -72,6 +74,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
         <div class="grow">
           <Filter label={t('alerting.searchPoints')} text={text} onText={setText} choices={[]} choice="" onChoice={() => {}} />
         </div>
+        <ExportMenu of="contactPoints" />
         {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={create} />}
       </div>
       {found.length === 0 && <NoMatches title={t('alerting.noPointFits')} onClear={() => setText('')} />}
@@ -103,6 +106,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
       {edited && (
         <ContactPointForm
           first={edited}
+          calls={Object.entries(config.value?.template_files ?? {}).flatMap(([name, content]) => templateCalls(name, content))}
           names={routing.receivers.map((one) => one.name)}
           notifiers={notifiers}
           save={(next) => editConfig(config, contactPointEdit(edited.name, next))}

@@ -1,6 +1,6 @@
 // Grouping and timing options of a policy, or of a rule that selects its own contact point.
 import type { JSX } from 'preact'
-import type { Routing, RouteMatch, MuteTiming } from '../../../api/alertrouting'
+import type { Routing, Policy, RouteMatch, MuteTiming } from '../../../api/alertrouting'
 import type { Grouping } from '../../../api/alertrules'
 import { Check } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
@@ -9,6 +9,7 @@ import { durationOf } from '../forms/durations'
 import { DurationField, ListField, type ValueProps } from '../forms/fields'
 import { shownLabels } from '../labelsets'
 import { isPlaceholder, PlaceholderWarning } from './placeholder'
+import { treeNameOf, treeNames } from './policypaths'
 import arrowRightIcon from 'icon:arrow-right'
 
 export function GroupingFields<T extends Grouping>({
@@ -92,8 +93,14 @@ export function GroupingFacts({ of }: { of: Grouping }): JSX.Element | null {
   )
 }
 
-export const policyName = (path: number[]): string =>
-  path.length === 0 ? t('alerting.rootPolicy') : t('alerting.policyNumbered', path.map((index) => index + 1).join('.'))
+/** Policies are numbered within their own tree. */
+export function policyName([first, ...rest]: number[], root: Policy | undefined): string {
+  if (first === undefined) return t('alerting.rootPolicy')
+  const tree = treeNameOf(root?.routes?.[first])
+  const path = tree ? rest : [first - treeNames({ routes: root?.routes?.slice(0, first) }).length, ...rest]
+  if (tree && rest.length === 0) return t('alerting.treeNamed', tree)
+  return t('alerting.policyNumbered', (tree ? `${tree} ` : '') + path.map((index) => index + 1).join('.'))
+}
 
 /** The contact points that an alert is routed to, with the matching policies. */
 export const RouteMatches = ({ of, routing }: { of: RouteMatch[]; routing: Routing | undefined }): JSX.Element => (
@@ -101,7 +108,7 @@ export const RouteMatches = ({ of, routing }: { of: RouteMatch[]; routing: Routi
     {of.map((one, index) => (
       <li key={index}>
         <p class="row wrap">
-          <span class="soft">{one.own ? t('alerting.ownSettings') : policyName(one.path)}</span>
+          <span class="soft">{one.own ? t('alerting.ownSettings') : policyName(one.path, routing?.route)}</span>
           <Icon of={arrowRightIcon} class="i-s" />
           <b class="strong">{one.receiver}</b>
         </p>

@@ -28,7 +28,7 @@ function sideOf(rule: Inhibition, side: 'source' | 'target'): Matcher[] {
   ]
 }
 
-/** Inhibition rules have no name, so they are identified by their content. */
+/** Inhibition rules need no name, so they are identified by their content. */
 function inhibitionEdit(before: Inhibition, next: Inhibition | undefined): ConfigEdit {
   const placeIn = (config: Config): number =>
     config.alertmanager_config.inhibit_rules.findIndex((one) => JSON.stringify(one) === JSON.stringify(before))
@@ -61,6 +61,7 @@ export function Inhibitions({ config, routing }: ConfigProps): JSX.Element {
           actionsColumn<Inhibition>((one) => (
             <EntryActions
               name={sideOf(one, 'source').map(matcherText).join(', ')}
+              provenance={one.provenance}
               onEdit={() => setEdited(one)}
               onDelete={() => editConfig(config, inhibitionEdit(one, undefined))}
             />
@@ -78,9 +79,19 @@ function InhibitionForm({ config, first, onClose }: { config: Live<Config>; firs
   const [source, setSource] = useState(atLeastOne(sideOf(first, 'source')))
   const [target, setTarget] = useState(atLeastOne(sideOf(first, 'target')))
   const [equal, setEqual] = useState(first.equal)
-  const next = { source_matchers: namedMatchers(source).map(matcherText), target_matchers: namedMatchers(target).map(matcherText), equal }
+  const unreadable = [first.source_matchers, first.target_matchers].flat().find((text) => text && !parseMatchers(text))
+  const next = {
+    name: first.name,
+    source_matchers: namedMatchers(source).map(matcherText),
+    target_matchers: namedMatchers(target).map(matcherText),
+    equal,
+  }
   const save = async (): Promise<Result<unknown>> =>
-    next.source_matchers.length > 0 ? editConfig(config, inhibitionEdit(first, next)) : validationFailure(t('alerting.sourceMissing'))
+    unreadable
+      ? validationFailure(t('alerting.unreadableMatcher', unreadable))
+      : next.source_matchers.length > 0
+        ? editConfig(config, inhibitionEdit(first, next))
+        : validationFailure(t('alerting.sourceMissing'))
   return (
     <FormDialog title={t('alerting.inhibition')} save={save} onClose={onClose}>
       <MatcherFields legend={t('alerting.whileFiring')} value={source} onValue={setSource} />

@@ -6,38 +6,26 @@ import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { withEmptyOption } from '../forms/choices'
-import { commaSeparated, ListField, ParsedField, PickField, plainChoices, type ValueProps } from '../forms/fields'
+import { ListField, ParsedField, PickField, plainChoices, type ValueProps } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
-import { FormDialog } from '../../../ui/saving'
+import { FormDialog, validationFailure } from '../../../ui/saving'
 import { actionsColumn, Rows } from '../parts'
 import { editConfig, mayEditRouting, nameError, putAt, withRouting, type ConfigEdit } from './configedit'
 import { EntryActions } from './entryactions'
 import type { ConfigProps } from './configprops'
 import { allPolicies, mapPolicies } from './policypaths'
+import { parseTimes, splitAtMidnight, type Times } from './timeranges'
+import { timeZone } from '../../../app/session'
+import { zoneName } from '../../../dashboards/time/zone'
+import { ExportMenu } from '../exportmenu'
 import plusIcon from 'icon:plus'
-
-type Times = NonNullable<TimeInterval['times']>
 
 const timesText = (times: Times): string => times.map((one) => `${one.start_time}-${one.end_time}`).join(', ')
 const timeIntervalText = (one: TimeInterval): string =>
   [one.weekdays, one.days_of_month, one.months, one.years, timesText(one.times ?? []), one.location].flat().filter(Boolean).join(', ') ||
   t('alerting.always')
 
-/** A range that crosses midnight is stored as two ranges. */
-export function parseTimes(text: string): Times | undefined {
-  const times: Times = []
-  for (const part of commaSeparated(text)) {
-    const [from, to] =
-      /^(\d\d?:\d\d)\s*[-–]\s*(\d\d?:\d\d)$/
-        .exec(part)
-        ?.slice(1)
-        .map((time) => time.padStart(5, '0')) ?? []
-    if (!from || !to) return undefined
-    times.push({ start_time: from, end_time: to > from ? to : '24:00' })
-    if (to <= from && to !== '00:00') times.push({ start_time: '00:00', end_time: to })
-  }
-  return times
-}
+const newInterval = (): TimeInterval => (zoneName(timeZone.value) === 'UTC' ? {} : { location: zoneName(timeZone.value) })
 
 const muteTimingEdit = (name: string, next: MuteTiming | undefined): ConfigEdit => ({
   part: (config) => config.alertmanager_config.mute_time_intervals.find((one) => one.name === name),
@@ -67,7 +55,15 @@ export function MuteTimings({ config, routing }: ConfigProps): JSX.Element {
       title={t('alerting.timings')}
       aside={
         mayEditRouting() && (
-          <Button small icon={plusIcon} label={t('alerting.newTiming')} onClick={() => setEdited({ name: '', time_intervals: [{}] })} />
+          <span class="row wrap">
+            {routing.mute_time_intervals.length > 0 && <ExportMenu small of="muteTimings" />}
+            <Button
+              small
+              icon={plusIcon}
+              label={t('alerting.newTiming')}
+              onClick={() => setEdited({ name: '', time_intervals: [newInterval()] })}
+            />
+          </span>
         )
       }
     >
@@ -100,10 +96,15 @@ export function MuteTimings({ config, routing }: ConfigProps): JSX.Element {
 function MuteTimingForm({ config, routing, first, onClose }: ConfigProps & { first: MuteTiming; onClose: () => void }): JSX.Element {
   const [name, setName] = useState(first.name)
   const [intervals, setIntervals] = useState(timeIntervalsOf(first))
+  const split = splitAtMidnight(intervals)
   return (
     <FormDialog
       title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newTiming')}
-      save={() => editConfig(config, muteTimingEdit(first.name, { name: name.trim(), time_intervals: intervals }))}
+      save={() =>
+        split
+          ? editConfig(config, muteTimingEdit(first.name, { name: name.trim(), time_intervals: split }))
+          : validationFailure(t('alerting.midnightWithDates'))
+      }
       onClose={onClose}
     >
       <TextField
@@ -122,7 +123,7 @@ function MuteTimingForm({ config, routing, first, onClose }: ConfigProps & { fir
         legend={t('alerting.periods')}
         add={t('alerting.addPeriod')}
         drop={t('alerting.remove')}
-        initial={{}}
+        initial={newInterval()}
         value={intervals}
         onValue={setIntervals}
       >

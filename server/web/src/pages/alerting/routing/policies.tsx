@@ -6,27 +6,26 @@ import { ok, type ApiError } from '../../../api/result'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { Check } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { Menu, type MenuItem } from '../../../ui/menu'
 import { toast } from '../../../ui/toast'
-import { withEmptyOption, contactPointChoices } from '../forms/choices'
-import { PickField, SelectorField, type ValueProps } from '../forms/fields'
-import { MatcherFields } from '../forms/repeated'
-import { confirmDiscard, FormDialog, FormError, useSending } from '../../../ui/saving'
+import { SelectorField, type ValueProps } from '../forms/fields'
+import { confirmDiscard, FormError, useSending } from '../../../ui/saving'
 import { useDebouncedRequest, useDraft } from '../../../ui/typing'
-import { matcherOf, namedMatchers, tripleOf } from '../matchers'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
 import { BacktestButton } from '../backtest'
 import { editConfig, mayEditRouting, withRouting } from './configedit'
-import { GroupingFields, policyName, RouteMatches } from './grouping'
+import { policyName, RouteMatches } from './grouping'
 import { Inhibitions } from './inhibitions'
 import { useLeavingWarning } from './leavewarning'
-import { updatePolicyAt, inheritedSettings, movePolicyAt, ownSettingsText, policyAt } from './policypaths'
+import { updatePolicyAt, inheritedSettings, movePolicyAt, ownSettingsText, policyAt, TREE_LABEL, treeNameOf } from './policypaths'
 import { PolicyTree, type Branch } from './policytree'
 import { MuteTimings } from './mutetimings'
 import type { ConfigProps } from './configprops'
+import { ExportMenu } from '../exportmenu'
+import { PolicyForm } from './policyform'
+import { TreeField } from './treefield'
 import moreIcon from 'icon:ellipsis-vertical'
 
 /** Notification policies, mute timings and inhibition rules. */
@@ -39,9 +38,14 @@ export function Policies({ onReady }: SubpageProps): JSX.Element {
 function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
   const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
   const [labels, setLabels] = useState<Matcher[]>([])
+  const [tested, setTested] = useState('')
   const { busy, error, send } = useSending()
   const root = draft?.root ?? routing.route
-  const routeRequest = { labels: Object.fromEntries(labels.map((one) => [one.name, one.value])), ...(draft && { policies: root }) }
+  const routeRequest = {
+    labels: Object.fromEntries(labels.map((one) => [one.name, one.value])),
+    ...(draft && { policies: root }),
+    ...(tested && { notification_settings: { policy: tested } }),
+  }
   const routeMatches = useDebouncedRequest(routeRequest, async (request, signal) =>
     labels.length > 0 ? findRouteMatches(request, signal) : ok([]),
   )
@@ -64,28 +68,32 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
         toast(t('alerting.saved'))
       },
     )
-  const actions = (branch: Branch): JSX.Element => (
-    <PolicyActions branch={branch} routing={routing} value={root} onValue={(next) => setDraft({ root: next, base })} />
-  )
+  const edits = { routing: { ...routing, route: root }, value: root, onValue: (next: Policy) => setDraft({ root: next, base }) }
+  const actions = (branch: Branch): JSX.Element | false => {
+    const tree = treeNameOf(policyAt(root, branch.path.slice(0, 1)))
+    const provenance = tree ? config.value?.tree_provenances[tree] : root.provenance
+    return provenance ? !!treeNameOf(branch.policy) && <Provisioned by={provenance} /> : <PolicyActions branch={branch} {...edits} />
+  }
   return (
     <div class="stack">
       <div class="alert-columns">
-        <Card title={t('alerting.policies')} aside={<Provisioned by={root.provenance} />}>
+        <Card title={t('alerting.policies')} aside={<TreeActions {...edits} />}>
           <p class="alert-intro soft">{t('alerting.policiesAbout')}</p>
           <PolicyTree
             root={root}
             routing={routing}
             isUnsaved={isUnsaved}
             routeMatches={(!routeMatches.error && routeMatches.value) || []}
-            actions={mayEditRouting() && !root.provenance ? actions : undefined}
+            actions={mayEditRouting() ? actions : undefined}
           />
         </Card>
         <div class="stack">
           <Card title={t('alerting.whoTakes')}>
-            <div class="card-body">
+            <div class="card-body stack">
+              <TreeField root={root} value={tested} onValue={setTested} />
               <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
             </div>
-            <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={routing} />}</RequestState>
+            <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={edits.routing} />}</RequestState>
           </Card>
           <MuteTimings config={config} routing={routing} />
           <Inhibitions config={config} routing={routing} />
@@ -115,8 +123,9 @@ function PolicyActions({ branch, routing, value: root, onValue }: ValueProps<Pol
   const [open, setOpen] = useState<'edit' | 'add'>()
   const put = (next: Policy): void => onValue(updatePolicyAt(root, path, () => next))
   const move = (label: string, by?: number): MenuItem => ({ label, danger: !by, run: () => onValue(movePolicyAt(root, path, by)) })
+  const index = path.at(-1) ?? 0
   const moves = [
-    ...(path.at(-1) ? [move(t('alerting.moveUp'), -1)] : []),
+    ...(index > 0 && !treeNameOf(policyAt(root, path.with(-1, index - 1))) ? [move(t('alerting.moveUp'), -1)] : []),
     ...(isLast ? [] : [move(t('alerting.moveDown'), 1)]),
     move(t('alerting.remove')),
   ]
@@ -130,7 +139,7 @@ function PolicyActions({ branch, routing, value: root, onValue }: ValueProps<Pol
         <Menu
           label={t('node.acts')}
           items={moves}
-          trigger={(button) => <Button {...button} kind="ghost" small icon={moreIcon} name={t('menu.of', policyName(path))} />}
+          trigger={(button) => <Button {...button} kind="ghost" small icon={moreIcon} name={t('menu.of', policyName(path, root))} />}
         />
       )}
       {open === 'edit' && <PolicyForm {...form} {...branch} onSaved={put} />}
@@ -147,40 +156,23 @@ function PolicyActions({ branch, routing, value: root, onValue }: ValueProps<Pol
   )
 }
 
-type FormProps = Omit<Branch, 'isLast'> & { routing: Routing; onClose: () => void; onSaved: (policy: Policy) => void }
-
-function PolicyForm({ policy: first, path, inherited, routing, onClose, onSaved }: FormProps): JSX.Element {
-  const [policy, setPolicy] = useState(first)
-  const [matchers, setMatchers] = useState((first.object_matchers ?? []).map(matcherOf))
-  const isRoot = path.length === 0
+function TreeActions({ routing, value: root, onValue }: ValueProps<Policy> & { routing: Routing }): JSX.Element {
+  const [isOpen, setOpen] = useState(false)
   return (
-    <FormDialog
-      title={policyName(path)}
-      submitLabel={t('alerting.addToDraft')}
-      save={() => ok({ ...policy, object_matchers: namedMatchers(matchers).map(tripleOf) })}
-      onSaved={onSaved}
-      onClose={onClose}
-    >
-      {!isRoot && <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />}
-      <PickField
-        label={t('alerting.contactPoint')}
-        value={policy.receiver ?? ''}
-        onValue={(receiver) => setPolicy({ ...policy, receiver: receiver || undefined })}
-        options={
-          isRoot
-            ? contactPointChoices(routing)
-            : withEmptyOption(t('alerting.asAbove', inherited.receiver ?? ''), contactPointChoices(routing))
-        }
-      />
-      {!isRoot && (
-        <Check
-          label={t('alerting.continue')}
-          checked={policy.continue ?? false}
-          onChecked={(isOn) => setPolicy({ ...policy, continue: isOn })}
+    <span class="row wrap">
+      <Provisioned by={root.provenance} />
+      <ExportMenu small of="policies" />
+      {mayEditRouting() && <Button small label={t('alerting.newTree')} onClick={() => setOpen(true)} />}
+      {isOpen && (
+        <PolicyForm
+          routing={routing}
+          policy={{ receiver: root.receiver, object_matchers: [[TREE_LABEL, '=', '']] }}
+          path={[0]}
+          inherited={{ group_by: root.group_by }}
+          onClose={() => setOpen(false)}
+          onSaved={(tree) => onValue({ ...root, routes: [tree, ...(root.routes ?? [])] })}
         />
       )}
-      <GroupingFields value={policy} onValue={setPolicy} inherited={inherited} timings={isRoot ? [] : routing.mute_time_intervals} />
-      <p class="help">{t('alerting.draftAbout')}</p>
-    </FormDialog>
+    </span>
   )
 }

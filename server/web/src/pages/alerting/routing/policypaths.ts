@@ -42,3 +42,13 @@ export const inheritedSettings = (policy: Policy, above: Policy): Policy => ({
   group_interval: policy.group_interval ?? above.group_interval,
   repeat_interval: policy.repeat_interval ?? above.repeat_interval,
 })
+
+/** A child of the root that matches only this label is a named tree. */
+export const TREE_LABEL = '__grafana_managed_route__'
+
+export function treeNameOf(policy: Policy | undefined): string | undefined {
+  const [[label, operator, name] = [], other] = policy?.object_matchers ?? []
+  return label === TREE_LABEL && operator === '=' && !other ? name : undefined
+}
+
+export const treeNames = (root: Policy | undefined): string[] => root?.routes?.flatMap((one) => treeNameOf(one) ?? []) ?? []

@@ -6,21 +6,32 @@ import { matcherOf, matcherText } from '../matchers'
 import { Chips } from '../parts'
 import { GroupingFacts, policyName } from './grouping'
 import { ReceiverName } from './placeholder'
-import { inheritedSettings } from './policypaths'
+import { inheritedSettings, treeNameOf } from './policypaths'
 import arrowRightIcon from 'icon:arrow-right'
 
 export type Branch = { policy: Policy; path: number[]; inherited: Policy; isLast: boolean }
 type Extras = {
+  root: Policy
   routing?: Routing
   isUnsaved?: (policy: Policy, path: number[]) => boolean
   routeMatches?: RouteMatch[]
   actions?: ((branch: Branch) => ComponentChildren) | undefined
 }
 
-/** The policy tree, in matching order. */
-export const PolicyTree = ({ root, ...extras }: Extras & { root: Policy }): JSX.Element => (
+/** The default tree and the named ones, each in matching order. */
+export const PolicyTree = (extras: Extras): JSX.Element => (
   <ul class="alert-tree card-body scroll-x">
-    <PolicyNode branch={{ policy: root, path: [], inherited: {}, isLast: true }} {...extras} />
+    <PolicyNode branch={{ policy: extras.root, path: [], inherited: {}, isLast: true }} {...extras} />
+    {extras.root.routes?.map(
+      (policy, index) =>
+        treeNameOf(policy) && (
+          <PolicyNode
+            key={index}
+            branch={{ policy, path: [index], inherited: { group_by: extras.root.group_by }, isLast: true }}
+            {...extras}
+          />
+        ),
+    )}
   </ul>
 )
 
@@ -31,11 +42,13 @@ function PolicyNode({ branch, ...extras }: Extras & { branch: Branch }): JSX.Ele
   const takes = extras.routeMatches?.some((one) => String(one.path) === String(path))
   return (
     <li>
-      <div class={takes ? 'alert-policy takes' : 'alert-policy'} role="group" aria-label={policyName(path)}>
+      <div class={takes ? 'alert-policy takes' : 'alert-policy'} role="group" aria-label={policyName(path, extras.root)}>
         <div class="grow">
           <p class="row wrap">
-            <span class="soft">{policyName(path)}</span>
-            {matchers.length > 0 ? (
+            <span class="soft">{policyName(path, extras.root)}</span>
+            {treeNameOf(policy) ? (
+              <span class="chip">{t('alerting.treeRules')}</span>
+            ) : matchers.length > 0 ? (
               <Chips of={matchers.map((one) => matcherText(matcherOf(one)))} />
             ) : (
               <span class="chip">{t('alerting.allAlerts')}</span>
@@ -54,13 +67,16 @@ function PolicyNode({ branch, ...extras }: Extras & { branch: Branch }): JSX.Ele
       </div>
       {routes.length > 0 && (
         <ul>
-          {routes.map((child, index) => (
-            <PolicyNode
-              key={index}
-              branch={{ policy: child, path: [...path, index], inherited, isLast: index === routes.length - 1 }}
-              {...extras}
-            />
-          ))}
+          {routes.map(
+            (child, index) =>
+              (path.length > 0 || !treeNameOf(child)) && (
+                <PolicyNode
+                  key={index}
+                  branch={{ policy: child, path: [...path, index], inherited, isLast: index === routes.length - 1 }}
+                  {...extras}
+                />
+              ),
+          )}
         </ul>
       )}
     </li>

@@ -16,19 +16,23 @@ import type { SubpageProps } from '../subpageprops'
 import { RequestState, Chips, Code, ListPlaceholder, useList } from '../parts'
 import { editConfig, mayEditRouting, nameError, type ConfigEdit } from './configedit'
 import { EntryActions } from './entryactions'
+import { listFiring } from '../../../api/alerting'
+import { useData } from '../../../ui/usedata'
+import { withEmptyOption } from '../forms/choices'
+import { PickField, plainChoices } from '../forms/fields'
+import { templateCalls } from './templatecalls'
 import plusIcon from 'icon:plus'
 import templateIcon from 'icon:file-text'
+
+const MAX_PREVIEWED = 10
 
 const exampleNamed = (name: string): string =>
   `{{ define ${JSON.stringify(name || 'short')} }}\n{{- range .Alerts }}{{ .Labels.alertname }} is {{ .Status }}\n{{ end }}\n{{- end }}\n`
 
-/** Shows how to call a template group from a contact point: by the names that it defines or, if there are none, by its own name. */
 function TemplateUsage({ name, text }: { name: string; text: string }): JSX.Element {
-  const defined = [...text.matchAll(/\{\{-?\s*define\s+["`]([^"`]+)/g)].map(([, one]) => one)
   return (
     <p>
-      <span class="soft">{t('alerting.templateCalls')}</span>{' '}
-      <Chips of={(defined.length > 0 ? defined : [name]).map((one) => `{{ template ${JSON.stringify(one)} . }}`)} />
+      <span class="soft">{t('alerting.templateCalls')}</span> <Chips of={templateCalls(name, text)} />
     </p>
   )
 }
@@ -98,7 +102,15 @@ function TemplateForm({
   const [name, setName] = useState(first)
   const [typed, setText] = useState(files[first])
   const text = typed ?? exampleNamed(name.trim())
-  const rendered = useDebouncedRequest(text, (requested, signal) => renderTemplate(first || name.trim() || 'preview', requested, signal))
+  const firing = useData('firing', (signal) => listFiring(signal, [])).value ?? []
+  const [alertName, setAlertName] = useState('')
+  const alerts = firing
+    .filter((one) => one.labels['alertname'] === alertName)
+    .slice(0, MAX_PREVIEWED)
+    .map(({ labels, annotations }) => ({ labels, annotations }))
+  const rendered = useDebouncedRequest({ text, alerts }, (requested, signal) =>
+    renderTemplate(first || name.trim() || 'preview', requested.text, requested.alerts, signal),
+  )
   return (
     <FormDialog
       title={first ? t('alerting.editNamed', first) : t('alerting.newTemplate')}
@@ -109,6 +121,17 @@ function TemplateForm({
       <TextAreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
       <TemplateUsage name={name.trim()} text={text} />
       <h3>{t('alerting.templatePreview')}</h3>
+      {firing.length > 0 && (
+        <PickField
+          label={t('alerting.alerts')}
+          value={alertName}
+          onValue={setAlertName}
+          options={withEmptyOption(
+            t('alerting.exampleAlert'),
+            plainChoices([...new Set(firing.flatMap((one) => one.labels['alertname'] ?? []))]),
+          )}
+        />
+      )}
       <RequestState to={rendered}>
         {({ results, errors }) => (
           <>

@@ -46,6 +46,7 @@ export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
 
 function Receivers({ rule }: { rule: Rule }): JSX.Element {
   const [routing, routes] = [useRouting(), ownRoutes(rule)]
+  if (rule.notification_settings?.policy) return <>{t('alerting.treeNamed', rule.notification_settings.policy)}</>
   if (routes.length === 0) return <>{rule.notification_routes ? t('alerting.nobody') : t('alerting.byPolicies')}</>
   return (
     <span class="alert-facts">

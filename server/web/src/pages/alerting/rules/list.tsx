@@ -25,6 +25,7 @@ import { Filter, Labels, NoMatches, ListPlaceholder, Provisioned, useList } from
 import { listedRuleState, RULE_STATES, ruleState } from '../statelabels'
 import { BulkBar } from './bulk'
 import { filtersOfSearch } from './searchfilters'
+import { ExportMenu } from '../exportmenu'
 import plusIcon from 'icon:plus'
 import bellIcon from 'icon:bell'
 
@@ -210,7 +211,8 @@ const columns = (): Column<RuleRow>[] => [
 
 function Toolbar({ totals }: Pick<RuleRows, 'totals'>): JSX.Element {
   const actions = may('alert.rules:create') && (
-    <span class="row">
+    <span class="row wrap">
+      {Object.values(totals).some(Boolean) && <ExportMenu of="rules" />}
       <a class="btn" href={url('alerting/bin')}>
         {t('alerting.bin')}
       </a>

@@ -26,6 +26,7 @@ import { RuleFacts, RuleSteps } from './facts'
 import { Instances } from './instances'
 import { Timeline } from './timeline'
 import { Versions } from './versions'
+import { ExportMenu } from '../exportmenu'
 
 const POLL_INTERVAL_MS = 5000
 
@@ -78,6 +79,7 @@ export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.
             {t('alerting.duplicate')}
           </a>
         )}
+        <ExportMenu of="rules" ruleUid={uid} />
         {canEdit && <Actions uid={uid} rule={rule} onChanged={stored.again} />}
       </div>
       {status?.lastError && (
