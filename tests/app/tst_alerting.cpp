@@ -485,6 +485,24 @@ private Q_SLOTS:
         WAIT_UNTIL(!visibleText(page).contains("Time interval 1"_L1));
     }
 
+    void aNamedTreeIsCreatedAndDeleted()
+    {
+        const Opened console(u"alerting/policies"_s);
+        Page &page = console.page(u"policies"_s);
+        const auto isStored = [&] { return !visibleText(page).contains("This is a draft"_L1) && page.unsavedChanges().isEmpty(); };
+        WAIT_UNTIL(action(page, u"New policy tree"_s).isEnabled());
+        action(page, u"New policy tree"_s).trigger();
+        fill(page, u"Name of the tree"_s, u"payments"_s);
+        saveScreenshots(console.window, u"alert-named-tree"_s);
+        press(page, u"Save"_s);
+        WAIT_UNTIL(isStored() && visibleText(page).contains("Policy tree payments"_L1));
+        QVERIFY(part<RowsView>(page, u"Policies"_s).selectKey(u"/0/"_s));
+        action(page, u"Delete policy…"_s).trigger();
+        press(page, u"Delete"_s);
+        press(page, u"Save"_s);
+        WAIT_UNTIL(isStored() && !visibleText(page).contains("Policy tree payments"_L1));
+    }
+
     void ha()
     {
         const Opened console(u"alerting/ha"_s);

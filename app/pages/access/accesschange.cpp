@@ -19,7 +19,7 @@ ApiCall callWithBody(const QByteArray &method, const QString &path, const QJsonO
 
 QString AccessChange::title() const
 {
-    return AccessTexts::tr("%1: %2").arg(about, what);
+    return AccessTexts::tr("%1: %2").arg(about, what) + (warning && !warning->isEmpty() ? u". "_s + *warning : QString());
 }
 
 AccessChange AccessChange::urgent() const

@@ -27,6 +27,7 @@ struct AccessChange
     bool isUrgent = false;
     // If the server's error asks for a confirmation, returns the change to apply once the user has given it.
     std::function<std::optional<AccessChange>(const Error &)> confirmedAfter = {};
+    std::shared_ptr<QString> warning = {}; // from the response; title() ends with it
 
     /// For example `kim: Disable`.
     [[nodiscard]] QString title() const;

@@ -1,5 +1,7 @@
 #include "pages/access/userchanges.h"
 
+#include "base/usertextjson.h"
+#include "languages/servertexts.h"
 #include "pages/access/accessrows.h"
 #include "pages/access/accesstexts.h"
 #include "pages/access/teamchanges.h"
@@ -53,6 +55,19 @@ WriteRequest joinRequest(const UserRow &user, qint64 orgId, const QString &role)
                            existenceCheckBy<std::vector<OrgUserReport>>(memberSearchPath(user, orgId), hasUser));
 }
 
+/// @p change with @p request as its only step.
+AccessChange withWarningsOf(WriteRequest request, AccessChange change)
+{
+    change.warning = std::make_shared<QString>();
+    request.onResponse = [warning = change.warning](const ApiResponse &response) {
+        if (const auto body = JsonDocument::parse(response.body.toStdString()))
+            *warning = serverText(readUserTexts(body->root(), "warnings").value(0));
+        return Result<void>();
+    };
+    change.steps = {stepOf(std::move(request))};
+    return change;
+}
+
 AccessChange changeOfMembership(const UserRow &user, const MembershipReport &now, const QString &role)
 {
     const QString path = membershipPath(now.orgId, user.id);
@@ -66,10 +81,8 @@ AccessChange changeOfMembership(const UserRow &user, const MembershipReport &now
                 true};
     }
     if (now.role.isEmpty())
-        return {path,
-                user.login,
-                AccessTexts::tr("Add to %1 as %2").arg(now.name, roleText(role)),
-                {stepOf(joinRequest(user, now.orgId, role))}};
+        return withWarningsOf(joinRequest(user, now.orgId, role),
+                              {path, user.login, AccessTexts::tr("Add to %1 as %2").arg(now.name, roleText(role)), {}});
     return {path,
             user.login,
             AccessTexts::tr("Role in %1: %2 → %3").arg(now.name, roleText(now.role), roleText(role)),
@@ -198,10 +211,8 @@ AccessChange userInvitation(const QString &address, const QString &name, const Q
         return std::ranges::find(waiting, address, &InvitationReport::email) != waiting.end();
     };
     const QJsonObject body{{u"loginOrEmail"_s, address}, {u"name"_s, name}, {u"role"_s, role}, {u"sendEmail"_s, sendsMail}};
-    return {found,
-            address,
-            AccessTexts::tr("Invite as %1").arg(roleText(role)),
-            {stepOf(creationRequest(path, body, existenceCheckBy<std::vector<InvitationReport>>(found, hasIt)))}};
+    return withWarningsOf(creationRequest(path, body, existenceCheckBy<std::vector<InvitationReport>>(found, hasIt)),
+                          {found, address, AccessTexts::tr("Invite as %1").arg(roleText(role)), {}});
 }
 
 AccessChange invitationRevocation(const InvitationReport &invitation)

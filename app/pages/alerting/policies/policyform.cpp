@@ -91,8 +91,12 @@ void fillPolicy(RoutingForm &form, JsonTree draft, const PolicyPath &path, const
 {
     const InheritedSettings above = settingsAbove(draft, path);
     const JsonTree &policy = policyAt(draft, path);
-    const bool isRoot = path.empty();
+    const std::optional<QString> treeName = treeNameOf(policy);
+    const bool isRoot = path.empty() || treeName;
     form.addHint(PolicyFormTexts::tr("You are editing the selected policy. Save stores the whole tree."));
+    if (treeName)
+        form.addLine(PolicyFormTexts::tr("Name of the tree"), *treeName, {},
+                     [path](JsonTree &root, const QString &name) { setTreeName(policyAt(root, path), name); });
     if (!isRoot)
         addMatchers(form, policy, path);
     auto points = choicesAfter(PolicyFormTexts::tr("Inherited: %1").arg(above.receiver), routingNames(document, RoutingKind::ContactPoint));
@@ -102,7 +106,7 @@ void fillPolicy(RoutingForm &form, JsonTree draft, const PolicyPath &path, const
         form.addSwitch(PolicyFormTexts::tr("Continue matching subsequent sibling policies"), policy["continue"].boolean(),
                        [path](JsonTree &root, bool shouldContinue) { setOrSkip(policyAt(root, path), "continue", shouldContinue); });
     }
-    addGrouping(form, policy, path, above);
+    addGrouping(form, policy, path, treeName ? InheritedSettings{.groupBy = above.groupBy} : above);
     if (const QStringList muteTimings = routingNames(document, RoutingKind::MuteTiming); !muteTimings.isEmpty()) {
         for (const auto &[key, label] : {std::pair("mute_time_intervals", PolicyFormTexts::tr("Mute timings")),
                                          std::pair("active_time_intervals", PolicyFormTexts::tr("Active timings"))})

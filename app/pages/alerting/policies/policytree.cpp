@@ -69,6 +69,7 @@ QLayout *PolicyTree::createActions(QWidget &page)
         return action;
     };
     m_add = changesCluster(makeAction(u"plus"_s, tr("New policy"), tr("New policy"), [this] { add(); }));
+    m_addTree = changesCluster(makeAction(u"plus"_s, tr("New policy tree"), tr("New tree"), [this] { addTree(); }));
     m_edit = changesCluster(makeAction(u"pencil"_s, tr("Edit policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
     m_up = changesCluster(makeAction(u"chevron-up"_s, tr("Move policy up"), tr("Up"), [this] { shift(-1); }));
     m_down = changesCluster(makeAction(u"chevron-down"_s, tr("Move policy down"), tr("Down"), [this] { shift(1); }));
@@ -82,11 +83,11 @@ QLayout *PolicyTree::createActions(QWidget &page)
     connect(m_view, &RowsView::selectionMoved, point, [this, point] { point->setEnabled(m_view->selectionModel()->hasSelection()); });
     m_view->addRowAction(m_add);
     auto *bar = new ActionBar(this);
-    for (QAction *action : {m_edit, m_up, m_down, destructive(m_delete), point}) {
+    for (QAction *action : {m_edit, m_up, m_down, destructive(m_delete), point, m_addTree}) {
         bar->add(action);
         m_view->addRowAction(action);
     }
-    for (QAction *action : {m_add, m_edit, m_up, m_down, m_delete})
+    for (QAction *action : {m_add, m_addTree, m_edit, m_up, m_down, m_delete})
         needsPermission(action, u"alert.notifications:write"_s);
     auto *row = new QHBoxLayout;
     row->addWidget(hintLabel(tr("Values in parentheses are inherited."), this), 1);
@@ -119,11 +120,15 @@ void PolicyTree::enableActions()
 {
     JsonTree root = tree();
     const PolicyPath path = selected();
-    const bool mayChange = !root.isNull() && routingReadOnlyReason(root).isEmpty() && !m_editor.isSaving();
-    const bool isMovable = mayChange && !path.empty();
+    const auto treeName = path.empty() ? std::nullopt : treeNameOf(policyAt(root, {path.front()}));
+    const bool isProvisioned =
+        treeName ? m_document["tree_provenances"].has(treeName->toStdString()) : !routingReadOnlyReason(root).isEmpty();
+    m_addTree->setEnabled(!root.isNull() && !m_editor.isSaving());
+    const bool mayChange = !root.isNull() && !isProvisioned && !m_editor.isSaving();
+    const bool isMovable = mayChange && path.size() > (treeName ? 1 : 0);
     m_add->setEnabled(mayChange);
     m_edit->setEnabled(mayChange);
-    m_delete->setEnabled(isMovable);
+    m_delete->setEnabled(mayChange && !path.empty());
     m_up->setEnabled(isMovable && path.back() > 0);
     m_down->setEnabled(isMovable && path.back() + 1 < std::ssize(policyAt(root, pathAbove(path))["routes"].elements()));
 }
@@ -159,6 +164,14 @@ void PolicyTree::add()
     PolicyPath created = selected();
     created.push_back(std::ssize(policyAt(root, created)["routes"].elements()));
     changeBelow(selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, created);
+    m_editor.focusForm();
+}
+
+void PolicyTree::addTree()
+{
+    JsonTree created = JsonTree::object({{"receiver", tree()["receiver"]}});
+    setTreeName(created, {});
+    changeBelow({}, [&](JsonTree::Array &routes) { routes.insert(routes.begin(), created); }, {0});
     m_editor.focusForm();
 }
 

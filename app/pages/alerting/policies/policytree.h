@@ -41,6 +41,7 @@ private:
     /// Applies @p change to the direct children of @p above, then selects the policy at @p next.
     void changeBelow(const PolicyPath &above, const std::function<void(JsonTree::Array &)> &change, const PolicyPath &next);
     void add();
+    void addTree();
     void shift(int by);
     void confirmDelete();
 
@@ -50,7 +51,7 @@ private:
     Banner *m_note;
     AlertingNotice *m_notice;
     RowsView *m_view;
-    QAction *m_add = nullptr, *m_edit = nullptr, *m_up = nullptr, *m_down = nullptr, *m_delete = nullptr;
+    QAction *m_add = nullptr, *m_addTree = nullptr, *m_edit = nullptr, *m_up = nullptr, *m_down = nullptr, *m_delete = nullptr;
 };
 
 } // namespace mdash::console

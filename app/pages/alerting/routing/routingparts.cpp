@@ -1,5 +1,6 @@
 #include "pages/alerting/routing/routingparts.h"
 
+#include "api/policytreelabel.h"
 #include "base/duration.h"
 #include "base/utf8.h"
 
@@ -248,6 +249,8 @@ QString routingReadOnlyReason(const JsonTree &part)
 
 QString policyTitle(const std::vector<QStringList> &matchers, bool isRoot)
 {
+    if (matchers.size() == 1 && matchers.front().value(0) == QLatin1StringView(namedTreeLabel))
+        return RoutingTexts::tr("Policy tree %1").arg(matchers.front().value(2));
     QStringList texts;
     for (const QStringList &matcher : matchers)
         texts.append(matcher.join(u' '));
@@ -260,6 +263,20 @@ QString policyTitle(const JsonTree &policy, bool isRoot)
     std::vector<QStringList> matchers;
     std::ranges::transform(policy["object_matchers"].elements(), std::back_inserter(matchers), routingTexts);
     return policyTitle(matchers, isRoot);
+}
+
+std::optional<QString> treeNameOf(const JsonTree &policy)
+{
+    const JsonTree::Array &matchers = policy["object_matchers"].elements();
+    const QStringList parts = matchers.size() == 1 ? routingTexts(matchers.front()) : QStringList();
+    return parts.value(0) == QLatin1StringView(namedTreeLabel) ? std::optional(parts.value(2)) : std::nullopt;
+}
+
+void setTreeName(JsonTree &policy, const QString &name)
+{
+    JsonTree matchers = JsonTree::array();
+    matchers.append(routingArray({QLatin1StringView(namedTreeLabel), u"="_s, name}));
+    policy.set("object_matchers", matchers);
 }
 
 QStringList routingUsers(const JsonTree &document, RoutingKind kind, const QString &name)

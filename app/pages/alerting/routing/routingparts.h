@@ -40,6 +40,9 @@ void applyRoutingChange(JsonTree &document, const RoutingChange &change);
 /// Describes the alerts that a policy matches, such as `team = db, severity = high`.
 [[nodiscard]] QString policyTitle(const std::vector<QStringList> &matchers, bool isRoot);
 [[nodiscard]] QString policyTitle(const JsonTree &policy, bool isRoot);
+/// Set if @p policy is the root of a named tree.
+[[nodiscard]] std::optional<QString> treeNameOf(const JsonTree &policy);
+void setTreeName(JsonTree &policy, const QString &name);
 /// Describes everything in @p document that references the part.
 [[nodiscard]] QStringList routingUsers(const JsonTree &document, RoutingKind kind, const QString &name);
 

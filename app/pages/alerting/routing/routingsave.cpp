@@ -66,7 +66,7 @@ JsonTree versionThatChanged(const JsonTree &history, const RoutingChange &change
 
 void explainRoutingConflict(const std::shared_ptr<RoutingSave> &save, const RoutingChange &change, const JsonTree &stored)
 {
-    const ApiCall call{.path = u"/api/alertmanager/grafana/config/history?limit=10"_s};
+    const ApiCall call{.path = u"/api/alertmanager/grafana/config/history?limit=10&namedTrees=true"_s};
     save->client.send(call, &save->client, [save, change, stored](const Result<ApiResponse> &response) {
         const JsonTree version = versionThatChanged(response.and_then(treeOfResponse).value_or(JsonTree()), change, stored);
         const QString who = routingText(version["updatedBy"]), when = timeText(alertingTimeOf(routingText(version["last_applied"])));
@@ -86,7 +86,8 @@ void tryRoutingSave(const std::shared_ptr<RoutingSave> &save);
 void postRouting(const std::shared_ptr<RoutingSave> &save, const JsonTree &document)
 {
     constexpr int maxRounds = 5;
-    WriteRequest request{.call = ApiCall::submit("POST", alertRoutingPath + u"/alerts?checkVersion=true"_s, document.json()),
+    WriteRequest request{.call =
+                             ApiCall::submit("POST", alertRoutingPath + u"/alerts?checkVersion=true&namedTrees=true"_s, document.json()),
                          .idempotency = WriteRequest::Idempotency::Idempotent};
     request.call.ticket = save->job.ticket;
     sendIdempotent(save->client, &save->client, request, [save](const Result<void> &result) {
@@ -94,6 +95,21 @@ void postRouting(const std::shared_ptr<RoutingSave> &save, const JsonTree &docum
             return tryRoutingSave(save);
         endRoutingSave(*save, result);
     });
+}
+
+/// Saving may end a warning without changing a setting, because it approves a stored proxy.
+bool hasIntegrationWarnings(const JsonTree &part)
+{
+    return std::ranges::any_of(part[integrationsKey].elements(), [](const JsonTree &each) { return each.has("warnings"); });
+}
+
+RoutingChange markedAsEdited(RoutingChange change)
+{
+    if (change.after.has(integrationsKey)) {
+        for (JsonTree &integration : change.after.at(integrationsKey).writableElements())
+            integration.set("edited", true);
+    }
+    return change;
 }
 
 void applyRoutingSave(const std::shared_ptr<RoutingSave> &save, JsonTree document)
@@ -104,7 +120,7 @@ void applyRoutingSave(const std::shared_ptr<RoutingSave> &save, JsonTree documen
                        taken = partWithSameName(document, change.kind, change.after);
         const bool keepsName = !change.before.isNull() && !change.after.isNull() && change.before["name"] == change.after["name"];
         if (isSamePart(taken, change.after) && (keepsName || stored.isNull())) {
-            if (!bringsSecrets(change.after)) // secrets cannot be read back to compare them
+            if (!bringsSecrets(change.after) && !hasIntegrationWarnings(taken)) // secrets cannot be read back to compare them
                 continue;
             change.before = taken;
         } else if (!isSamePart(stored, change.before) && !(stored.isNull() && change.after.isNull())) {
@@ -113,7 +129,7 @@ void applyRoutingSave(const std::shared_ptr<RoutingSave> &save, JsonTree documen
             const QString problem = RoutingSaveTexts::tr("The name %1 is already in use. Choose another one.").arg(routingNameOf(taken));
             return endRoutingSave(*save, fail(ErrorCode::Conflict, problem));
         }
-        applyRoutingChange(document, change);
+        applyRoutingChange(document, markedAsEdited(change));
         isNeeded = true;
     }
     isNeeded ? postRouting(save, document) : endRoutingSave(*save, {});
@@ -136,9 +152,10 @@ Result<RoutingDocument> routingDocumentOf(const ApiResponse &response)
 
 void readRouting(ClusterClient &client, QObject *context, std::function<void(const Result<RoutingDocument> &)> done)
 {
-    client.send({.path = alertRoutingPath + u"/alerts"_s}, context, [context, done = std::move(done)](const Result<ApiResponse> &response) {
-        offThread(context, [response] { return response.and_then(routingDocumentOf); }, done);
-    });
+    client.send({.path = alertRoutingPath + u"/alerts?namedTrees=true"_s}, context,
+                [context, done = std::move(done)](const Result<ApiResponse> &response) {
+                    offThread(context, [response] { return response.and_then(routingDocumentOf); }, done);
+                });
 }
 
 void saveRouting(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<RoutingChange> changes,

@@ -41,18 +41,20 @@ std::optional<double> typedThreshold(const QString &text)
 NewRuleForm::NewRuleForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : SideForm(tr("New rule"), tr("Create rule"), parent), m_client(client), m_jobs(jobs), m_title(new QLineEdit), m_group(new QLineEdit),
       m_query(new QLineEdit), m_threshold(new QLineEdit), m_pending(new QLineEdit(u"5m"_s)), m_folder(new QComboBox),
-      m_source(new QComboBox), m_comparison(new QComboBox), m_labels(new MatcherFields(MatcherFields::Kind::Labels, nullptr))
+      m_source(new QComboBox), m_comparison(new QComboBox), m_tree(new QComboBox),
+      m_labels(new MatcherFields(MatcherFields::Kind::Labels, nullptr))
 {
     m_comparison->addItem(tr("Last value is above"), u"gt"_s);
     m_comparison->addItem(tr("Last value is below"), u"lt"_s);
-    for (QComboBox *choice : {m_folder, m_source})
+    for (QComboBox *choice : {m_folder, m_source, m_tree})
         choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     const std::pair<QString, QWidget *> fields[] = {
-        {tr("Title"), m_title},  {tr("Folder"), m_folder},        {tr("Group"), m_group},         {tr("Data source"), m_source},
-        {tr("Query"), m_query},  {tr("Condition"), m_comparison}, {tr("Threshold"), m_threshold}, {tr("Pending period"), m_pending},
-        {tr("Labels"), m_labels}};
+        {tr("Title"), m_title},   {tr("Folder"), m_folder},        {tr("Group"), m_group},         {tr("Data source"), m_source},
+        {tr("Query"), m_query},   {tr("Condition"), m_comparison}, {tr("Threshold"), m_threshold}, {tr("Pending period"), m_pending},
+        {tr("Labels"), m_labels}, {tr("Policy tree"), m_tree}};
     for (const auto &[name, field] : fields)
         addField(name, field);
+    fillTrees({});
     addButtons();
     connect(m_source, &QComboBox::currentIndexChanged, this, [this] {
         m_query->setPlaceholderText(tr("For example: %1").arg(m_kinds.of(m_source->currentData().toString()).queryExample));
@@ -80,6 +82,9 @@ void NewRuleForm::fetchChoices(const QString &folderUid)
     using Hits = std::vector<ContentHit>;
     using Sources = std::vector<ListedSource>;
     m_kinds.fetch(m_client, this);
+    readRouting(m_client, this, [this](const Result<RoutingDocument> &routing) {
+        routing ? fillTrees(routingPart(routing->whole, RoutingKind::Policies)) : reject(routing.error().detail, m_tree);
+    });
     m_client.fetch<Hits>({.path = u"/api/search?type=dash-folder&limit=5000"_s}, this, [this, folderUid](const Result<Hits> &folders) {
         if (!folders)
             return reject(folders.error().detail, m_folder);
@@ -91,6 +96,18 @@ void NewRuleForm::fetchChoices(const QString &folderUid)
     m_client.fetch<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
         sources ? fillSources(*sources) : reject(sources.error().detail, m_source);
     });
+}
+
+void NewRuleForm::fillTrees(const JsonTree &root)
+{
+    const QString chosen = m_tree->currentText();
+    m_tree->clear();
+    m_tree->addItem(tr("Default policy"));
+    for (const JsonTree &child : root["routes"].elements()) {
+        if (const auto name = treeNameOf(child))
+            m_tree->addItem(*name);
+    }
+    m_tree->setCurrentText(chosen);
 }
 
 void NewRuleForm::fillSources(const std::vector<ListedSource> &sources)
@@ -119,14 +136,16 @@ std::string NewRuleForm::definition(double threshold) const
     JsonTree labels = JsonTree::object();
     for (const ListedMatcher &label : m_labels->matchers())
         labels.set(label.name.toStdString(), label.value.toStdString());
-    const JsonTree rule = JsonTree::object({{"uid", m_uid.toStdString()},
-                                            {"title", m_title->text().trimmed().toStdString()},
-                                            {"folderUID", m_folder->currentData().toString().toStdString()},
-                                            {"ruleGroup", m_group->text().trimmed().toStdString()},
-                                            {"for", m_pending->text().trimmed().toStdString()},
-                                            {"labels", labels},
-                                            {"condition", "C"},
-                                            {"data", steps}});
+    JsonTree rule = JsonTree::object({{"uid", m_uid.toStdString()},
+                                      {"title", m_title->text().trimmed().toStdString()},
+                                      {"folderUID", m_folder->currentData().toString().toStdString()},
+                                      {"ruleGroup", m_group->text().trimmed().toStdString()},
+                                      {"for", m_pending->text().trimmed().toStdString()},
+                                      {"labels", labels},
+                                      {"condition", "C"},
+                                      {"data", steps}});
+    if (m_tree->currentIndex() > 0)
+        rule.set("notification_settings", JsonTree::object({{"policy", m_tree->currentText().toStdString()}}));
     return JsonTree::object({{"rule", rule}}).json();
 }
 
@@ -166,4 +185,5 @@ void NewRuleForm::submit()
 } // namespace mdash::console
 
 #include "moc_newruleform.cpp"
+#include "pages/alerting/routing/routingsave.h"
 #include "widgets/formcheck.h"

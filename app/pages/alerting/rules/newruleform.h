@@ -5,6 +5,7 @@
 #include "models/jobs.h"
 #include "models/sourcekinds.h"
 #include "pages/alerting/common/sideform.h"
+#include "pages/alerting/routing/routingparts.h"
 
 class QComboBox;
 class QLineEdit;
@@ -30,6 +31,7 @@ Q_SIGNALS:
 
 private:
     void fetchChoices(const QString &folderUid);
+    void fillTrees(const JsonTree &root);
     void fillSources(const std::vector<ListedSource> &sources);
     [[nodiscard]] QString problem() const override;
     void submit() override;
@@ -39,7 +41,7 @@ private:
     Jobs &m_jobs;
     SourceKinds m_kinds;
     QLineEdit *m_title, *m_group, *m_query, *m_threshold, *m_pending;
-    QComboBox *m_folder, *m_source, *m_comparison;
+    QComboBox *m_folder, *m_source, *m_comparison, *m_tree;
     MatcherFields *m_labels;
     std::vector<ListedSource> m_sources; // in the order of m_source's items
     QString m_uid; // reused for retries, so that a lost response cannot create a duplicate rule
