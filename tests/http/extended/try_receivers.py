@@ -19,18 +19,22 @@ INSTALLED = pathlib.Path(os.environ["MDASH_EXTENDED"])
 BEARER = {"http_config": {"authorization": {"credentials": "k"}}}
 FIELDS = {"fields": [{"title": "Team", "value": "{{ .CommonLabels.team }}", "short": True}], "title_link": "https://example.org/t"}
 BUTTONS = {"actions": [{"type": "button", "text": "Runbook", "url": "https://example.org/{{ .Status }}"}]}
+# The default texts are ours, so each receiver has its own.
+TEXT = '{{ range .Alerts }}{{ .Status }} <{{ .Annotations.summary }}> until {{ addDuration "1h" .StartsAt }}{{ end }}'
+DIFFERENT = {"slack": ("fallback", "mrkdwn_in"), "incidentio": ("notification_reason",)}
 # By type: the name of its URL, and its other settings.
 RECEIVERS = {
-    "slack": ("api_url", {"channel": "#ops", "text": "t", "pretext": "{{ .Status }}", **FIELDS, **BUTTONS}),
+    "slack": ("api_url", {"channel": "#ops", "username": "u", "color": "good", "text": TEXT, "pretext": "{{ .Status }}", **FIELDS, **BUTTONS}),
     "incidentio": ("url", {"alert_source_token": "k", "metadata": {"team": "{{ .CommonLabels.team }}"}}),
-    "webex": ("api_url", {"room_id": "room", **BEARER}),
-    "mattermost": ("webhook_url", {"channel": "ops", "priority": {"priority": "urgent", "requested_ack": True}, **FIELDS}),
-    "rocketchat": ("api_url", {"token": "k", "token_id": "i", "channel": "#ops", "text": "t", **FIELDS, **BUTTONS}),
+    "webex": ("api_url", {"room_id": "room", "message": TEXT, **BEARER}),
+    "mattermost": ("webhook_url", {"channel": "ops", "priority": {"priority": "urgent", "requested_ack": True},
+                                   "username": "u", "text": TEXT, "fallback": TEXT, **FIELDS}),
+    "rocketchat": ("api_url", {"token": "k", "token_id": "i", "channel": "#ops", "text": TEXT, **FIELDS, **BUTTONS}),
     "sns": ("api_url", {"topic_arn": "arn:aws:sns:eu-west-1:1:ops", "attributes": {"team": "{{ .CommonLabels.team }}"},
-                        "sigv4": {"region": "eu-west-1", "access_key": "a", "secret_key": "s"}}),
-    "wechat": ("api_url", {"api_secret": "k", "corp_id": "corp", "agent_id": "1", "to_user": "u"}),
+                        "sigv4": {"region": "eu-west-1", "access_key": "a", "secret_key": "s"}, "message": TEXT}),
+    "wechat": ("api_url", {"api_secret": "k", "corp_id": "corp", "agent_id": "1", "to_user": "u", "message": TEXT}),
     "jira": ("api_url", {"project": "OPS", "issue_type": "Bug", "labels": ["{{ .CommonLabels.team }}"], "resolve_transition": "Close",
-                         "fields": {"components": [{"name": "Database"}]}, **BEARER}),
+                         "fields": {"components": [{"name": "Database"}]}, "description": TEXT, **BEARER}),
 }
 
 
@@ -88,7 +92,8 @@ def sent(node, tmp_path_factory):
 @pytest.mark.parametrize("kind", RECEIVERS)
 def test_the_requests_have_each_value_that_alertmanager_sends(sent, kind):
     theirs, ours = (leaves(writes(mock, kind)) for mock in sent)
-    assert {path: ours.get(path) for path in theirs} == theirs
+    compared = [path for path in theirs if not any(name in path for name in DIFFERENT.get(kind, ()))]
+    assert compared and not {path: (ours.get(path), theirs[path]) for path in compared if ours.get(path) != theirs[path]}
 
 
 @pytest.fixture

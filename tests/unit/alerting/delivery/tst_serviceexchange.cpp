@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         constexpr qsizetype shownByMailClients = 100000;
         for (unsigned seed = 0; const IntegrationType &type : integrationTypes()) {
-            if (!type.isDeliverable)
+            if (!type.isDeliverable())
                 continue;
             const ChangedGroup group(200, ++seed);
             const auto message = group.notification({.type = std::string(type.type), .settings = R"({"url":"receiver"})"});
