@@ -14220,6 +14220,10 @@
         <source>Use a template</source>
         <translation>Vorlage verwenden</translation>
     </message>
+    <message id="alerting.treeMissing">
+        <source>The policy tree %1 no longer exists, so the default tree applies.</source>
+        <translation>Der Richtlinienbaum %1 existiert nicht mehr, deshalb gilt der Standardbaum.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -30318,11 +30322,6 @@ Browser: %3</translation>
         <translation>dieser Schlüssel ist wirkungslos, deshalb passt die Richtlinie auf jeden Alarm</translation>
     </message>
     <message>
-        <source>the name &quot;%1&quot; has no effect, because files set only the default tree; a policy without a name takes precedence</source>
-        <comment>provisioning.namedPolicy</comment>
-        <translation>der Name „%1“ ist wirkungslos, weil Dateien nur den Standardbaum festlegen; eine Richtlinie ohne Namen hat Vorrang</translation>
-    </message>
-    <message>
         <source>the %1 integration cannot send: %2</source>
         <comment>routing.cannotSend</comment>
         <translation>die Integration %1 kann nicht senden: %2</translation>
@@ -30386,6 +30385,26 @@ Browser: %3</translation>
         <source>%1 (line %2)</source>
         <comment>yaml.withLine</comment>
         <translation>%1 (Zeile %2)</translation>
+    </message>
+    <message>
+        <source>true for only one expression</source>
+        <comment>expected.oneSource</comment>
+        <translation>true für nur einen Ausdruck</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; keeps the settings of its provisioning file</source>
+        <comment>import.fileIsKept</comment>
+        <translation>„%1“ behält die Einstellungen seiner Provisionierungsdatei</translation>
+    </message>
+    <message>
+        <source>the status was changed, but not the text: %1</source>
+        <comment>integrations.issueNotEdited</comment>
+        <translation>der Status wurde geändert, aber nicht der Text: %1</translation>
+    </message>
+    <message>
+        <source>files set only the default tree, so &quot;%1&quot; becomes the default tree unless another policy has no name</source>
+        <comment>provisioning.policyNameIgnored</comment>
+        <translation>Dateien legen nur den Standardbaum fest, deshalb wird „%1“ zum Standardbaum, sofern es keine Richtlinie ohne Namen gibt</translation>
     </message>
 </context>
 <context>

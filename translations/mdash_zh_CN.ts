@@ -14159,6 +14159,10 @@
         <source>Use a template</source>
         <translation>使用模板</translation>
     </message>
+    <message id="alerting.treeMissing">
+        <source>The policy tree %1 no longer exists, so the default tree applies.</source>
+        <translation>策略树 %1 已不存在，因此使用默认策略树。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -30257,11 +30261,6 @@ IP 地址：%2
         <translation>此键不起作用，因此该策略匹配所有告警</translation>
     </message>
     <message>
-        <source>the name &quot;%1&quot; has no effect, because files set only the default tree; a policy without a name takes precedence</source>
-        <comment>provisioning.namedPolicy</comment>
-        <translation>名称“%1”不起作用，因为文件只设置默认策略树；没有名称的策略优先</translation>
-    </message>
-    <message>
         <source>the %1 integration cannot send: %2</source>
         <comment>routing.cannotSend</comment>
         <translation>%1 集成无法发送：%2</translation>
@@ -30325,6 +30324,26 @@ IP 地址：%2
         <source>%1 (line %2)</source>
         <comment>yaml.withLine</comment>
         <translation>%1（第 %2 行）</translation>
+    </message>
+    <message>
+        <source>true for only one expression</source>
+        <comment>expected.oneSource</comment>
+        <translation>仅一个表达式为 true</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; keeps the settings of its provisioning file</source>
+        <comment>import.fileIsKept</comment>
+        <translation>“%1”保留其预配文件中的设置</translation>
+    </message>
+    <message>
+        <source>the status was changed, but not the text: %1</source>
+        <comment>integrations.issueNotEdited</comment>
+        <translation>状态已更改，但文本未更新：%1</translation>
+    </message>
+    <message>
+        <source>files set only the default tree, so &quot;%1&quot; becomes the default tree unless another policy has no name</source>
+        <comment>provisioning.policyNameIgnored</comment>
+        <translation>文件只设置默认策略树，因此除非另有未命名的策略，否则“%1”将成为默认策略树</translation>
     </message>
 </context>
 <context>

@@ -1385,3 +1385,5 @@ qtTrId("alerting.tlsSettings");
 qtTrId("alerting.signatureSettings");
 //% "Use a template"
 qtTrId("alerting.useTemplate");
+//% "The policy tree %1 no longer exists, so the default tree applies."
+qtTrId("alerting.treeMissing");

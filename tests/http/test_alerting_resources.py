@@ -64,6 +64,18 @@ def test_a_secret_is_kept_but_never_shown(users):
     assert "hidden" not in json.dumps(again) + users[0]("GET", f"{PROVISIONING}/contact-points/export").text
 
 
+@pytest.mark.parametrize("kind", ["webhook", "dingding"])  # the URL of the second is a secret
+def test_an_integration_without_a_uid_keeps_its_identity_in_any_position(users, kind):
+    def uids(*paths):
+        integrations = [{"type": kind, "settings": {"url": f"http://127.0.0.1:9/{path}"}} for path in paths]
+        return [each["uid"] for each in client("PUT", name, client.draft(title=kind, integrations=integrations))["spec"]["integrations"]]
+    client = AlertingResources(users[0], "Receiver")
+    name = client.create(title=kind, integrations=[])
+    [old] = uids("old")
+    new, moved = uids("new", "old")
+    assert moved == old != new and uids("old", "edited") == [old, new] and uids("edited") == [new]
+
+
 def test_a_rule_notifies_through_its_tree_which_the_older_routes_neither_show_nor_delete(scenario):
     trees, rules = AlertingResources(scenario.api, "RoutingTree"), AlertingResources(scenario.api, "AlertRule")
     points = {"rest": [{}], "pay": [{}]}
@@ -76,11 +88,12 @@ def test_a_rule_notifies_through_its_tree_which_the_older_routes_neither_show_no
     assert message["receiver"] == "pay" and set(message["commonLabels"]) == {"alertname", "grafana_folder", "team"}
     rule = scenario.call("GET", f"{PROVISIONING}/alert-rules/one")
     assert (rule["notification_settings"], rule["labels"]) == ({"policy": "payments"}, {"team": "db"})
+    assert '"__grafana_managed_route__":"payments"' in scenario.api("GET", f"{PROVISIONING}/alert-rules/one/export?format=hcl").text
     for path in CONFIG, f"{PROVISIONING}/policies", f"{PROVISIONING}/policies/export":
         assert "payments" not in scenario.api("GET", path).text
     scenario.call("PUT", f"{PROVISIONING}/policies", {"receiver": "rest"})
     scenario.call("DELETE", f"{PROVISIONING}/policies")
-    scenario.api("DELETE", CONFIG)
+    scenario.call("DELETE", CONFIG)
     trees("DELETE", "payments", status=409)
     assert trees.names() == ["payments", "user-defined"]
 

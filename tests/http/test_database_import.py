@@ -377,7 +377,7 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     source.add("alert_configuration", org_id=1, alertmanager_configuration={
         "managed_templates": {"t1": {"name": "mine", "kind": "grafana", "content": '{{ define "mine" }}x{{ end }}'},
                               "t2": {"name": "theirs", "kind": "mimir"}},
-        "managed_routes": {"payments": {"receiver": "pay", "group_wait": "1s"}},
+        "managed_routes": {"payments": {"receiver": "pay", "group_wait": "1s"}, "Team_B": {"receiver": "pay"}},
         "alertmanager_config": {"route": {"receiver": "all", "routes": [{"receiver": "all"}]}, "receivers": receivers}})
     source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
@@ -387,6 +387,7 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
     assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["notification_settings"] == {"policy": "payments"}
     tree = AlertingResources(api, "RoutingTree")("GET", "payments")["spec"]["defaults"]
+    assert AlertingResources(api, "RoutingTree").names() == ["Team_B", "payments", "user-defined"]
     assert (tree["receiver"], tree["group_wait"]) == ("pay", "1s")
 
 

@@ -1,6 +1,9 @@
 """import-database with what Grafana's upgrades, and our earlier imports, have left behind."""
+import json
+
 import pytest
 from test_database_import import RULE, dashboard, folder, report_of, source_at, visible_to
+from test_unread_input import write
 
 pytestmark = pytest.mark.only_on("sqlite")
 DEFAULT, PROVISIONING = "grafana-default-email", "/api/v1/provisioning"
@@ -47,3 +50,14 @@ def test_trees_that_an_earlier_release_imported_keep_their_label(make_node, tmp_
     report_of(node, source.commit(), "--apply", "--update")
     rule = node.api()("GET", f"{PROVISIONING}/alert-rules/cards").json()
     assert rule["labels"]["policy_tree"] == "payments" and "policy" not in (rule.get("notification_settings") or {})
+
+
+def test_a_contact_point_that_a_file_has_already_brought_is_not_copied(make_node, tmp_path):
+    node, source = make_node(), source_at(tmp_path, True)
+    integrations = ROUTING["receivers"][0]["grafana_managed_receiver_configs"]
+    write(node, "alerting/a.yaml", json.dumps({"contactPoints": [{"name": "ops", "receivers": integrations}]}))
+    source.add("alert_configuration", org_id=1, alertmanager_configuration={"alertmanager_config": {
+        "route": {"receiver": "ops"}, "receivers": [{"name": "ops", "grafana_managed_receiver_configs": integrations}]}})
+    report_of(node.start(), source.commit(), "--apply", "--shadow", "--silence-existing")
+    assert {each["name"] for each in node.api()("GET", f"{PROVISIONING}/contact-points").json()} == {DEFAULT, "ops"}
+    assert node.api()("GET", f"{PROVISIONING}/policies").json()["receiver"] == "ops"

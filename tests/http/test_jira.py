@@ -1,4 +1,6 @@
 """An incident has one Jira issue, whatever happens to the node that creates it."""
+import hashlib
+
 import pytest
 from httpmock import HttpMock
 from jiramock import Jira
@@ -34,6 +36,7 @@ def test_an_issue_follows_its_alert_although_the_search_never_finds_it(make_node
             post_alert(node, count != 2)
             wait_for_sent(node, count)
             assert jira.states() == wanted
+    assert jira.issues["OPS-1"]["fields"]["labels"] == ["ALERT{" + hashlib.sha256(b"{}:{}").hexdigest() + "}"]  # of the group key
 
 
 @pytest.mark.only_on("postgres")

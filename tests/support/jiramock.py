@@ -30,6 +30,8 @@ class Jira:
                 return 200, self.issues[key]
             case "GET", ["issue", _, "transitions"]:
                 return 200, {"transitions": [{"id": "done", "name": "Close"}, {"id": "new", "name": "Reopen"}]}
+            case "PUT", ["issue", key] if self.issues[key]["fields"]["status"]["statusCategory"]["key"] == "done":
+                return 400, {"errorMessages": ["A closed issue cannot be edited"]}
             case "PUT", ["issue", key]:
                 self.issues[key]["fields"] |= body["fields"]
             case "POST", ["issue", key, "transitions"]:

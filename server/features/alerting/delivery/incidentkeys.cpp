@@ -33,7 +33,9 @@ Result<std::string> IncidentKeys::of(const std::string &groupId, const Integrati
         m_open[integration.uid] = TRY(readOpen(integration.uid));
     const std::string theirs = sha256Hex(alertmanagerKey).toStdString();
     const OpenIncidents &open = m_open[integration.uid];
-    if (!open.contains(groupId) || (open.at(groupId).key.empty() && integrationTypeOf(integration.type).wasOnlyStored()))
+    if (integrationTypeOf(integration.type).wasOnlyStored()) // no release has sent them another key
+        return open.contains(groupId) && !open.at(groupId).key.empty() ? open.at(groupId).key : theirs;
+    if (!open.contains(groupId))
         return integration.isShadowed || integration.origin == IntegrationOrigin::Imported ? theirs : groupId;
     const OpenIncident &incident = open.at(groupId);
     return !incident.key.empty() ? incident.key : incident.isShadowed ? theirs : groupId;

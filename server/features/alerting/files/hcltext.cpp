@@ -1,6 +1,7 @@
 #include "features/alerting/files/hcltext.h"
 
 #include "api/describedjson.h"
+#include "api/policytreelabel.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
@@ -46,6 +47,29 @@ std::string hclSettingName(const std::string &type, std::string_view name)
     return name == "matchRe" ? std::string() : hclName(type, name);
 }
 
+/// The provider's rule group cannot choose a tree, but the label has the same effect.
+std::optional<JsonDocument> withTreeAsLabel(const JsonValue &rule)
+{
+    const std::string labels = withMembersOfObject(rule["labels"].isObject() ? rule["labels"].json() : "{}",
+                                                   {{namedTreeLabel, rule["notification_settings"]["policy"].json()}});
+    const auto changed = JsonDocument::parse(withMembersOfObject(rule.json(), {{"labels", labels}, {"notification_settings", "null"}}));
+    return changed ? std::optional(*changed) : std::nullopt;
+}
+
+/// The provider's maps hold only strings.
+std::string hclMapValue(const JsonValue &value)
+{
+    return value.isObject() || value.isArray() ? jsonOf(value.json()) : value.json();
+}
+
+std::string hclMap(const JsonValue &object)
+{
+    std::vector<std::pair<std::string, std::string>> entries;
+    for (const auto &[key, value] : object.members())
+        entries.emplace_back(key, hclMapValue(value));
+    return withMembersOfObject("{}", entries);
+}
+
 class HclWriter
 {
 public:
@@ -55,7 +79,8 @@ public:
     void block(const std::string &name, const JsonValue &object, const std::string &head = {})
     {
         open(head.empty() ? name : head);
-        members(name, object);
+        const auto labelled = object["notification_settings"]["policy"].exists() ? withTreeAsLabel(object) : std::nullopt;
+        members(name, labelled ? labelled->root() : object);
         close();
     }
 
@@ -102,7 +127,7 @@ private:
             else if (value.isObject() && !maps.contains(key))
                 block(name, value);
             else
-                attribute(name, value.json());
+                attribute(name, value.isObject() ? hclMap(value) : value.json());
         }
         if (owner == "notification_policy" && !object["group_by"].exists())
             attribute("group_by", "[]");
@@ -135,7 +160,7 @@ private:
         std::vector<std::pair<std::string, std::string>> own;
         for (const auto &[key, value] : object["settings"].members()) {
             if (hclSettingName(type, key).empty())
-                own.emplace_back(key, value.isObject() || value.isArray() ? jsonOf(value.json()) : value.json());
+                own.emplace_back(key, hclMapValue(value));
         }
         if (!own.empty())
             attribute("settings", withMembersOfObject("{}", own));

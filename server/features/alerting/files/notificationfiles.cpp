@@ -98,11 +98,9 @@ private:
         const bool isNamed = !isDefaultTreeName(name);
         if (isNamed)
             rules.report(withLabel(
-                place,
-                userText(
-                    "provisioning.namedPolicy",
-                    u"the name \"%1\" has no effect, because files set only the default tree; a policy without a name takes precedence"_s,
-                    name)));
+                place, userText("provisioning.policyNameIgnored",
+                                u"files set only the default tree, so \"%1\" becomes the default tree unless another policy has no name"_s,
+                                name)));
         auto tree = take(readYamlPolicy(yaml), yaml, "receiver");
         wanted.hasUnreadPolicies |= !tree;
         if (!tree || (isNamed && wanted.hasUnnamedPolicies))

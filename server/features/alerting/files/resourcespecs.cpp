@@ -41,8 +41,9 @@ std::string resourceQueriesJson(YamlFields &fields, const YamlValue &expressions
         for (const char *end : {"from", "to"})
             json.member(end, qint64{fields.take(readYamlDuration(query["relativeTimeRange"][end], Millis(0)), Millis(0)).count() / 1'000});
         json.endObject().endObject();
-        if (fields.take(query["source"].boolean(false), false))
-            source = refId;
+        if (fields.take(query["source"].boolean(false), false) && !std::exchange(source, refId).isEmpty())
+            fields.take(Result<bool>(query["source"].failExpecting(userText("expected.oneSource", u"true for only one expression"_s))),
+                        false);
     }
     json.endArray();
     return text;

@@ -10,6 +10,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
+#include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/templates/templatelibrary.h"
 
@@ -48,6 +49,16 @@ QStringList importedObject(NotificationPolicy tree)
 {
     std::erase_if(tree.routes, [](const NotificationPolicy &each) { return !originOfBranch(each).isEmpty(); });
     return {u"tree"_s, originOfBranch(tree), fromUtf8(policyText(defaultTreeOf(tree)))};
+}
+
+bool comesFromFile(const auto &object)
+{
+    return object.provenance == provenanceOf(ChangedBy::File);
+}
+
+bool comesFromFile(const StoredContactPoint &point)
+{
+    return std::ranges::any_of(point.integrations, comesFromFile<StoredIntegration>);
 }
 
 bool isUntouchedDefault(const QStringList &object)
@@ -93,7 +104,8 @@ template<class Named>
 QString NotificationsMerge::nameFor(const std::vector<Named> &present, const QString &name) const
 {
     const auto known = std::ranges::find(present, name, &Named::name);
-    const bool isUserManaged = known != present.end() && !isOwned(*known) && !m_origin.wrote(importedObject(*known).first(2));
+    const bool isUserManaged = known != present.end() && !isOwned(*known) && !m_origin.wrote(importedObject(*known).first(2)) &&
+                               !(m_origin.isInstallation() && comesFromFile(*known));
     const QString other = name + m_origin.suffix();
     return isUserManaged || std::ranges::count(present, other, &Named::name) > 0 ? other : name;
 }
@@ -119,6 +131,9 @@ bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const Im
         present.push_back(std::move(wanted));
     } else if (isOwned(*known) || importedObject(*known) == object) {
         *known = std::move(wanted);
+    } else if (m_origin.isInstallation() && comesFromFile(*known)) { // the file has moved here with the installation
+        m_all.record(place, userText("import.fileIsKept", u"\"%1\" keeps the settings of its provisioning file"_s, name));
+        return true;
     } else {
         m_all.skip(place, changedSinceImport);
         return false;
@@ -403,7 +418,7 @@ void NotificationsMerge::addTree(NotificationPolicy tree, const ImportLocation &
 
 void NotificationsMerge::addNamedTree(NotificationPolicy tree, const ImportLocation &place)
 {
-    if (const auto good = checkTreeName(treeNameOf(tree)); !good)
+    if (const auto good = checkTreeName(treeNameOf(tree)); !good && isDefaultTreeName(treeNameOf(tree)))
         return m_all.skip(place, good.error().detail);
     link(tree, place);
     const NotificationPolicy *present = findNamedTree(m_document.policies, treeNameOf(tree));

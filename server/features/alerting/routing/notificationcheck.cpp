@@ -103,6 +103,9 @@ Result<void> checkNotifications(const NotificationDocument &document)
     TRY(checkNames(document.muteTimings, userText("routing.muteTiming", u"mute timing"_s)));
     TRY(checkNames(document.templates, u"template"_s));
     for (const NotificationPolicy &child : document.policies.routes) {
+        if (child.matchers.size() == 1 && child.matchers.front().label == namedTreeLabel && child.matchers.front().value.empty() &&
+            child.matchers.front().op == LabelMatcher::Operator::Equal)
+            return checkTreeName({}); // it would take every alert
         if (const NotificationPolicy *first = findNamedTree(document.policies, treeNameOf(child)); first && first != &child)
             return badNotifications(userText("routing.treeExists", u"the policy tree \"%1\" already exists"_s, treeNameOf(child)));
     }

@@ -81,7 +81,8 @@ Result<void> checkNewTrees(Database &database, const QStringList &previous, cons
         const QString name = treeNameOf(child);
         if (name.isEmpty() || previous.contains(name))
             continue;
-        TRY(checkTreeName(name));
+        if (isDefaultTreeName(name))
+            return checkTreeName(name);
         const QStringList older = TRY(nodesBelow(database, FeatureLevel::AllReceivers));
         if (!older.isEmpty())
             return fail(ErrorCode::Conflict,

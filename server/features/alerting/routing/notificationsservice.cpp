@@ -390,6 +390,15 @@ Result<void> NotificationsService::resetAll(const Principal &caller)
         NotificationDocument standard = defaultNotifications();
         standard.policies = withShadowOf(document, withNamedTreesOf(document.policies, std::move(standard.policies)));
         standard.treeProvenances = document.treeProvenances;
+        const NotificationPolicy trees = withNamedTreesOf(document.policies, {}); // they keep what they use
+        if (usesContactPoint(trees, defaultContactPoint))
+            standard.contactPoints.clear();
+        std::ranges::copy_if(document.contactPoints, std::back_inserter(standard.contactPoints),
+                             [&](const StoredContactPoint &each) { return usesContactPoint(trees, each.name); });
+        std::ranges::copy_if(document.muteTimings, std::back_inserter(standard.muteTimings),
+                             [&](const MuteTiming &each) { return usesMuteTiming(trees, each.name); });
+        if (!trees.routes.empty())
+            standard.templates = document.templates;
         return checkMarked(document, standard).map([&] { document = std::move(standard); });
     });
 }

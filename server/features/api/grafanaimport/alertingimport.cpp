@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/import/alertimportservice.h"
 #include "features/alerting/routing/originbranches.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/shadow/alertshadowservice.h"
 #include "features/api/grafanaimport/importsteps.h"
@@ -98,19 +99,22 @@ std::optional<AlertImportFile> notificationsFileOf(GrafanaImportRun &run, const 
     return file;
 }
 
-/// Empty for the default tree.
-QString policyTreeOf(const ForeignRow &rule)
+/// Empty for the default tree. Grafana's first version of trees chose by a label, which named trees still understand.
+QString policyTreeOf(const ForeignRow &rule, std::string_view treeLabel)
 {
-    const QString name = rule.text("alert_routing_policy");
-    return name == "user-defined"_L1 || name == "default"_L1 ? QString() : name;
+    QString name = rule.text("alert_routing_policy");
+    if (const auto labels = JsonDocument::parse(rule.utf8("labels")); name.isEmpty() && labels && treeLabel == policyTreeLabel)
+        name = labels->root()[namedTreeLabel].text();
+    return isDefaultTreeName(name) ? QString() : name;
 }
 
 std::string ruleColumnOf(const ForeignRow &row, const char *column, std::string_view treeLabel)
 {
     std::string text = row.utf8(column), tree;
-    if (std::string_view(column) != (treeLabel == policyTreeLabel ? "labels" : "notification_settings") || policyTreeOf(row).isEmpty())
+    if (std::string_view(column) != (treeLabel == policyTreeLabel ? "labels" : "notification_settings") ||
+        policyTreeOf(row, treeLabel).isEmpty())
         return text.empty() ? "null" : text;
-    JsonWriter(tree).value(policyTreeOf(row));
+    JsonWriter(tree).value(policyTreeOf(row, treeLabel));
     if (treeLabel != policyTreeLabel)
         return withMembersOfObject("{}", {{"policy", tree}});
     return withTopLevelMembers(text.empty() || text == "null" ? "{}" : text, {{std::string(policyTreeLabel), tree}}).value_or(text);
@@ -231,7 +235,7 @@ Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
     if (!folder && !(present && present->folderUid == folderUid))
         return tl::unexpected(folder.error());
-    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !present && m_treeLabel == policyTreeLabel)
+    if (const QString tree = policyTreeOf(row, m_treeLabel); !tree.isEmpty() && !present && m_treeLabel == policyTreeLabel)
         m_run.report.notes.push_back(
             {m_org.name, importedRuleKind, row.text("title"), false,
              u"uses the policy tree \"%1\": the label %2 now selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});

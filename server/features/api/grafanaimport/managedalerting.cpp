@@ -1,7 +1,6 @@
 #include "features/api/grafanaimport/managedalerting.h"
 
 #include "base/try.h"
-#include "base/utf8.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/routing/policytrees.h"
 #include "platform/cluster/featurelevel.h"
@@ -71,14 +70,11 @@ bool matchesPolicyTreeLabel(const NotificationPolicy &policy)
 Result<std::string_view> treeLabelFor(GrafanaImportRun &run, OrgId orgId, const std::string &stored)
 {
     const auto theirs = JsonDocument::parse(stored);
-    const std::vector<JsonMember> trees = theirs ? theirs->root()["managed_routes"].members() : std::vector<JsonMember>();
-    if (trees.empty())
+    if (!theirs || theirs->root()["managed_routes"].size() == 0)
         return policyTreeLabel;
     const NotificationDocument ours = TRY(run.deps.configs.document(orgId));
     const QStringList olderNodes = TRY(nodesBelow(run.deps.database, FeatureLevel::AllReceivers));
-    const bool areNamesValid =
-        std::ranges::all_of(trees, [](const JsonMember &each) { return checkTreeName(fromUtf8(each.key)).has_value(); });
-    const bool mayBeNamed = (olderNodes.isEmpty() && areNamesValid) || !treeNamesIn(ours.policies).isEmpty();
+    const bool mayBeNamed = olderNodes.isEmpty() || !treeNamesIn(ours.policies).isEmpty();
     return mayBeNamed && !matchesPolicyTreeLabel(ours.policies) ? namedTreeLabel : policyTreeLabel;
 }
 

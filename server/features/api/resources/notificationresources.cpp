@@ -3,6 +3,8 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/files/resourcespecs.h"
 #include "features/alerting/routing/inhibitrules.h"
+#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
@@ -80,18 +82,40 @@ AlertingResources receiversIn(const NotificationDocument &document, SettingsView
     return all;
 }
 
-/// Without a uid, an integration continues a stored one of its type. Otherwise each apply would notify all firing alerts again.
-void assignIntegrationUids(std::vector<IntegrationDraft> &drafts, const StoredContactPoint *stored)
+Result<bool> isUnchangedIntegration(const SentSpec &sent, IntegrationDraft draft, const StoredIntegration &stored)
 {
-    for (const StoredIntegration &each : stored ? stored->integrations : std::vector<StoredIntegration>()) {
-        const auto heir = std::ranges::find_if(
-            drafts, [&](const IntegrationDraft &draft) { return draft.integration.uid.isEmpty() && draft.integration.type == each.type; });
-        if (heir != drafts.end() &&
-            std::ranges::none_of(drafts, [&](const IntegrationDraft &draft) { return draft.integration.uid == each.uid; }))
-            heir->integration.uid = each.uid;
+    const IntegrationType &type = integrationTypeOf(stored.type);
+    if (draft.integration.type != stored.type || settingLeaves(type, draft.integration.settings) != settingLeaves(type, stored.settings))
+        return false;
+    TRY(keepSameSecrets(sent.configs, sent.write.call.caller.orgId, draft, &stored));
+    return draft.secrets.empty();
+}
+
+/// Without a uid, an integration continues the equal one of @p stored, or else the only other one of its type. A new uid would notify all
+/// firing alerts again, and the uid of another destination would not notify them at all.
+Result<void> assignIntegrationUids(const SentSpec &sent, std::vector<IntegrationDraft> &drafts, std::vector<StoredIntegration> stored)
+{
+    const auto isTaken = [&](const StoredIntegration &each) {
+        return std::ranges::any_of(drafts, [&](const IntegrationDraft &draft) { return draft.integration.uid == each.uid; });
+    };
+    std::map<std::string, int> changedByType;
+    std::erase_if(stored, isTaken);
+    for (IntegrationDraft &draft : drafts) {
+        QString &uid = draft.integration.uid;
+        for (auto each = stored.begin(); uid.isEmpty() && each != stored.end(); ++each) {
+            const bool isSame = TRY(isUnchangedIntegration(sent, draft, *each));
+            uid = isSame ? each->uid : QString();
+        }
+        std::erase_if(stored, [&](const StoredIntegration &each) { return each.uid == uid; });
+        changedByType[draft.integration.type] += uid.isEmpty() ? 1 : 0;
     }
-    for (IntegrationDraft &draft : drafts)
-        draft.integration.uid = draft.integration.uid.isEmpty() ? randomUid() : draft.integration.uid;
+    for (IntegrationDraft &draft : drafts) {
+        const std::string &type = draft.integration.type;
+        const bool isEdit = changedByType[type] == 1 && std::ranges::count(stored, type, &StoredIntegration::type) == 1;
+        if (draft.integration.uid.isEmpty())
+            draft.integration.uid = isEdit ? std::ranges::find(stored, type, &StoredIntegration::type)->uid : randomUid();
+    }
+    return {};
 }
 
 Result<std::vector<IntegrationDraft>> readReceiverDrafts(const SentSpec &sent)
@@ -109,7 +133,8 @@ Result<std::vector<IntegrationDraft>> readReceiverDrafts(const SentSpec &sent)
     }
     const OrgId orgId = sent.write.call.caller.orgId;
     NotificationDocument document = TRY(sent.configs.document(orgId));
-    assignIntegrationUids(drafts, sent.write.present ? document.contactPoint(sent.write.present->title) : nullptr);
+    const StoredContactPoint *point = sent.write.present ? document.contactPoint(sent.write.present->title) : nullptr;
+    TRY(assignIntegrationUids(sent, drafts, point ? point->integrations : std::vector<StoredIntegration>()));
     for (IntegrationDraft &draft : drafts) {
         TRY(keepSameSecrets(sent.configs, orgId, draft, document.integration(draft.integration.uid).second));
         TRY(encryptSecrets(sent.configs, orgId, draft));
@@ -166,7 +191,7 @@ Result<DocumentEdit> readRoutingTreeSpec(const SentSpec &sent)
         }
         putNamedTree(document.policies, asNamedTree(name, tree));
         document.treeProvenances[name] = sent.provenance();
-        return checkTreeName(name);
+        return sent.write.present ? Result<void>() : checkTreeName(name); // earlier versions of Grafana accepted any name
     };
     return DocumentEdit{name, apply};
 }

@@ -275,8 +275,13 @@ private:
     {
         rejectErrorInSuccess(result, outcome);
         requireConfirmation(outcome, result.json["errorMessages"].size() == 0);
-        if (!isAccepted(outcome))
+        if (outcome.report.result == DeliveryResult::Rejected && !m_transition.empty()) // a workflow may forbid edits of closed issues
+            m_note = userText("integrations.issueNotEdited", u"the status was changed, but not the text: %1"_s,
+                              responseExcerpt(m_message, result.body));
+        else if (!isAccepted(outcome))
             return;
+        if (!m_note.isEmpty())
+            outcome.report.detail = m_note;
         outcome.receipt = receiptPrefix() + m_key;
         if (!m_transition.empty())
             proceed(outcome, request("GET", issuePath() + "/transitions"), &JiraAttempt::readTransitions);
@@ -304,6 +309,7 @@ private:
     std::string m_key;
     std::string m_closedKey; // the index may still list it as open
     std::string m_transition; // to apply after the update
+    UserText m_note;
     int m_repeatedSearches = 0;
 };
 

@@ -71,6 +71,7 @@ void readKafkaResponse(const ServiceResponse &result, SendOutcome &outcome)
     const qint64 code = (offsets.empty() ? result.json : offsets.front())["error_code"].integer(), status = code > 999 ? code / 100 : code;
     if (isAccepted(outcome) && status / 100 != 2 && (code != 0 || isKafkaV3(result.message.settings)))
         outcome.report.result = status == 429 ? NotDelivered : status >= 500 || status == 408 || code == retriable ? Ambiguous : Rejected;
+    requireConfirmation(outcome, offsets.empty() || offsets.front()["error"].string().empty());
 }
 
 } // namespace

@@ -32,7 +32,8 @@ std::vector<IntegrationOption> mqttOptions()
 QUrl mqttBroker(const IntegrationSettings &settings)
 {
     const QString text = fromUtf8(settings.text("brokerUrl"));
-    return {text.contains("://"_L1) ? text : u"tcp://"_s + text};
+    // Without a scheme, a password in the URL would not be redacted.
+    return {text.contains("://"_L1) || text.contains(u'@') ? text : u"tcp://"_s + text};
 }
 
 /// The HTTP URL that opens the same connection. Empty if there is none.

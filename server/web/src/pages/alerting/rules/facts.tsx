@@ -18,6 +18,7 @@ import { shownLabels } from '../labelsets'
 import { Labels, Timestamp } from '../parts'
 import { ReceiverName } from '../routing/placeholder'
 import { ruleHealth } from '../statelabels'
+import { allPolicies, treeNameOf } from '../routing/policypaths'
 
 /** The queries and expressions of a rule. */
 export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
@@ -46,7 +47,10 @@ export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
 
 function Receivers({ rule }: { rule: Rule }): JSX.Element {
   const [routing, routes] = [useRouting(), ownRoutes(rule)]
-  if (rule.notification_settings?.policy) return <>{t('alerting.treeNamed', rule.notification_settings.policy)}</>
+  const tree = rule.notification_settings?.policy
+  if (tree && routing && !allPolicies(routing.route).some((one) => treeNameOf(one) === tree))
+    return <span class="field-error">{t('alerting.treeMissing', tree)}</span>
+  if (tree) return <>{t('alerting.treeNamed', tree)}</>
   if (routes.length === 0) return <>{rule.notification_routes ? t('alerting.nobody') : t('alerting.byPolicies')}</>
   return (
     <span class="alert-facts">
