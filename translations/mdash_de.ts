@@ -30406,6 +30406,11 @@ Browser: %3</translation>
         <comment>provisioning.policyNameIgnored</comment>
         <translation>Dateien legen nur den Standardbaum fest, deshalb wird „%1“ zum Standardbaum, sofern es keine Richtlinie ohne Namen gibt</translation>
     </message>
+    <message>
+        <source>Read each rendered field as JSON if possible</source>
+        <comment>integrationOptions.typedFields</comment>
+        <translation>Jedes erzeugte Feld möglichst als JSON lesen</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -30345,6 +30345,11 @@ IP 地址：%2
         <comment>provisioning.policyNameIgnored</comment>
         <translation>文件只设置默认策略树，因此除非另有未命名的策略，否则“%1”将成为默认策略树</translation>
     </message>
+    <message>
+        <source>Read each rendered field as JSON if possible</source>
+        <comment>integrationOptions.typedFields</comment>
+        <translation>尽可能将渲染后的字段解析为 JSON</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

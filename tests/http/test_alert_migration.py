@@ -216,8 +216,8 @@ def test_an_export_can_be_imported(node, org):
 
     org.import_files({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
-    [note] = notes(other.import_files(exports(org))).values()
-    assert "sns" in note and "sigv4.access_key" in note
+    texts = [note["text"] for file in other.import_files(exports(org))["files"] for note in file["notes"]]
+    assert all("sns integration" in text for text in texts) and any("cannot send: sigv4.access_key" in text for text in texts)
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 

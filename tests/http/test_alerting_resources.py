@@ -9,6 +9,7 @@ from receiver import Receiver
 
 pytestmark = pytest.mark.once_on("postgres")
 CONFIG = f"{ALERTMANAGER}/config/api/v1/alerts"
+PROVISIONED = {"grafana.com/provenance": "api"}
 CHOICE = {"type": "NamedRoutingTree", "routingTree": "payments"}
 
 
@@ -47,10 +48,9 @@ def test_an_object_is_read_back_as_written_and_a_stale_write_is_refused(users, k
 @pytest.mark.parametrize("kind", SPECS)
 def test_viewers_change_nothing_and_editors_nothing_that_is_provisioned(users, kind):
     admin, editor, viewer = (AlertingResources(api, kind) for api in users)
-    provisioned = {"grafana.com/provenance": "api"}
     viewer("POST", body=admin.draft(), status=403)
-    editor("POST", body=admin.draft(annotations=provisioned), status=403)
-    name = admin.create(annotations=provisioned)
+    editor("POST", body=admin.draft(annotations=PROVISIONED), status=403)
+    name = admin.create(annotations=PROVISIONED)
     editor("PUT", name, admin.draft(**SPECS[kind][1]), status=409)
     editor("DELETE", name, status=409)
     admin("DELETE", name)
@@ -94,6 +94,7 @@ def test_a_rule_notifies_through_its_tree_which_the_older_routes_neither_show_no
     scenario.call("PUT", f"{PROVISIONING}/policies", {"receiver": "rest"})
     scenario.call("DELETE", f"{PROVISIONING}/policies")
     scenario.call("DELETE", CONFIG)
+    trees("DELETE", "payments", status=409, dryRun="All")
     trees("DELETE", "payments", status=409)
     assert trees.names() == ["payments", "user-defined"]
 
@@ -116,3 +117,28 @@ def test_a_running_rule_that_leads_to_the_placeholder_is_a_cluster_warning(scena
     wait_until(lambda: '"Lost"' in "".join(warnings()), 30, "the warning names the rule", 0.2)
     rules.merge("one", {"spec": {"notificationSettings": {"receiver": "One"}}})
     wait_until(lambda: not warnings(), 30, "the warning has ended", 0.2)
+
+
+def test_the_interval_of_a_provisioned_group_can_be_changed(users):
+    rules = AlertingResources(users[0], "AlertRule")
+    for name in "first", "second":
+        draft = rules.draft(name, PROVISIONED, title=name, paused=True)
+        draft["metadata"]["labels"] = {"grafana.com/group": "shared"}
+        rules("POST", body=draft, status=201)
+    rules.merge("first", {"spec": {"trigger": {"interval": "5m"}}})
+    assert rules("GET", "second")["spec"]["trigger"] == {"interval": "5m"}
+
+
+def test_the_default_tree_cannot_overwrite_a_provisioned_one(users):
+    AlertingResources(users[0], "RoutingTree").create(name="locked", annotations=PROVISIONED)
+    tree = {"receiver": "grafana-default-email", "routes": [{"object_matchers": [["__grafana_managed_route__", "=", "locked"]]}]}
+    assert users[0]("PUT", f"{PROVISIONING}/policies", json=tree).status_code == 409
+
+
+def test_an_edited_receiver_stays_in_shadow_mode(scenario):
+    config = {"route": {"receiver": "One"}, "receivers": [{"name": "One", "webhook_configs": [{"url": scenario.receiver.url}]}]}
+    scenario.call("POST", "/api/alerting/shadow", {"files": [{"name": "alertmanager.yml", "content": json.dumps(config)}]})
+    client = AlertingResources(scenario.api, "Receiver")
+    draft = client.draft(integrations=[{"uid": "new", "type": "webhook", "settings": {"url": scenario.receiver.url}}])
+    client("PUT", draft["metadata"]["name"], draft)
+    assert scenario.call("GET", "/api/alerting/shadow")["untested"] == ["One"]

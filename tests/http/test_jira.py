@@ -46,7 +46,7 @@ def test_a_node_that_dies_before_the_confirmation_causes_no_second_issue(make_cl
     with HttpMock(jira) as mock:
         connect(first.start(), mock, timeout="5s")
         post_alert(first, True)
-        wait_until(lambda: not first.is_running(), 30, "the issue is created")
+        wait_until(lambda: not first.is_running, 30, "the issue is created")
         wait_for_sent(second.start(), 1)
         post_alert(second, False)
         wait_for_sent(second, 2)

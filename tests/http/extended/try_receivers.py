@@ -21,6 +21,8 @@ FIELDS = {"fields": [{"title": "Team", "value": "{{ .CommonLabels.team }}", "sho
 BUTTONS = {"actions": [{"type": "button", "text": "Runbook", "url": "https://example.org/{{ .Status }}"}]}
 # The default texts are ours, so each receiver has its own.
 TEXT = '{{ range .Alerts }}{{ .Status }} <{{ .Annotations.summary }}> until {{ addDuration "1h" .StartsAt }}{{ end }}'
+JIRA_FIELDS = {"components": [{"name": "{{ .Status | toJson }}"}], "count": "{{ len .Alerts }}", "text": "{{ .Status }}",
+               "list": '[{{ range .Alerts }}"{{ .Status }}",{{ end }}]'}
 DIFFERENT = {"slack": ("fallback", "mrkdwn_in"), "incidentio": ("notification_reason",)}
 # By type: the name of its URL, and its other settings.
 RECEIVERS = {
@@ -34,7 +36,7 @@ RECEIVERS = {
                         "sigv4": {"region": "eu-west-1", "access_key": "a", "secret_key": "s"}, "message": TEXT}),
     "wechat": ("api_url", {"api_secret": "k", "corp_id": "corp", "agent_id": "1", "to_user": "u", "message": TEXT}),
     "jira": ("api_url", {"project": "OPS", "issue_type": "Bug", "labels": ["{{ .CommonLabels.team }}"], "resolve_transition": "Close",
-                         "fields": {"components": [{"name": "Database"}]}, "description": TEXT, **BEARER}),
+                         "fields": JIRA_FIELDS, "description": TEXT, **BEARER}),
 }
 
 

@@ -60,8 +60,9 @@ Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
     std::map<std::string, std::string> members;
     members["annotations"] = yamlLabelsJson(fields, "annotations", true);
     members["labels"] = yamlLabelsJson(fields, "labels", behaviour == Behaviour::Legacy);
-    JsonWriter(members["dashboardUid"]).value(fields.text("dashboardUid"));
-    JsonWriter(members["panelId"]).value(rule["dashboardUid"].text().value_or(QString()).isEmpty() ? 0 : fields.integer("panelId", 0));
+    const QString misspelt = fields.text("dasboardUid"), spelt = fields.text("dashboardUid"); // Grafana once exported the first
+    JsonWriter(members["dashboardUid"]).value(spelt.isEmpty() ? misspelt : spelt);
+    JsonWriter(members["panelId"]).value(spelt.isEmpty() && misspelt.isEmpty() ? 0 : fields.integer("panelId", 0));
     for (const char *name : {"uid", "title", "for"})
         JsonWriter(members[name]).value(fields.text(name));
     JsonWriter(members["keep_firing_for"]).value(fields.text("keepFiringFor", fields.text("keep_firing_for")));

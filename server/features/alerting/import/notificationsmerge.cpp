@@ -478,7 +478,8 @@ bool hasShadowRoutes(const NotificationDocument &document, const ImportOrigin &o
 {
     const auto receiver = std::ranges::find(document.contactPoints, document.policies.receiver, &StoredContactPoint::name);
     return std::ranges::count(document.policies.routes, origin.name(), originOfBranch) > 0 ||
-           (origin.isInstallation() && receiver != document.contactPoints.end() && origin.wrote(importedObject(*receiver).first(2)));
+           (origin.isInstallation() && receiver != document.contactPoints.end() &&
+            (origin.wrote(importedObject(*receiver).first(2)) || comesFromFile(*receiver)));
 }
 
 void removeImportedNotifications(NotificationDocument &document, ImportOrigin &origin)

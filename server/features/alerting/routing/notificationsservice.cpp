@@ -268,6 +268,7 @@ Result<void> NotificationsService::setPolicies(const Principal &caller, const No
 {
     return overwrite(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, changedBy, userText("routing.policyTree", u"the notification policy tree"_s))
+            .and_then([&] { return checkMarkedTrees(document, withNamedTreesOf(document.policies, policies)); })
             .map([&] { setDefaultTree(document, policies, provenanceOf(changedBy)); });
     });
 }

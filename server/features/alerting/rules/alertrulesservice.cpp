@@ -95,7 +95,7 @@ Result<void> AlertRulesService::setGroupInterval(const Principal &caller, AlertR
         other.interval = rule.interval;
         TRY((other.folderUid == generalRuleFolder ? m_folders.require(caller, other, Right::Edit) : Result<void>()));
         TRY(checkProvenance(
-            other.provenance, ChangedBy::User,
+            other.provenance, rule.provenance == provenanceOf(ChangedBy::Api) ? ChangedBy::Api : ChangedBy::User,
             userText("rules.groupIntervalLocked", u"the interval applies to the whole group, and its %1"_s, nameOfRule(other))));
         TRY(m_store.update(other, change, caller.login));
     }

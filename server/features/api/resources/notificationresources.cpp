@@ -154,6 +154,9 @@ Result<DocumentEdit> readReceiverSpec(const SentSpec &sent)
             integrations.push_back(std::move(integration));
         }
         StoredContactPoint &point = sent.targetIn(document.contactPoints, title);
+        for (StoredIntegration &each : integrations) // an edit may have given it a new uid
+            each.isShadowed |=
+                !document.integration(each.uid).second && std::ranges::any_of(point.integrations, &StoredIntegration::isShadowed);
         point.integrations = std::move(integrations);
         renameContactPoint(document, point, title);
         return {};
@@ -315,16 +318,22 @@ struct DocumentResources
     [[nodiscard]] Result<AlertingResource> change(const AlertingWrite &write, const DocumentEdit &edit) const
     {
         AlertingResource result;
+        std::optional<NotificationDocument> beforeDryRun;
         const auto checkedEdit = [&](NotificationDocument &document) -> Result<void> {
             if (write.present && shownAs(write.present->name, write.call, document).version != write.present->version)
                 return alertingResourceChanged(*write.present);
             if (!write.present && !shownAs(edit.name, write.call, document).name.isEmpty())
                 return resourceExists(write.call.type.group(), edit.name);
+            if (write.call.isDryRun)
+                beforeDryRun = document;
             return edit.apply(document);
         };
         const auto done = alerting.notifications.change(write.call.caller, checkedEdit, [&](NotificationDocument &document) {
             result = shownAs(edit.name, write.call, document);
-            return write.call.isDryRun ? endOfDryRun() : Result<void>();
+            return beforeDryRun ? alerting.receivers.follow(write.call.caller, *beforeDryRun, document).and_then([] {
+                return Result<void>(endOfDryRun());
+            })
+                                : Result<void>();
         });
         if (!done && done.error() != endOfDryRun().value())
             return tl::unexpected(done.error());

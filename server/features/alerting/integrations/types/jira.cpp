@@ -3,6 +3,7 @@
 #include "features/alerting/integrations/typesupport.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 #include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
@@ -31,6 +32,7 @@ std::vector<IntegrationOption> jiraOptions()
         {"fields", TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "",
          userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
                   uR"({"components": [{"name": "Database"}]})"_s)},
+        {"typed_fields", Switch, userText("integrationOptions.typedFields", u"Read each rendered field as JSON if possible"_s)},
         {"resolve_transition", Text, userText("integrationOptions.resolveTransition", u"Transition when resolved"_s)},
         {"reopen_transition", Text, userText("integrationOptions.reopenTransition", u"Transition to reopen"_s)},
         {"reopen_duration", Duration, userText("integrationOptions.reopenWithin", u"Reopen only within"_s)},
@@ -51,6 +53,8 @@ UserText jiraProblem(const IntegrationSettings &settings)
 
 Result<void> adaptJiraImport(ReceiverImport::Texts &settings)
 {
+    if (settings.contains(u"fields"_s))
+        settings.insert(u"typed_fields"_s, u"true"_s);
     if (settings.contains(u"reopen_transition"_s)) // without a duration, Alertmanager never reopens, and Grafana always does
         settings.insert(u"reopen_duration"_s, settings.value(u"reopen_duration"_s, u"0s"_s));
     return {};
@@ -110,6 +114,25 @@ void writeJiraDescription(JsonWriter &json, const OutgoingNotification &message)
     }
 }
 
+/// Alertmanager reads each rendered string as YAML. This covers JSON, also with the last comma that a `range` leaves.
+std::string typedJiraField(const JsonValue &value)
+{
+    static const QRegularExpression lastComma(uR"(,\s*(?=[\]}]\s*$))"_s);
+    if (const auto inner = JsonDocument::parse(value.text().remove(lastComma).toStdString()))
+        return inner->root().json();
+    if (value.size() == 0)
+        return value.json();
+    std::string text;
+    JsonWriter json(text);
+    value.isArray() ? json.beginArray() : json.beginObject();
+    for (const JsonValue &element : value.elements())
+        json.raw(typedJiraField(element));
+    for (const auto &[name, member] : value.members())
+        json.rawMember(name, typedJiraField(member));
+    value.isArray() ? json.endArray() : json.endObject();
+    return text;
+}
+
 /// Forms and Terraform can store only strings, so a string that is written as JSON is sent as that.
 SettingPairs jiraCustomFields(const OutgoingNotification &message)
 {
@@ -119,7 +142,9 @@ SettingPairs jiraCustomFields(const OutgoingNotification &message)
         const auto inner = JsonDocument::parse(value.string());
         const bool isJson = inner && (inner->root().size() > 0 || (configured && !hasTemplate(configured->root()[name].string())));
         if (name != "labels") // they identify the issue
-            fields.emplace_back(name, isJson ? inner->root().json() : value.json());
+            fields.emplace_back(name, message.settings.isOn("typed_fields") ? typedJiraField(value)
+                                      : isJson                              ? inner->root().json()
+                                                                            : value.json());
     }
     return fields;
 }
@@ -339,7 +364,7 @@ IntegrationType jiraIntegration()
                    " description.template:description description.enable_update:update_description",
                    true,
                    adaptJiraImport},
-        .terraformNames = {{"update_summary", ""}, {"update_description", ""}, {"api_type", ""}},
+        .terraformNames = {{"update_summary", ""}, {"update_description", ""}, {"api_type", ""}, {"typed_fields", ""}},
     };
 }
 

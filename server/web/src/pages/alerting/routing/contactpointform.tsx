@@ -123,7 +123,8 @@ function SettingFields({
     ({ propertyName, showWhen }) =>
       !DELIVERY_SETTINGS.has(propertyName) && (!showWhen?.field || value.settings[showWhen.field] === showWhen.is),
   )
-  const main = own.slice(0, own.findLastIndex((one) => one.required) + 1 || INITIALLY_SHOWN)
+  const needed = own.findLastIndex((one) => one.required) + 1 || INITIALLY_SHOWN
+  const main = own.slice(0, own[needed]?.secure ? needed + 1 : needed) // with the credential that completes them
   const sections = Object.entries(SECTIONS)
   const sectionOf = ({ propertyName }: NotifierOption) => sections.find(([prefix]) => propertyName.startsWith(prefix))?.[1]
   const field = (option: NotifierOption): JSX.Element =>

@@ -32,9 +32,6 @@ it.each(['saturday', 'sunday', 'monday:friday', 'thursday:saturday', 'friday:mon
   },
 )
 
-it.each([{ days_of_month: ['-1'] }, { months: ['may'] }, { years: ['2030'] }, { weekdays: ['someday'] }])(
-  'refuses a night on %j',
-  (days) => {
-    expect(splitAtMidnight([{ ...days, times: parseTimes('22:00-06:00') }])).toBeUndefined()
-  },
-)
+it.each([{ days_of_month: ['-1'] }, { months: ['may'] }, { years: ['2030'] }])('refuses a night on %j', (days) => {
+  expect(splitAtMidnight([{ ...days, times: parseTimes('22:00-06:00') }])).toBeUndefined()
+})

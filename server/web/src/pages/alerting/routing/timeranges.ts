@@ -19,10 +19,10 @@ export function parseTimes(text: string): Times | undefined {
   return times
 }
 
-/** Empty for an invalid range. */
+/** An invalid range is kept, so that the server can explain it. */
 function daysAfter(range: string): string[] {
   const [first = -1, last = first] = range.split(':').map((name) => WEEKDAYS.indexOf(name.trim().toLowerCase()))
-  return first < 0 || last < 0 ? [] : [...WEEKDAYS, ...WEEKDAYS].slice(first + 1, last + (last < first ? 9 : 2))
+  return first < 0 || last < 0 ? [range] : [...WEEKDAYS, ...WEEKDAYS].slice(first + 1, last + (last < first ? 9 : 2))
 }
 
 const crossesMidnight = (one: Times[number]): boolean => one.end_time <= one.start_time
@@ -34,11 +34,10 @@ export function splitAtMidnight(intervals: TimeInterval[]): TimeInterval[] | und
     const { times = [], weekdays = [], days_of_month: days, months, years } = interval
     const mornings = times.filter(crossesMidnight).map((one) => ({ start_time: '00:00', end_time: one.end_time }))
     const rest = times.map((one) => ({ start_time: one.start_time, end_time: crossesMidnight(one) ? '24:00' : one.end_time }))
-    const nextDays = weekdays.map(daysAfter)
     if (mornings.length === 0) split.push(interval)
-    else if (days?.length || months?.length || years?.length || nextDays.some((one) => one.length === 0)) return undefined
+    else if (days?.length || months?.length || years?.length) return undefined
     else if (weekdays.length === 0) split.push({ ...interval, times: [...rest, ...mornings] })
-    else split.push({ ...interval, times: rest }, { ...interval, times: mornings, weekdays: nextDays.flat() })
+    else split.push({ ...interval, times: rest }, { ...interval, times: mornings, weekdays: weekdays.flatMap(daysAfter) })
   }
   return split
 }
