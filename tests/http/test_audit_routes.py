@@ -3,6 +3,7 @@ import re
 
 import pytest
 from alertscenario import ALERTMANAGER, threshold_rule
+from alertingresources import SPECS, AlertingResources
 from auditedcalls import AuditedCalls
 from httpmock import HttpMock
 from licences import issue, make_key
@@ -291,6 +292,18 @@ def rules(call):
     call("PUT", "/api/admin/compatibility", {"ignorePendingForNoDataAndError": True})
 
 
+def alerting_resources(call):
+    call("POST", "/api/folders", {"uid": "resources", "title": "Alerting resources"})
+    for kind, (_, change) in SPECS.items():
+        client = AlertingResources(None, kind)
+        draft = client.draft(kind.lower(), {"grafana.app/folder": "resources"}, **{"paused": True} if client.is_rule else {})
+        one = f"{client.path}/{draft['metadata']['name']}"
+        call("POST", client.path, draft)
+        call("PATCH", one, {"spec": change}, headers={"Content-Type": "application/merge-patch+json"})
+        call("PUT", one, draft)
+        call("DELETE", one)
+
+
 def panel_alerts(call):
     condition = {"query": {"params": ["A", "5m", "now"]}, "reducer": {"type": "last"}, "evaluator": {"type": "gt", "params": [5]}}
     save(call, "alerting", "ops", panels=[{"id": 1, "type": "graph", "datasource": "Source-prom", "targets": [{"refId": "A", "expr": "up"}],
@@ -389,6 +402,7 @@ def test_the_event_of_every_write_route_agrees_with_the_database(make_node, tmp_
         instance = call.get("/api/licensing/token")["instance"]
         call("POST", "/api/licensing/token", {"token": issue(instance, key=tmp_path / "key")})
         users(call, mailbox)
+        alerting_resources(call)
         for part in (single_sign_on, sources, routing):
             part(call, mock)
         for part in (notifications, sessions, teams, organisations, tokens, dashboards, trash, resources, small_objects, offboarding, rules,

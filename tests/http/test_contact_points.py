@@ -200,7 +200,7 @@ def test_unknown_settings_and_unsupported_types_are_stored_with_a_warning(node, 
     assert integration_in(users["Editor"]("GET", CONFIG).json(), stored["name"])["warnings"] == stored["warnings"]
     assert "odd-value" not in users["Viewer"]("GET", CONFIG).text
     sns = saved(node, {"type": "sns", "settings": {"topic_arn": "a", "sigv4": {"secret_key": "a-key"}}})
-    assert "send no notifications" in sns["warnings"][0] and sns["settings"]["sigv4"] == {"secret_key": "[REDACTED]"}
+    assert "cannot send: sigv4.access_key" in sns["warnings"][0] and sns["settings"]["sigv4"] == {"secret_key": "[REDACTED]"}
     assert node.api()("POST", POINTS, json={"name": "typo", "type": "slak", "settings": {}}).status_code == 400
     file = {"apiVersion": 1, "contactPoints": [{"name": "future", "receivers": [{"uid": "future", "type": "hologram", "settings": {}}]}]}
     report = node.api()("POST", "/api/alerting/import", json={"files": [{"name": "a.json", "content": json.dumps(file)}]}).json()

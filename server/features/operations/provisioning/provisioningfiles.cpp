@@ -95,8 +95,10 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
     }
     if (others.isEmpty())
         return {};
-    return fail(ErrorCode::InvalidInput, withLabel(path, userText("provisioning.keyMissing", u"expected the key %1, got only %2"_s,
-                                                                  joinWithOr(known), others.join(u", "_s))));
+    const UserText problem =
+        userText("provisioning.keyMissing", u"expected the key %1, got only %2"_s, joinWithOr(known), others.join(u", "_s));
+    const std::vector<UnreadKey> unread = document.unreadKeys(0);
+    return fail(ErrorCode::InvalidInput, withLabel(path, unread.empty() ? problem : unread.front().withDetails(problem)));
 }
 
 /// The document of the file @p path, if it can be read and has one of @p keys.
@@ -111,8 +113,6 @@ std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString
     const auto good = documents.and_then([&](const std::vector<YamlValue> &all) { return checkKeys(all.front(), path, keys); });
     if (good)
         return documents->front();
-    if (documents)
-        unread.warnAboutKeys(path, documents->front(), 0);
     unread.addFile(good.error());
     return std::nullopt;
 }
