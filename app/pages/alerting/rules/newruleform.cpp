@@ -3,6 +3,7 @@
 #include "models/writerequests.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/matcherfields.h"
+#include "pages/alerting/routing/routingsave.h"
 #include "widgets/folderchoice.h"
 #include "widgets/formcheck.h"
 
@@ -185,5 +186,4 @@ void NewRuleForm::submit()
 } // namespace mdash::console
 
 #include "moc_newruleform.cpp"
-#include "pages/alerting/routing/routingsave.h"
 #include "widgets/formcheck.h"

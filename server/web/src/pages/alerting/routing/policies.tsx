@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Matcher } from '../../../api/alerting'
-import { findRouteMatches, getConfig, type Config, type Policy, type Routing } from '../../../api/alertrouting'
+import { findRouteMatches, getConfig, type Config, type Policy, type RouteMatch, type Routing } from '../../../api/alertrouting'
 import { ok, type ApiError } from '../../../api/result'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -34,21 +34,36 @@ export function Policies({ onReady }: SubpageProps): JSX.Element {
   return config.value ? <PolicyEditor config={config} routing={config.value.alertmanager_config} /> : <ListPlaceholder list={config} />
 }
 
-/** Edits are collected in a draft, which can be tested and backtested as a whole before it is saved. */
-function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
-  const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
+function useRoutingTest(routing: Routing, isDraft: boolean): { matches: RouteMatch[]; card: JSX.Element } {
+  const root = routing.route
   const [labels, setLabels] = useState<Matcher[]>([])
   const [tested, setTested] = useState('')
-  const { busy, error, send } = useSending()
-  const root = draft?.root ?? routing.route
   const routeRequest = {
     labels: Object.fromEntries(labels.map((one) => [one.name, one.value])),
-    ...(draft && { policies: root }),
+    ...(isDraft && { policies: root }),
     ...(tested && { notification_settings: { policy: tested } }),
   }
   const routeMatches = useDebouncedRequest(routeRequest, async (request, signal) =>
     labels.length > 0 ? findRouteMatches(request, signal) : ok([]),
   )
+  const card = (
+    <Card title={t('alerting.whoTakes')}>
+      <div class="card-body stack">
+        <TreeField root={root} value={tested} onValue={setTested} />
+        <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
+      </div>
+      <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={routing} />}</RequestState>
+    </Card>
+  )
+  return { card, matches: (!routeMatches.error && routeMatches.value) || [] }
+}
+
+/** Edits are collected in a draft, which can be tested and backtested as a whole before it is saved. */
+function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
+  const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
+  const { busy, error, send } = useSending()
+  const root = draft?.root ?? routing.route
+  const { matches, card } = useRoutingTest({ ...routing, route: root }, draft !== undefined)
   useLeavingWarning(draft !== undefined)
   const isUnsaved = (policy: Policy, path: number[]): boolean =>
     ownSettingsText(policy) !== ownSettingsText(policyAt(routing.route, path) ?? { receiver: '?' })
@@ -83,18 +98,12 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
             root={root}
             routing={routing}
             isUnsaved={isUnsaved}
-            routeMatches={(!routeMatches.error && routeMatches.value) || []}
+            routeMatches={matches}
             actions={mayEditRouting() ? actions : undefined}
           />
         </Card>
         <div class="stack">
-          <Card title={t('alerting.whoTakes')}>
-            <div class="card-body stack">
-              <TreeField root={root} value={tested} onValue={setTested} />
-              <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
-            </div>
-            <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={edits.routing} />}</RequestState>
-          </Card>
+          {card}
           <MuteTimings config={config} routing={routing} />
           <Inhibitions config={config} routing={routing} />
         </div>
@@ -125,7 +134,7 @@ function PolicyActions({ branch, routing, value: root, onValue }: ValueProps<Pol
   const move = (label: string, by?: number): MenuItem => ({ label, danger: !by, run: () => onValue(movePolicyAt(root, path, by)) })
   const index = path.at(-1) ?? 0
   const moves = [
-    ...(index > 0 && !treeNameOf(policyAt(root, path.with(-1, index - 1))) ? [move(t('alerting.moveUp'), -1)] : []),
+    ...(index > 0 && !treeNameOf(policyAt(root, [...path.slice(0, -1), index - 1])) ? [move(t('alerting.moveUp'), -1)] : []),
     ...(isLast ? [] : [move(t('alerting.moveDown'), 1)]),
     move(t('alerting.remove')),
   ]

@@ -88,6 +88,28 @@ export function Templates({ onReady }: SubpageProps): JSX.Element {
   )
 }
 
+/** Without a choice, the server uses its example. */
+function usePreviewedAlerts(): { alerts: Parameters<typeof renderTemplate>[2]; picker: JSX.Element | false } {
+  const firing = useData('firing', (signal) => listFiring(signal, [])).value ?? []
+  const [alertName, setAlertName] = useState('')
+  const alerts = firing
+    .filter((one) => one.labels['alertname'] === alertName)
+    .slice(0, MAX_PREVIEWED)
+    .map(({ labels, annotations }) => ({ labels, annotations }))
+  const picker = firing.length > 0 && (
+    <PickField
+      label={t('alerting.alerts')}
+      value={alertName}
+      onValue={setAlertName}
+      options={withEmptyOption(
+        t('alerting.exampleAlert'),
+        plainChoices([...new Set(firing.flatMap((one) => one.labels['alertname'] ?? []))]),
+      )}
+    />
+  )
+  return { alerts, picker }
+}
+
 function TemplateForm({
   config,
   files,
@@ -102,12 +124,7 @@ function TemplateForm({
   const [name, setName] = useState(first)
   const [typed, setText] = useState(files[first])
   const text = typed ?? exampleNamed(name.trim())
-  const firing = useData('firing', (signal) => listFiring(signal, [])).value ?? []
-  const [alertName, setAlertName] = useState('')
-  const alerts = firing
-    .filter((one) => one.labels['alertname'] === alertName)
-    .slice(0, MAX_PREVIEWED)
-    .map(({ labels, annotations }) => ({ labels, annotations }))
+  const { alerts, picker } = usePreviewedAlerts()
   const rendered = useDebouncedRequest({ text, alerts }, (requested, signal) =>
     renderTemplate(first || name.trim() || 'preview', requested.text, requested.alerts, signal),
   )
@@ -121,17 +138,7 @@ function TemplateForm({
       <TextAreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
       <TemplateUsage name={name.trim()} text={text} />
       <h3>{t('alerting.templatePreview')}</h3>
-      {firing.length > 0 && (
-        <PickField
-          label={t('alerting.alerts')}
-          value={alertName}
-          onValue={setAlertName}
-          options={withEmptyOption(
-            t('alerting.exampleAlert'),
-            plainChoices([...new Set(firing.flatMap((one) => one.labels['alertname'] ?? []))]),
-          )}
-        />
-      )}
+      {picker}
       <RequestState to={rendered}>
         {({ results, errors }) => (
           <>
