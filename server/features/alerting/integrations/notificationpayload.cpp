@@ -66,6 +66,17 @@ std::map<std::size_t, std::string> listedAlerts(const NotificationData &data, st
     return listed;
 }
 
+/// The limit of a type without a message applies to its payload, but always leaves room for the most important alert.
+std::size_t spaceForAlerts(const NotificationData &data, std::size_t used)
+{
+    const std::size_t space = maxPayloadLength - std::min(maxPayloadLength, used);
+    const IntegrationType *type = data.subject.integration ? &integrationTypeOf(data.subject.integration->type) : nullptr;
+    if (!type || !type->messageOption.empty() || type->maxBytes == 0 || data.byPriority.empty())
+        return space;
+    return std::min(space,
+                    std::max(type->maxBytes - std::min(type->maxBytes, used), alertJson(data.alerts[data.byPriority.front()]).size() + 1));
+}
+
 void writeNotificationTexts(JsonWriter &json, const NotificationTexts &texts)
 {
     json.member("title", texts.title).member("message", texts.message);
@@ -99,7 +110,7 @@ NotificationPayload notificationPayload(const NotificationSubject &subject, cons
         json.member("incidentKey", subject.incidentKey);
     json.member("externalURL", subject.rootUrl).member("appVersion", reportedVersion()).member("version", "1");
     json.member("groupKey", truncateToBytes(subject.groupKey, maxPayloadPartLength)).key("alerts").beginArray();
-    const auto listed = listedAlerts(data, maxPayloadLength - std::min(maxPayloadLength, text.size() + spaceForCount));
+    const auto listed = listedAlerts(data, spaceForAlerts(data, text.size() + spaceForCount));
     for (const auto &[position, alert] : listed)
         json.raw(alert);
     json.endArray().member("truncatedAlerts", data.alerts.size() - listed.size()).endObject();

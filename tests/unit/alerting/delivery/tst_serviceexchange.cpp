@@ -48,6 +48,13 @@ struct ChangedGroup
     NotificationContent content;
 };
 
+/// Some types begin with a lookup or a handshake, and send the text afterwards.
+std::string sentText(const OutgoingNotification &message)
+{
+    const EgressRequest first = serviceRequests(message).at(0);
+    return first.dialogue ? message.claim.payload : first.isLookup ? message.truncatedText() : first.body;
+}
+
 } // namespace
 
 class tst_ServiceExchange : public QObject
@@ -66,7 +73,7 @@ private Q_SLOTS:
             QVERIFY(message.payload()["truncatedAlerts"].integer() > 0 && message.claim.payload.size() <= 1u << 20);
             QVERIFY(group.areChangesIn(message.payload()["alerts"].json()));
             const std::string shown =
-                type.type == "email" ? alertMailHtml(message).left(shownByMailClients).toStdString() : serviceRequests(message).at(0).body;
+                type.type == "email" ? alertMailHtml(message).left(shownByMailClients).toStdString() : sentText(message);
             QVERIFY2(group.areChangesIn(shown), type.type.data());
         }
     }

@@ -21,28 +21,20 @@ std::vector<IntegrationOption> incidentIoOptions()
     };
 }
 
-/// Alertmanager's webhook body, with as many alerts as fit.
+/// Alertmanager's webhook body.
 std::string incidentIoBody(const OutgoingNotification &message)
 {
-    constexpr std::size_t maxBytes = (512u << 10) - 64; // leaves room for the count
     const auto webhook = JsonDocument::parse(alertmanagerWebhookBody(message.payload()));
     const JsonValue data = webhook ? webhook->root() : JsonValue();
     std::string body;
     JsonWriter json(body);
     json.beginObject().member("version", "1");
-    for (const char *name : {"receiver", "status", "groupKey", "groupLabels", "commonLabels", "commonAnnotations", "externalURL"})
+    for (const char *name :
+         {"receiver", "status", "groupKey", "groupLabels", "commonLabels", "commonAnnotations", "externalURL", "alerts", "truncatedAlerts"})
         json.rawMember(name, data[name].json());
     if (const SettingPairs metadata = message.renderedPairs("metadata"); !metadata.empty())
         json.rawMember("metadata", writeLabels({metadata.begin(), metadata.end()}));
-    qint64 omitted = data["truncatedAlerts"].integer();
-    json.key("alerts").beginArray();
-    for (bool isFirst = true; const JsonValue &alert : data["alerts"].elements()) {
-        if (const std::string text = alert.json(); std::exchange(isFirst, false) || body.size() + text.size() < maxBytes)
-            json.raw(text);
-        else
-            ++omitted;
-    }
-    json.endArray().member("truncatedAlerts", omitted).endObject();
+    json.endObject();
     return body;
 }
 
@@ -67,6 +59,7 @@ IntegrationType incidentIoIntegration()
         .aliases = "maxAlerts:max_alerts",
         .toleratedSettings = "http_config.authorization.type",
         .formerOptions = "url max_alerts",
+        .maxBytes = 500u << 10, // the request may have 512 KiB
         .mayRepeat = false,
         .hasAlertmanagerFormat = always<true>,
         .requests = incidentIoRequests,
