@@ -53,8 +53,7 @@ UserText jiraProblem(const IntegrationSettings &settings)
 
 Result<void> adaptJiraImport(ReceiverImport::Texts &settings)
 {
-    if (settings.contains(u"fields"_s))
-        settings.insert(u"typed_fields"_s, u"true"_s);
+    settings.insert(u"typed_fields"_s, u"true"_s);
     if (settings.contains(u"reopen_transition"_s)) // without a duration, Alertmanager never reopens, and Grafana always does
         settings.insert(u"reopen_duration"_s, settings.value(u"reopen_duration"_s, u"0s"_s));
     return {};
