@@ -26,7 +26,8 @@ JIRA_FIELDS = {"components": [{"name": "{{ .Status | toJson }}"}], "count": "{{ 
 DIFFERENT = {"slack": ("fallback", "mrkdwn_in"), "incidentio": ("notification_reason",)}
 # By type: the name of its URL, and its other settings.
 RECEIVERS = {
-    "slack": ("api_url", {"channel": "#ops", "username": "u", "color": "good", "text": TEXT, "pretext": "{{ .Status }}", **FIELDS, **BUTTONS}),
+    "slack": ("api_url", {"channel": "#ops", "username": "u", "color": "good", "text": TEXT, "pretext": "{{ .Status }}",
+                          **FIELDS, **BUTTONS}),
     "incidentio": ("url", {"alert_source_token": "k", "metadata": {"team": "{{ .CommonLabels.team }}"}}),
     "webex": ("api_url", {"room_id": "room", "message": TEXT, **BEARER}),
     "mattermost": ("webhook_url", {"channel": "ops", "priority": {"priority": "urgent", "requested_ack": True},
