@@ -70,7 +70,7 @@ class MysqlProxy(socketserver.ThreadingTCPServer):
         set_tls_flag(response, 1, not self.certificates)
         if not self.certificates:
             write_packet(server, 1, response[:TLS_REQUEST_BYTES])
-            context = ssl.create_default_context()
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # loading the system's authorities could outlast the client's timeout
             context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
             server = context.wrap_socket(server)
         write_packet(server, 1 if self.certificates else 2, response)
