@@ -35,5 +35,6 @@ async function live(apiVersion) {
 }
 
 const { groups } = await config.makeApiClient(ApisApi).getAPIVersions()
-assert.equal(groups.length, 3)
-for (const { groupVersion } of groups.flatMap((group) => group.versions)) await live(groupVersion)
+const watchable = groups.filter(({ name }) => !name.includes('.alerting.')) // try_kubectl.py has the others
+assert.deepEqual([groups.length, watchable.length], [5, 3])
+for (const { groupVersion } of watchable.flatMap((group) => group.versions)) await live(groupVersion)
