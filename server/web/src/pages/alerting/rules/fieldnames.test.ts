@@ -11,5 +11,6 @@ it.each([
   ['labels.title', 'Label title'],
   ['annotations.summary', 'Summary'],
   ['notification_settings.group_by[1]', 'Group by'],
+  ['notification_settings.policy', 'Policy tree'],
   ['metadata.owner', 'metadata.owner'],
 ])('labels %s as "%s"', (path, name) => expect(fieldName(path, ['A', 'B', 'C'])).toBe(name))

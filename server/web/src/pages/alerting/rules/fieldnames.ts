@@ -28,6 +28,7 @@ const RULE_FIELDS: Names = [
   [/^notification_.*repeat_interval$/, msg('alerting.repeatInterval')],
   [/^notification_.*mute_time_intervals/, msg('alerting.mutedDuring')],
   [/^notification_.*active_time_intervals/, msg('alerting.activeDuring')],
+  [/^notification_settings\.policy$/, msg('alerting.policyTree')],
   [/^notification_/, msg('alerting.contactPoint')],
   [/^record\.target_datasource_uid$/, msg('alerting.writtenTo')],
   [/^record\.from$/, msg('alerting.recorded')],
