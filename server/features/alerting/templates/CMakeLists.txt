@@ -2,5 +2,5 @@
 mdash_add_feature(
     STORE alerttemplate.cpp builtintemplates.cpp collectionfunctions.cpp numberfunctions.cpp scalarformat.cpp templatefunctions.cpp
         templatelexer.cpp htmlcontext.cpp
-        templatelibrary.cpp templatemembers.cpp templateparser.cpp templatepattern.cpp templateprint.cpp templaterun.cpp templatetime.cpp
-        templatevalue.cpp textfunctions.cpp timelayout.cpp urlfunctions.cpp)
+        templatelibrary.cpp templatemembers.cpp templateparser.cpp templatepattern.cpp templateprint.cpp templaterun.cpp
+        templatevalue.cpp textfunctions.cpp urlfunctions.cpp)

@@ -1,8 +1,8 @@
 #include "features/alerting/templates/templatefunctions.h"
 
 #include "base/duration.h"
+#include "base/gotimelayout.h"
 #include "features/alerting/templates/scalarformat.h"
-#include "features/alerting/templates/timelayout.h"
 
 #include <cmath>
 

@@ -1,8 +1,8 @@
 #include "features/alerting/templates/templatemembers.h"
 
+#include "base/gotimelayout.h"
 #include "base/timezone.h"
 #include "features/alerting/templates/templatefunctions.h"
-#include "features/alerting/templates/timelayout.h"
 
 #include <cmath>
 #include <set>

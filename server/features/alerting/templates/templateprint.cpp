@@ -1,10 +1,10 @@
 #include "features/alerting/templates/templateprint.h"
 
 #include "base/asciitext.h"
+#include "base/gotimelayout.h"
 #include "base/json.h"
 #include "base/utf8.h"
 #include "features/alerting/templates/scalarformat.h"
-#include "features/alerting/templates/timelayout.h"
 
 #include <cmath>
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "base/gotime.h"
 #include "base/usertext.h"
-#include "features/alerting/templates/templatetime.h"
 #include "frames/frame.h"
 
 #include <memory>

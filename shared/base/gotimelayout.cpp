@@ -1,4 +1,4 @@
-#include "features/alerting/templates/timelayout.h"
+#include "base/gotimelayout.h"
 
 #include "base/asciitext.h"
 

@@ -1,4 +1,4 @@
-#include "features/alerting/templates/templatetime.h"
+#include "base/gotime.h"
 
 #include "base/timezone.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/templates/templatetime.h"
+#include "base/gotime.h"
 
 // Go's time layouts, which show how `Mon Jan 2 15:04:05 MST 2006` would be written.
 
