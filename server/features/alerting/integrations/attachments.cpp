@@ -9,9 +9,13 @@ namespace mdash {
 
 IntegrationOption fieldsOption()
 {
-    return {"fields", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.fields", u"Fields"_s), "",
+    return {"fields",
+            IntegrationOption::Kind::TemplateJson,
+            userText("integrationOptions.fields", u"Fields"_s),
+            "",
             userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
-                     uR"([{"title": "Team", "value": "{{ .CommonLabels.team }}"}])"_s)};
+                     uR"([{"title": "Team", "value": "{{ .CommonLabels.team }}"}])"_s),
+            "title value short"};
 }
 
 IntegrationOption shortFieldsOption()
@@ -21,9 +25,13 @@ IntegrationOption shortFieldsOption()
 
 IntegrationOption buttonsOption()
 {
-    return {"actions", IntegrationOption::Kind::TemplateJson, userText("integrationOptions.buttons", u"Buttons"_s), "",
+    return {"actions",
+            IntegrationOption::Kind::TemplateJson,
+            userText("integrationOptions.buttons", u"Buttons"_s),
+            "",
             userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
-                     uR"([{"text": "Runbook", "url": "{{ .CommonAnnotations.runbook_url }}"}])"_s)};
+                     uR"([{"text": "Runbook", "url": "{{ .CommonAnnotations.runbook_url }}"}])"_s),
+            "type text url style msg name value confirm"};
 }
 
 void writeAttachmentFields(JsonWriter &json, const JsonValue &fields, std::optional<bool> isShort)

@@ -41,7 +41,8 @@ struct IntegrationOption
     UserText label;
     std::string_view standard; // the default value
     UserText description;
-    /// Separated by spaces: the values of a Choice or Template, the members of numbered TemplatePairs, or a special value of a URL.
+    /// Separated by spaces: the values of a Choice or Template, the members of numbered TemplatePairs or of the objects in a
+    /// TemplateJson, or a special value of a URL.
     std::string_view words;
 
     // Derived by completedType():

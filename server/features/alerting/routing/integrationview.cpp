@@ -1,5 +1,7 @@
 #include "features/alerting/routing/integrationview.h"
 
+#include "api/describedjson.h"
+#include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
@@ -7,6 +9,8 @@
 #include "features/alerting/routing/integrationsettings.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "model/principal.h"
+
+#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -44,11 +48,35 @@ std::string settingWithoutCredentials(const IntegrationType &type, const std::st
     const IntegrationOption *option = type.option(name);
     if (option && !type.wasOnlyStored() && (option->isTemplate() || option->kind == TemplatePairs))
         return value.json();
+    static const QRegularExpression userWithoutScheme(uR"(^[^/@:]*:[^/]*(?=@))"_s);
+    if (lowered(name).ends_with("url") && value.text().contains(userWithoutScheme))
+        return jsonOf(fromUtf8(withoutUrlCredentials(value.string())).replace(userWithoutScheme, fromUtf8(redacted)));
     const bool isPairsInText = option && option->kind == Pairs && value.isString();
     std::string text;
     JsonWriter json(text);
     writeWithoutCredentials(json, value, isPairsInText ? hasCredentialPair(settingPairsIn(value)) : !option && isCredentialName(name));
     return text;
+}
+
+/// The parts of settings such as `fields` that are not sent, because they are no list of objects or have an unknown name.
+std::set<std::string> unusedListMembers(const IntegrationSettings &settings)
+{
+    std::set<std::string> unused;
+    for (const IntegrationOption &option : settings.type().options) {
+        if (option.kind != IntegrationOption::Kind::TemplateJson || option.words.empty() || !settings.isSet(option.name))
+            continue;
+        const auto list = settings.structure(option.name);
+        const QStringList known = fromUtf8(option.words).split(u' ');
+        if (!list || !list->root().isArray() || !std::ranges::all_of(list->root().elements(), &JsonValue::isObject))
+            unused.insert(option.name + "[]");
+        for (const JsonValue &element : (list ? list->root() : JsonValue()).elements()) {
+            for (const auto &[name, value] : element.members()) {
+                if (!known.contains(fromUtf8(name)))
+                    unused.insert(option.name + "[]." + std::string(name));
+            }
+        }
+    }
+    return unused;
 }
 
 /// What a save does not refuse, because earlier releases accepted it.
@@ -91,11 +119,14 @@ std::set<std::string> secretNamesOf(const StoredIntegration &integration)
 std::string shownSettings(const StoredIntegration &integration, SettingsView view)
 {
     const IntegrationType &type = integrationTypeOf(integration.type);
+    const bool hidesPath = view == SettingsView::Reader && type.hasSecretInPath && type.wasOnlyStored();
     if (view == SettingsView::Editor && !integration.provenance.isEmpty())
         view = SettingsView::Reader;
     return changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
         if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !type.isShownToViewers(name)))
             return std::nullopt;
+        if (const QString url = fromUtf8(withoutUrlCredentials(value.string())); hidesPath && name == "url" && url.count(u'/') > 2)
+            return jsonOf(QString(url.section(u'/', 0, 2) + u'/' + fromUtf8(redacted)));
         const bool isFull = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
         return isFull ? value.json() : settingWithoutCredentials(type, name, value);
     });
@@ -126,8 +157,16 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     UserTextList warnings = type.wasOnlyStored() ? uncheckedSettingWarnings(settings) : UserTextList();
     if (const UserText own = settings.ask(&IntegrationType::warning); !own.isEmpty())
         warnings.append(own);
+    std::set<std::string> unused = unusedListMembers(settings);
     for (const auto &[name, json] : leaves) {
-        if (!type.isKnownSetting(name) && !isEmptySetting(json) && warnings.size() < maxWarnings)
+        if (!type.isKnownSetting(name) && !isEmptySetting(json))
+            unused.insert(name);
+    }
+    for (const std::string &name : unused) {
+        if (name.ends_with("[]") && type.option(name.substr(0, name.size() - 2)))
+            warnings.append(
+                withLabel(name, userText("routing.notListOfObjects", u"expected a list of objects; anything else is not sent"_s)));
+        else if (warnings.size() < maxWarnings)
             warnings.append(userText("routing.unknownIntegrationSetting",
                                      u"%1 integration: the setting \"%2\" is unknown and has no effect"_s, integration.type,
                                      fromUtf8(name).left(maxNameLength)));

@@ -23,6 +23,7 @@ struct AlertingWrite
     const ResourceCall &call;
     ChangedBy changedBy;
     std::optional<AlertingResource> present; // the write fails with Conflict if the object has changed since
+    mutable UserTextList warnings{}; // for the response
 };
 
 /// A view of the objects that the routes below /api also change.

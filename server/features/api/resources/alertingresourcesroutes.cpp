@@ -123,6 +123,9 @@ Result<Response> saveAlertingResource(const AlertingKind &kind, const ResourceCa
     Response response = Response::json(alertingResourceJson(call, saved), present ? 200 : 201);
     if (!unknown.empty() && call.option("fieldValidation") == "Warn"_L1)
         response.header("Warning", "299 - \"unknown field " + unknown.front().field.toUtf8().toPercentEncoding("[]").toStdString() + '"');
+    for (QString warning : write.warnings.mid(0, 5)) // proxies limit the size of headers
+        response.header("Warning",
+                        "299 - \"" + warning.replace(u'"', u'\'').left(200).toUtf8().toPercentEncoding(" :;,'[]()").toStdString() + '"');
     return response;
 }
 

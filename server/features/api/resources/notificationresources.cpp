@@ -146,6 +146,8 @@ Result<DocumentEdit> readReceiverSpec(const SentSpec &sent)
 {
     const QString title = TRY(sent.yaml["title"].text());
     const std::vector<IntegrationDraft> drafts = TRY(readReceiverDrafts(sent));
+    for (const IntegrationDraft &draft : drafts)
+        sent.write.warnings += integrationWarnings(draft);
     const auto apply = [=](NotificationDocument &document) -> Result<void> {
         std::vector<StoredIntegration> integrations;
         for (const IntegrationDraft &draft : drafts) {
