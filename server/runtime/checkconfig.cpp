@@ -35,6 +35,7 @@ struct CheckedDatabase
     StoredMethods methods;
     SignInAccounts accounts;
     qint64 heartbeatAt = 0;
+    bool hasStarted = false;
 };
 
 bool isMissingDatabaseFile(const DatabaseOptions &database)
@@ -98,8 +99,8 @@ Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDataba
     const auto node = TRY(NodesStore(*database).node(nodeId));
     checked.heartbeatAt = node && node->isLive() ? node->heartbeatAt : 0;
     checked.methods = TRY(storedSignInMethods(options, *database));
-    const bool hasStarted = TRY(OrganisationsStore(*database).hasAny());
-    if (hasStarted)
+    checked.hasStarted = TRY(OrganisationsStore(*database).hasAny());
+    if (checked.hasStarted)
         checked.accounts = TRY(SignInAccounts::read(*options.settings, *database));
     return {};
 }
@@ -190,6 +191,9 @@ Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connect
         report.reached.append(u"the database"_s);
         report.heartbeatAt = database.heartbeatAt;
     }
+    if (database.hasStarted && !settings.secret(u"security"_s, u"admin_password"_s).isEmpty())
+        report.notices.push_back({ConfigNotice::Level::Note, u"[security] admin_password"_s,
+                                  u"applies only to a new database; to change the password, run: admin reset-password"_s});
     const SignInSettings signIn = signInSettingsOf(settings, database.methods);
     for (const SignInWarning &warning : signInWarningsOf(settings, signIn, database.accounts))
         report.notices.push_back(warning.notice());
