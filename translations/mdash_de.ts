@@ -4335,7 +4335,7 @@
     </message>
     <message id="panelType.traces">
         <source>Traces</source>
-        <translation>Traces</translation>
+        <translation>Trace</translation>
     </message>
     <message id="panelType.flamegraph">
         <source>Flame graph</source>
@@ -14223,6 +14223,230 @@
     <message id="alerting.treeMissing">
         <source>The policy tree %1 no longer exists, so the default tree applies.</source>
         <translation>Der Richtlinienbaum %1 existiert nicht mehr, deshalb gilt der Standardbaum.</translation>
+    </message>
+    <message id="sigv4.nodeIdentity">
+        <source>The node&apos;s own identity</source>
+        <translation>Eigene Identität des Knotens</translation>
+    </message>
+    <message id="gallery.traces">
+        <source>The spans of one request on a timeline</source>
+        <translation>Die Spans einer Anfrage auf einer Zeitachse</translation>
+    </message>
+    <message id="query.namespace">
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message id="query.statistic">
+        <source>Statistic</source>
+        <translation>Statistik</translation>
+    </message>
+    <message id="query.period">
+        <source>Period</source>
+        <translation>Periode</translation>
+    </message>
+    <message id="query.dimension">
+        <source>Dimension</source>
+        <translation>Dimension</translation>
+    </message>
+    <message id="query.metricsInsights">
+        <source>Metrics Insights</source>
+        <translation>Metrics Insights</translation>
+    </message>
+    <message id="query.matchExact">
+        <source>No other dimensions</source>
+        <translation>Keine weiteren Dimensionen</translation>
+    </message>
+    <message id="query.idInExpressions">
+        <source>ID in expressions</source>
+        <translation>ID in Ausdrücken</translation>
+    </message>
+    <message id="query.method">
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message id="query.body">
+        <source>Body</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message id="query.parameters">
+        <source>Parameters</source>
+        <translation>Parameter</translation>
+    </message>
+    <message id="query.addParameter">
+        <source>Add parameter</source>
+        <translation>Parameter hinzufügen</translation>
+    </message>
+    <message id="query.headers">
+        <source>Headers</source>
+        <translation>Header</translation>
+    </message>
+    <message id="query.addHeader">
+        <source>Add header</source>
+        <translation>Header hinzufügen</translation>
+    </message>
+    <message id="query.origin">
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message id="query.parser">
+        <source>Parser</source>
+        <translation>Parser</translation>
+    </message>
+    <message id="query.contentType">
+        <source>Content type</source>
+        <translation>Inhaltstyp</translation>
+    </message>
+    <message id="query.rowsPath">
+        <source>Path of the rows</source>
+        <translation>Pfad der Zeilen</translation>
+    </message>
+    <message id="query.delimiter">
+        <source>Delimiter</source>
+        <translation>Trennzeichen</translation>
+    </message>
+    <message id="query.automatic">
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message id="query.state">
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message id="query.alerts">
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message id="query.silences">
+        <source>Silences</source>
+        <translation>Stummschaltungen</translation>
+    </message>
+    <message id="query.receiver">
+        <source>Receiver</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message id="query.active">
+        <source>Active</source>
+        <translation>Aktiv</translation>
+    </message>
+    <message id="query.silenced">
+        <source>Silenced</source>
+        <translation>Stummgeschaltet</translation>
+    </message>
+    <message id="query.inhibited">
+        <source>Inhibited</source>
+        <translation>Unterdrückt</translation>
+    </message>
+    <message id="query.search">
+        <source>Search</source>
+        <translation>Suche</translation>
+    </message>
+    <message id="query.serviceGraph">
+        <source>Service graph</source>
+        <translation>Dienstgraph</translation>
+    </message>
+    <message id="query.traceId">
+        <source>Trace ID</source>
+        <translation>Trace-ID</translation>
+    </message>
+    <message id="query.service">
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message id="query.minDuration">
+        <source>Min duration</source>
+        <translation>Mindestdauer</translation>
+    </message>
+    <message id="query.maxDuration">
+        <source>Max duration</source>
+        <translation>Höchstdauer</translation>
+    </message>
+    <message id="query.traceQlOrId">
+        <source>TraceQL or trace ID</source>
+        <translation>TraceQL oder Trace-ID</translation>
+    </message>
+    <message id="query.scope">
+        <source>Scope</source>
+        <translation>Bereich</translation>
+    </message>
+    <message id="trace.hiddenError">
+        <source>Error in a hidden span</source>
+        <translation>Fehler in einem ausgeblendeten Span</translation>
+    </message>
+    <message id="trace.serviceAndSpan">
+        <source>Service and span</source>
+        <translation>Dienst und Span</translation>
+    </message>
+    <message id="trace.duration">
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message id="trace.spans">
+        <source>Spans</source>
+        <translation>Spans</translation>
+    </message>
+    <message id="trace.missingParent">
+        <source>Its parent is missing from the trace.</source>
+        <translation>Sein übergeordneter Span fehlt im Trace.</translation>
+    </message>
+    <message id="trace.cycle">
+        <source>It is its own ancestor, so it is shown as a root.</source>
+        <translation>Er stammt von sich selbst ab und erscheint daher als Wurzel.</translation>
+    </message>
+    <message id="trace.repeatedId">
+        <source>Another span has the same ID.</source>
+        <translation>Ein anderer Span hat dieselbe ID.</translation>
+    </message>
+    <message id="trace.beforeParent">
+        <source>It starts before its parent. Their clocks may differ.</source>
+        <translation>Er beginnt vor seinem übergeordneten Span. Vielleicht weichen die Uhren ab.</translation>
+    </message>
+    <message id="trace.linkCopied">
+        <source>Link copied</source>
+        <translation>Link kopiert</translation>
+    </message>
+    <message id="trace.copyLink">
+        <source>Copy link to span</source>
+        <translation>Link zum Span kopieren</translation>
+    </message>
+    <message id="trace.start">
+        <source>Start</source>
+        <translation>Beginn</translation>
+    </message>
+    <message id="trace.criticalPath">
+        <source>Critical path</source>
+        <translation>Kritischer Pfad</translation>
+    </message>
+    <message id="trace.details">
+        <source>Span details</source>
+        <translation>Details des Spans</translation>
+    </message>
+    <message id="trace.attributes">
+        <source>Attributes</source>
+        <translation>Attribute</translation>
+    </message>
+    <message id="trace.eventAt">
+        <source>Event at %1</source>
+        <translation>Ereignis bei %1</translation>
+    </message>
+    <message id="trace.resource">
+        <source>Resource</source>
+        <translation>Ressource</translation>
+    </message>
+    <message id="trace.linkedSpan">
+        <source>Linked span %1</source>
+        <translation>Verknüpfter Span %1</translation>
+    </message>
+    <message id="trace.find">
+        <source>Find spans</source>
+        <translation>Spans suchen</translation>
+    </message>
+    <message id="trace.nextMatch">
+        <source>Next match (%1)</source>
+        <translation>Nächster Treffer (%1)</translation>
+    </message>
+    <message id="trace.nextError">
+        <source>Next error (%1)</source>
+        <translation>Nächster Fehler (%1)</translation>
     </message>
 </context>
 <context>
@@ -26947,26 +27171,6 @@ Browser: %3</translation>
         <translation>Passwörter funktionieren trotz [auth] %1 weiter, weil keine andere Anmeldemethode nutzbar ist.</translation>
     </message>
     <message>
-        <source>sigV4Auth needs a region such as us-east-1 in jsonData.sigV4Region, got &quot;%1&quot;</source>
-        <comment>sigv4.invalidRegion</comment>
-        <translation>sigV4Auth benötigt eine Region wie us-east-1 in jsonData.sigV4Region, erhalten: &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>sigV4Auth needs secureJsonData.%1: only static keys are supported</source>
-        <comment>sigv4.keyMissing</comment>
-        <translation>sigV4Auth benötigt secureJsonData.%1: Nur statische Schlüssel werden unterstützt</translation>
-    </message>
-    <message>
-        <source>jsonData.sigV4AuthType %1 is not supported: use &quot;keys&quot; with an access key and a secret key</source>
-        <comment>sigv4.unsupportedAuthType</comment>
-        <translation>jsonData.sigV4AuthType %1 wird nicht unterstützt: Verwenden Sie &quot;keys&quot; mit einem Zugriffsschlüssel und einem geheimen Schlüssel</translation>
-    </message>
-    <message>
-        <source>jsonData.sigV4AssumeRoleArn is not supported: remove it, and use keys that have access themselves</source>
-        <comment>sigv4.unsupportedRole</comment>
-        <translation>jsonData.sigV4AssumeRoleArn wird nicht unterstützt: Entfernen Sie es und verwenden Sie Schlüssel, die selbst Zugriff haben</translation>
-    </message>
-    <message>
         <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
         <comment>cluster.connectionsHigh</comment>
         <translation>%1 von %2 Verbindungen des Datenbankservers sind belegt. Ein weiterer Knoten kann daher möglicherweise nicht starten.</translation>
@@ -30272,11 +30476,6 @@ Browser: %3</translation>
         <translation>erwartet wird eine Liste oder ein Objekt in JSON</translation>
     </message>
     <message>
-        <source>expected static keys; roles, profiles and the node&apos;s own identity are not supported</source>
-        <comment>integrations.snsNeedsKeys</comment>
-        <translation>erwartet werden feste Schlüssel; Rollen, Profile und die eigene Identität des Knotens werden nicht unterstützt</translation>
-    </message>
-    <message>
         <source>these recipients were not reached: %1</source>
         <comment>integrations.unknownRecipients</comment>
         <translation>diese Empfänger wurden nicht erreicht: %1</translation>
@@ -30410,6 +30609,451 @@ Browser: %3</translation>
         <source>Read each rendered field as JSON if possible</source>
         <comment>integrationOptions.typedFields</comment>
         <translation>Jedes erzeugte Feld möglichst als JSON lesen</translation>
+    </message>
+    <message>
+        <source>{actor} ran an unsaved query with the method POST</source>
+        <comment>auditAction.ranPostQuery</comment>
+        <translation>{actor} hat eine ungespeicherte Abfrage mit der Methode POST ausgeführt</translation>
+    </message>
+    <message>
+        <source>AWS needs a region such as us-east-1 in %1, got &quot;%2&quot;</source>
+        <comment>aws.invalidRegion</comment>
+        <translation>AWS braucht in %1 eine Region wie us-east-1, erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>%1: not a response of AWS (HTTP status %2): check the endpoint</source>
+        <comment>aws.invalidResponse</comment>
+        <translation>%1: keine Antwort von AWS (HTTP-Status %2): Prüfen Sie den Endpunkt</translation>
+    </message>
+    <message>
+        <source>AWS needs secureJsonData.%1, or jsonData.%2 &quot;default&quot; for the node&apos;s own identity</source>
+        <comment>aws.keyMissing</comment>
+        <translation>AWS braucht secureJsonData.%1, oder jsonData.%2 „default“ für die eigene Identität des Knotens</translation>
+    </message>
+    <message>
+        <source>The node has no AWS identity: set %1, or %2. The instance and container metadata services are not supported.</source>
+        <comment>aws.noIdentity</comment>
+        <translation>Der Knoten hat keine AWS-Identität: Setzen Sie %1 oder %2. Die Metadatendienste von Instanzen und Containern werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>AWS roles and the node&apos;s own identity need the operator&apos;s permission: [aws_identity] %1 does not list %2</source>
+        <comment>aws.notListed</comment>
+        <translation>AWS-Rollen und die eigene Identität des Knotens brauchen die Erlaubnis des Betreibers: [aws_identity] %1 enthält %2 nicht</translation>
+    </message>
+    <message>
+        <source>AWS roles and the node&apos;s own identity cannot be combined with a proxy, TLS settings or a Host header</source>
+        <comment>aws.ownConnection</comment>
+        <translation>AWS-Rollen und die eigene Identität des Knotens sind mit Proxy, TLS-Einstellungen oder Host-Header nicht möglich</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 %2 is not supported: use &quot;keys&quot;, or &quot;default&quot; for the node&apos;s own identity. Profiles and the metadata services are not read.</source>
+        <comment>aws.unsupportedAuthType</comment>
+        <translation>jsonData.%1 %2 wird nicht unterstützt: Verwenden Sie „keys“, oder „default“ für die eigene Identität des Knotens. Profile und die Metadatendienste werden nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>data sources of type &quot;%1&quot; are not backtested, because they have no history or charge for each request</source>
+        <comment>backtest.noHistory</comment>
+        <translation>Datenquellen des Typs „%1“ werden nicht rückwirkend getestet, weil sie keinen Verlauf haben oder jede Anfrage kostet</translation>
+    </message>
+    <message>
+        <source>ClickHouse did not return JSONCompact: remove any FORMAT clause</source>
+        <comment>clickhouse.format</comment>
+        <translation>ClickHouse hat kein JSONCompact geliefert: Entfernen Sie eine etwaige FORMAT-Klausel</translation>
+    </message>
+    <message>
+        <source>Connected over HTTP, on port %1.</source>
+        <comment>clickhouse.healthy</comment>
+        <translation>Über HTTP verbunden, auf Port %1.</translation>
+    </message>
+    <message>
+        <source>This data source is read-only: expected one statement such as SELECT, got &quot;%1&quot;</source>
+        <comment>clickhouse.readOnly</comment>
+        <translation>Diese Datenquelle ist schreibgeschützt: Eine Anweisung wie SELECT erwartet, „%1“ erhalten</translation>
+    </message>
+    <message>
+        <source>jsonData.customSettings: %1 cannot be set, because queries are read-only and have a fixed format</source>
+        <comment>clickhouse.reservedSetting</comment>
+        <translation>jsonData.customSettings: %1 lässt sich nicht setzen, weil Abfragen nur lesen und ein festes Format haben</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <comment>expected.aList</comment>
+        <translation>eine Liste</translation>
+    </message>
+    <message>
+        <source>the port of the HTTP interface, with the protocol http</source>
+        <comment>expected.httpPort</comment>
+        <translation>der Port der HTTP-Schnittstelle, mit dem Protokoll http</translation>
+    </message>
+    <message>
+        <source>a host name without scheme and port</source>
+        <comment>expected.plainHost</comment>
+        <translation>ein Hostname ohne Schema und Port</translation>
+    </message>
+    <message>
+        <source>a path of names and indexes, without filters or functions</source>
+        <comment>expected.plainPath</comment>
+        <translation>ein Pfad aus Namen und Indizes, ohne Filter oder Funktionen</translation>
+    </message>
+    <message>
+        <source>a trace ID of up to 32 hexadecimal digits</source>
+        <comment>expected.traceId</comment>
+        <translation>eine Trace-ID aus bis zu 32 Hexadezimalziffern</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has an unclosed quote, or not %2 cells: check csv_options</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV-Zeile %1 hat ein offenes Anführungszeichen oder nicht %2 Zellen: Prüfen Sie csv_options</translation>
+    </message>
+    <message>
+        <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
+        <comment>infinity.noHosts</comment>
+        <translation>Die Datenquelle darf keine Adresse abfragen: Setzen Sie ihre URL oder jsonData.allowedHosts</translation>
+    </message>
+    <message>
+        <source>The selector &quot;%1&quot; matches nothing in the response.</source>
+        <comment>infinity.noMatch</comment>
+        <translation>Der Selektor „%1“ trifft nichts in der Antwort.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not within the data source&apos;s URL or jsonData.allowedHosts</source>
+        <comment>infinity.notAllowed</comment>
+        <translation>„%1“ liegt nicht innerhalb der URL der Datenquelle oder von jsonData.allowedHosts</translation>
+    </message>
+    <message>
+        <source>The data is not JSON: %1</source>
+        <comment>infinity.notJson</comment>
+        <translation>Die Daten sind kein JSON: %1</translation>
+    </message>
+    <message>
+        <source>The settings are valid. No server was tested: set a health check URL for that.</source>
+        <comment>infinity.notTested</comment>
+        <translation>Die Einstellungen sind gültig. Kein Server wurde getestet: Legen Sie dafür eine Prüf-URL fest.</translation>
+    </message>
+    <message>
+        <source>The server redirects too often, or outside the data source&apos;s URL and jsonData.allowedHosts</source>
+        <comment>infinity.redirect</comment>
+        <translation>Der Server leitet zu oft um, oder an ein Ziel außerhalb der URL der Datenquelle und von jsonData.allowedHosts</translation>
+    </message>
+    <message>
+        <source>A query must not set the header or parameter &quot;%1&quot;</source>
+        <comment>infinity.reservedName</comment>
+        <translation>Eine Abfrage darf den Header oder Parameter „%1“ nicht setzen</translation>
+    </message>
+    <message>
+        <source>The server returned HTTP status %1</source>
+        <comment>infinity.status</comment>
+        <translation>Der Server hat den HTTP-Status %1 geliefert</translation>
+    </message>
+    <message>
+        <source>Column %1: values such as %2 are not of type %3, and were left empty.</source>
+        <comment>infinity.unreadable</comment>
+        <translation>Spalte %1: Werte wie %2 sind nicht vom Typ %3 und bleiben leer.</translation>
+    </message>
+    <message>
+        <source>Role ARN</source>
+        <comment>integrationOptions.roleArn</comment>
+        <translation>Rollen-ARN</translation>
+    </message>
+    <message>
+        <source>with a role or without keys, SNS sends only if the operator allows it in [aws_identity]: send a test</source>
+        <comment>integrations.snsNeedsIdentity</comment>
+        <translation>mit einer Rolle oder ohne Schlüssel sendet SNS nur, wenn der Betreiber es in [aws_identity] erlaubt: Senden Sie einen Test</translation>
+    </message>
+    <message>
+        <source>sigv4.profile is not supported: use keys, a role or the node&apos;s own identity</source>
+        <comment>integrations.snsProfile</comment>
+        <translation>sigv4.profile wird nicht unterstützt: Verwenden Sie Schlüssel, eine Rolle oder die eigene Identität des Knotens</translation>
+    </message>
+    <message>
+        <source>The span has none of the link&apos;s tags: set other tags or a custom query in the data source.</source>
+        <comment>links.noSpanTags</comment>
+        <translation>Der Span hat keines der Tags des Links: Legen Sie in der Datenquelle andere Tags oder eine eigene Abfrage fest.</translation>
+    </message>
+    <message>
+        <source>The span has no value for %1.</source>
+        <comment>links.noSpanValue</comment>
+        <translation>Der Span hat keinen Wert für %1.</translation>
+    </message>
+    <message>
+        <source>The buckets of histogram() are shown as separate series, not as a distribution.</source>
+        <comment>logsql.histogram</comment>
+        <translation>Die Buckets von histogram() erscheinen als einzelne Reihen, nicht als Verteilung.</translation>
+    </message>
+    <message>
+        <source>The statistic is not a number: %1. Use the query type for log lines.</source>
+        <comment>logsql.notANumber</comment>
+        <translation>Die Statistik ist keine Zahl: %1. Verwenden Sie den Abfragetyp für Logzeilen.</translation>
+    </message>
+    <message>
+        <source>There may be more results: the query&apos;s %1 is %2.</source>
+        <comment>queries.limitReached</comment>
+        <translation>Es gibt möglicherweise weitere Ergebnisse: %1 der Abfrage ist %2.</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 are read-only and have no proxy: use /api/ds/query</source>
+        <comment>queries.noProxy</comment>
+        <translation>Datenquellen des Typs %1 sind schreibgeschützt und haben keinen Proxy: Verwenden Sie /api/ds/query</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
+        <comment>queries.olderNodes</comment>
+        <translation>Datenquellen des Typs %1 funktionieren, sobald diese Knoten aktualisiert oder beendet sind: %2</translation>
+    </message>
+    <message>
+        <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
+        <comment>queries.postNeedsEditor</comment>
+        <translation>Eine Abfrage mit der Methode POST läuft nur in gespeicherten Panels und Regeln, oder wenn ein Editor sie in der Vorschau oder über /api/ds/query ausführt</translation>
+    </message>
+    <message>
+        <source>The result needs more than %1 requests: narrow the query</source>
+        <comment>queries.tooManyPages</comment>
+        <translation>Das Ergebnis braucht mehr als %1 Anfragen: Schränken Sie die Abfrage ein</translation>
+    </message>
+    <message>
+        <source>Query %1: %2 is not supported</source>
+        <comment>queries.unsupportedMember</comment>
+        <translation>Abfrage %1: %2 wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <comment>sourceTypes.accessKey</comment>
+        <translation>Zugriffsschlüssel</translation>
+    </message>
+    <message>
+        <source>Alerts and silences as tables</source>
+        <comment>sourceTypes.alertPanels</comment>
+        <translation>Alarme und Stummschaltungen als Tabellen</translation>
+    </message>
+    <message>
+        <source>Allowed hosts</source>
+        <comment>sourceTypes.allowedHosts</comment>
+        <translation>Erlaubte Hosts</translation>
+    </message>
+    <message>
+        <source>URLs, separated by commas. Queries can reach only these and the URL above, and send the credentials there.</source>
+        <comment>sourceTypes.allowedHostsHelp</comment>
+        <translation>URLs, durch Kommas getrennt. Abfragen erreichen nur diese und die URL oben, und senden die Zugangsdaten dorthin.</translation>
+    </message>
+    <message>
+        <source>Name of the API key</source>
+        <comment>sourceTypes.apiKeyName</comment>
+        <translation>Name des API-Schlüssels</translation>
+    </message>
+    <message>
+        <source>Send the API key in</source>
+        <comment>sourceTypes.apiKeyPlace</comment>
+        <translation>API-Schlüssel senden in</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>sourceTypes.apiKeyValue</comment>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Authentication method</source>
+        <comment>sourceTypes.authMethod</comment>
+        <translation>Authentifizierungsmethode</translation>
+    </message>
+    <message>
+        <source>default is the node&apos;s own identity. The operator must allow it, and any role, in [aws_identity].</source>
+        <comment>sourceTypes.awsAuthHelp</comment>
+        <translation>default ist die eigene Identität des Knotens. Der Betreiber muss sie und jede Rolle in [aws_identity] erlauben.</translation>
+    </message>
+    <message>
+        <source>Bearer token</source>
+        <comment>sourceTypes.bearerToken</comment>
+        <translation>Bearer-Token</translation>
+    </message>
+    <message>
+        <source>Metrics of AWS</source>
+        <comment>sourceTypes.cloudWatch</comment>
+        <translation>Metriken von AWS</translation>
+    </message>
+    <message>
+        <source>Default database</source>
+        <comment>sourceTypes.defaultDatabase</comment>
+        <translation>Standarddatenbank</translation>
+    </message>
+    <message>
+        <source>Default region</source>
+        <comment>sourceTypes.defaultRegion</comment>
+        <translation>Standardregion</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <comment>sourceTypes.endpoint</comment>
+        <translation>Endpunkt</translation>
+    </message>
+    <message>
+        <source>External ID</source>
+        <comment>sourceTypes.externalId</comment>
+        <translation>Externe ID</translation>
+    </message>
+    <message>
+        <source>Filter logs by trace ID</source>
+        <comment>sourceTypes.filterByTrace</comment>
+        <translation>Logs nach Trace-ID filtern</translation>
+    </message>
+    <message>
+        <source>Data source for the service graph</source>
+        <comment>sourceTypes.graphSource</comment>
+        <translation>Datenquelle für den Dienstgraphen</translation>
+    </message>
+    <message>
+        <source>Health check URL</source>
+        <comment>sourceTypes.healthCheckUrl</comment>
+        <translation>Prüf-URL</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <comment>sourceTypes.host</comment>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>JSON, CSV and TSV over HTTP</source>
+        <comment>sourceTypes.infinity</comment>
+        <translation>JSON, CSV und TSV über HTTP</translation>
+    </message>
+    <message>
+        <source>Traces</source>
+        <comment>sourceTypes.jaeger</comment>
+        <translation>Traces</translation>
+    </message>
+    <message>
+        <source>Columns of JSON over HTTP</source>
+        <comment>sourceTypes.jsonApi</comment>
+        <translation>JSON-Spalten über HTTP</translation>
+    </message>
+    <message>
+        <source>Shift the end of logs</source>
+        <comment>sourceTypes.logsAfter</comment>
+        <translation>Ende der Logs verschieben</translation>
+    </message>
+    <message>
+        <source>Shift the start of logs</source>
+        <comment>sourceTypes.logsBefore</comment>
+        <translation>Beginn der Logs verschieben</translation>
+    </message>
+    <message>
+        <source>Data source for logs</source>
+        <comment>sourceTypes.logsSource</comment>
+        <translation>Datenquelle für Logs</translation>
+    </message>
+    <message>
+        <source>Max lines</source>
+        <comment>sourceTypes.maxLines</comment>
+        <translation>Höchstzahl der Zeilen</translation>
+    </message>
+    <message>
+        <source>Data source for metrics</source>
+        <comment>sourceTypes.metricsSource</comment>
+        <translation>Datenquelle für Metriken</translation>
+    </message>
+    <message>
+        <source>Use a health check URL</source>
+        <comment>sourceTypes.ownHealthCheck</comment>
+        <translation>Prüf-URL verwenden</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <comment>sourceTypes.port</comment>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <comment>sourceTypes.protocol</comment>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Queries always use HTTP. For native on 9000 or 9440, that is port 8123 or 8443.</source>
+        <comment>sourceTypes.protocolHelp</comment>
+        <translation>Abfragen nutzen immer HTTP. Bei native auf 9000 oder 9440 ist das Port 8123 oder 8443.</translation>
+    </message>
+    <message>
+        <source>Query parameters</source>
+        <comment>sourceTypes.queryParameters</comment>
+        <translation>Abfrageparameter</translation>
+    </message>
+    <message>
+        <source>Role ARN</source>
+        <comment>sourceTypes.roleArn</comment>
+        <translation>Rollen-ARN</translation>
+    </message>
+    <message>
+        <source>Secret key</source>
+        <comment>sourceTypes.secretKey</comment>
+        <translation>Geheimer Schlüssel</translation>
+    </message>
+    <message>
+        <source>Traces with TraceQL</source>
+        <comment>sourceTypes.tempo</comment>
+        <translation>Traces mit TraceQL</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <comment>sourceTypes.userName</comment>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>sourceTypes.userPassword</comment>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Logs with LogsQL</source>
+        <comment>sourceTypes.victoriaLogs</comment>
+        <translation>Logs mit LogsQL</translation>
+    </message>
+    <message>
+        <source>macro __%1: expected %2 arguments, got %3</source>
+        <comment>sql.macroArguments</comment>
+        <translation>Makro __%1: %2 Argumente erwartet, %3 erhalten</translation>
+    </message>
+    <message>
+        <source>The service graph needs a Prometheus data source without oauthPassThru in jsonData.serviceMap.datasourceUid</source>
+        <comment>tempo.noMetricsSource</comment>
+        <translation>Der Dienstgraph braucht in jsonData.serviceMap.datasourceUid eine Prometheus-Datenquelle ohne oauthPassThru</translation>
+    </message>
+    <message>
+        <source>Some spans are their own ancestors. Cycles: %1.</source>
+        <comment>traces.cycles</comment>
+        <translation>Manche Spans stammen von sich selbst ab. Zyklen: %1.</translation>
+    </message>
+    <message>
+        <source>The trace is incomplete. Spans whose parent is missing: %1.</source>
+        <comment>traces.missingParents</comment>
+        <translation>Der Trace ist unvollständig. Spans, deren übergeordneter Span fehlt: %1.</translation>
+    </message>
+    <message>
+        <source>The result is not a single trace</source>
+        <comment>traces.notATrace</comment>
+        <translation>Das Ergebnis ist kein einzelner Trace</translation>
+    </message>
+    <message>
+        <source>Trace %1 was not found. It may not have arrived yet, not have been sampled, or have expired.</source>
+        <comment>traces.notFound</comment>
+        <translation>Trace %1 wurde nicht gefunden. Vielleicht ist er noch nicht angekommen, wurde nicht erfasst oder ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Spans that repeat the ID of another: %1.</source>
+        <comment>traces.repeatedIds</comment>
+        <translation>Spans mit der ID eines anderen: %1.</translation>
+    </message>
+    <message>
+        <source>The trace has %1 roots. The critical path is that of the longest.</source>
+        <comment>traces.severalRoots</comment>
+        <translation>Der Trace hat %1 Wurzeln. Der kritische Pfad ist der der längsten.</translation>
+    </message>
+    <message>
+        <source>url: the variable %1 must not choose the host: write the host into the query or the data source</source>
+        <comment>variables.choosesHost</comment>
+        <translation>url: Die Variable %1 darf den Host nicht bestimmen: Tragen Sie den Host in die Abfrage oder die Datenquelle ein</translation>
+    </message>
+    <message>
+        <source>expected a list of objects; anything else is not sent</source>
+        <comment>routing.notListOfObjects</comment>
+        <translation>Liste von Objekten erwartet; alles andere wird nicht gesendet</translation>
     </message>
 </context>
 <context>
@@ -30562,6 +31206,14 @@ Browser: %3</translation>
     <message>
         <source>Authentication</source>
         <translation>Authentifizierung</translation>
+    </message>
+    <message>
+        <source>AWS credentials</source>
+        <translation>AWS-Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>AWS role ARN</source>
+        <translation>AWS-Rollen-ARN</translation>
     </message>
 </context>
 <context>

@@ -4310,7 +4310,7 @@
     </message>
     <message id="panelType.traces">
         <source>Traces</source>
-        <translation>链路追踪</translation>
+        <translation>追踪</translation>
     </message>
     <message id="panelType.flamegraph">
         <source>Flame graph</source>
@@ -14162,6 +14162,230 @@
     <message id="alerting.treeMissing">
         <source>The policy tree %1 no longer exists, so the default tree applies.</source>
         <translation>策略树 %1 已不存在，因此使用默认策略树。</translation>
+    </message>
+    <message id="sigv4.nodeIdentity">
+        <source>The node&apos;s own identity</source>
+        <translation>节点自身身份</translation>
+    </message>
+    <message id="gallery.traces">
+        <source>The spans of one request on a timeline</source>
+        <translation>在时间线上显示一个请求的 Span</translation>
+    </message>
+    <message id="query.namespace">
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message id="query.statistic">
+        <source>Statistic</source>
+        <translation>统计</translation>
+    </message>
+    <message id="query.period">
+        <source>Period</source>
+        <translation>周期</translation>
+    </message>
+    <message id="query.dimension">
+        <source>Dimension</source>
+        <translation>维度</translation>
+    </message>
+    <message id="query.metricsInsights">
+        <source>Metrics Insights</source>
+        <translation>Metrics Insights</translation>
+    </message>
+    <message id="query.matchExact">
+        <source>No other dimensions</source>
+        <translation>不含其他维度</translation>
+    </message>
+    <message id="query.idInExpressions">
+        <source>ID in expressions</source>
+        <translation>表达式中的 ID</translation>
+    </message>
+    <message id="query.method">
+        <source>Method</source>
+        <translation>方法</translation>
+    </message>
+    <message id="query.body">
+        <source>Body</source>
+        <translation>请求体</translation>
+    </message>
+    <message id="query.parameters">
+        <source>Parameters</source>
+        <translation>参数</translation>
+    </message>
+    <message id="query.addParameter">
+        <source>Add parameter</source>
+        <translation>添加参数</translation>
+    </message>
+    <message id="query.headers">
+        <source>Headers</source>
+        <translation>标头</translation>
+    </message>
+    <message id="query.addHeader">
+        <source>Add header</source>
+        <translation>添加标头</translation>
+    </message>
+    <message id="query.origin">
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message id="query.parser">
+        <source>Parser</source>
+        <translation>解析器</translation>
+    </message>
+    <message id="query.contentType">
+        <source>Content type</source>
+        <translation>内容类型</translation>
+    </message>
+    <message id="query.rowsPath">
+        <source>Path of the rows</source>
+        <translation>行的路径</translation>
+    </message>
+    <message id="query.delimiter">
+        <source>Delimiter</source>
+        <translation>分隔符</translation>
+    </message>
+    <message id="query.automatic">
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message id="query.state">
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message id="query.alerts">
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message id="query.silences">
+        <source>Silences</source>
+        <translation>静默</translation>
+    </message>
+    <message id="query.receiver">
+        <source>Receiver</source>
+        <translation>接收器</translation>
+    </message>
+    <message id="query.active">
+        <source>Active</source>
+        <translation>活动</translation>
+    </message>
+    <message id="query.silenced">
+        <source>Silenced</source>
+        <translation>已静默</translation>
+    </message>
+    <message id="query.inhibited">
+        <source>Inhibited</source>
+        <translation>已抑制</translation>
+    </message>
+    <message id="query.search">
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message id="query.serviceGraph">
+        <source>Service graph</source>
+        <translation>服务图</translation>
+    </message>
+    <message id="query.traceId">
+        <source>Trace ID</source>
+        <translation>追踪 ID</translation>
+    </message>
+    <message id="query.service">
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message id="query.minDuration">
+        <source>Min duration</source>
+        <translation>最短持续时间</translation>
+    </message>
+    <message id="query.maxDuration">
+        <source>Max duration</source>
+        <translation>最长持续时间</translation>
+    </message>
+    <message id="query.traceQlOrId">
+        <source>TraceQL or trace ID</source>
+        <translation>TraceQL 或追踪 ID</translation>
+    </message>
+    <message id="query.scope">
+        <source>Scope</source>
+        <translation>范围</translation>
+    </message>
+    <message id="trace.hiddenError">
+        <source>Error in a hidden span</source>
+        <translation>隐藏的 Span 中有错误</translation>
+    </message>
+    <message id="trace.serviceAndSpan">
+        <source>Service and span</source>
+        <translation>服务和 Span</translation>
+    </message>
+    <message id="trace.duration">
+        <source>Duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message id="trace.spans">
+        <source>Spans</source>
+        <translation>Span</translation>
+    </message>
+    <message id="trace.missingParent">
+        <source>Its parent is missing from the trace.</source>
+        <translation>追踪中缺少其父级。</translation>
+    </message>
+    <message id="trace.cycle">
+        <source>It is its own ancestor, so it is shown as a root.</source>
+        <translation>它是自身的祖先，因此显示为根。</translation>
+    </message>
+    <message id="trace.repeatedId">
+        <source>Another span has the same ID.</source>
+        <translation>另一个 Span 具有相同的 ID。</translation>
+    </message>
+    <message id="trace.beforeParent">
+        <source>It starts before its parent. Their clocks may differ.</source>
+        <translation>它早于父级开始，时钟可能不一致。</translation>
+    </message>
+    <message id="trace.linkCopied">
+        <source>Link copied</source>
+        <translation>已复制链接</translation>
+    </message>
+    <message id="trace.copyLink">
+        <source>Copy link to span</source>
+        <translation>复制 Span 链接</translation>
+    </message>
+    <message id="trace.start">
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message id="trace.criticalPath">
+        <source>Critical path</source>
+        <translation>关键路径</translation>
+    </message>
+    <message id="trace.details">
+        <source>Span details</source>
+        <translation>Span 详情</translation>
+    </message>
+    <message id="trace.attributes">
+        <source>Attributes</source>
+        <translation>属性</translation>
+    </message>
+    <message id="trace.eventAt">
+        <source>Event at %1</source>
+        <translation>%1 处的事件</translation>
+    </message>
+    <message id="trace.resource">
+        <source>Resource</source>
+        <translation>资源</translation>
+    </message>
+    <message id="trace.linkedSpan">
+        <source>Linked span %1</source>
+        <translation>关联的 Span %1</translation>
+    </message>
+    <message id="trace.find">
+        <source>Find spans</source>
+        <translation>查找 Span</translation>
+    </message>
+    <message id="trace.nextMatch">
+        <source>Next match (%1)</source>
+        <translation>下一个匹配项（%1）</translation>
+    </message>
+    <message id="trace.nextError">
+        <source>Next error (%1)</source>
+        <translation>下一个错误（%1）</translation>
     </message>
 </context>
 <context>
@@ -26886,26 +27110,6 @@ IP 地址：%2
         <translation>由于没有其他可用的登录方式，即使设置了 [auth] %1，密码仍然有效。</translation>
     </message>
     <message>
-        <source>sigV4Auth needs a region such as us-east-1 in jsonData.sigV4Region, got &quot;%1&quot;</source>
-        <comment>sigv4.invalidRegion</comment>
-        <translation>sigV4Auth 需要在 jsonData.sigV4Region 中指定区域（如 us-east-1），实际为 &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>sigV4Auth needs secureJsonData.%1: only static keys are supported</source>
-        <comment>sigv4.keyMissing</comment>
-        <translation>sigV4Auth 需要 secureJsonData.%1：仅支持静态密钥</translation>
-    </message>
-    <message>
-        <source>jsonData.sigV4AuthType %1 is not supported: use &quot;keys&quot; with an access key and a secret key</source>
-        <comment>sigv4.unsupportedAuthType</comment>
-        <translation>不支持 jsonData.sigV4AuthType %1：请使用 &quot;keys&quot; 并提供访问密钥和私有密钥</translation>
-    </message>
-    <message>
-        <source>jsonData.sigV4AssumeRoleArn is not supported: remove it, and use keys that have access themselves</source>
-        <comment>sigv4.unsupportedRole</comment>
-        <translation>不支持 jsonData.sigV4AssumeRoleArn：请将其删除，并使用本身具有访问权限的密钥</translation>
-    </message>
-    <message>
         <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
         <comment>cluster.connectionsHigh</comment>
         <translation>数据库服务器的 %2 个连接中已使用 %1 个，新节点可能无法启动。</translation>
@@ -30211,11 +30415,6 @@ IP 地址：%2
         <translation>应为 JSON 列表或对象</translation>
     </message>
     <message>
-        <source>expected static keys; roles, profiles and the node&apos;s own identity are not supported</source>
-        <comment>integrations.snsNeedsKeys</comment>
-        <translation>应为静态密钥；不支持角色、配置文件和节点自身的身份</translation>
-    </message>
-    <message>
         <source>these recipients were not reached: %1</source>
         <comment>integrations.unknownRecipients</comment>
         <translation>未送达以下收件人：%1</translation>
@@ -30349,6 +30548,451 @@ IP 地址：%2
         <source>Read each rendered field as JSON if possible</source>
         <comment>integrationOptions.typedFields</comment>
         <translation>尽可能将渲染后的字段解析为 JSON</translation>
+    </message>
+    <message>
+        <source>{actor} ran an unsaved query with the method POST</source>
+        <comment>auditAction.ranPostQuery</comment>
+        <translation>{actor} 运行了使用 POST 方法的未保存查询</translation>
+    </message>
+    <message>
+        <source>AWS needs a region such as us-east-1 in %1, got &quot;%2&quot;</source>
+        <comment>aws.invalidRegion</comment>
+        <translation>AWS 需要在 %1 中指定区域（如 us-east-1），实际为“%2”</translation>
+    </message>
+    <message>
+        <source>%1: not a response of AWS (HTTP status %2): check the endpoint</source>
+        <comment>aws.invalidResponse</comment>
+        <translation>%1：不是 AWS 的响应（HTTP 状态 %2）：请检查端点</translation>
+    </message>
+    <message>
+        <source>AWS needs secureJsonData.%1, or jsonData.%2 &quot;default&quot; for the node&apos;s own identity</source>
+        <comment>aws.keyMissing</comment>
+        <translation>AWS 需要 secureJsonData.%1，或将 jsonData.%2 设为“default”以使用节点自身身份</translation>
+    </message>
+    <message>
+        <source>The node has no AWS identity: set %1, or %2. The instance and container metadata services are not supported.</source>
+        <comment>aws.noIdentity</comment>
+        <translation>节点没有 AWS 身份：请设置 %1 或 %2。不支持实例和容器元数据服务。</translation>
+    </message>
+    <message>
+        <source>AWS roles and the node&apos;s own identity need the operator&apos;s permission: [aws_identity] %1 does not list %2</source>
+        <comment>aws.notListed</comment>
+        <translation>使用 AWS 角色和节点自身身份需要运维人员许可：[aws_identity] %1 未列出 %2</translation>
+    </message>
+    <message>
+        <source>AWS roles and the node&apos;s own identity cannot be combined with a proxy, TLS settings or a Host header</source>
+        <comment>aws.ownConnection</comment>
+        <translation>AWS 角色和节点自身身份不能与代理、TLS 设置或 Host 标头同时使用</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 %2 is not supported: use &quot;keys&quot;, or &quot;default&quot; for the node&apos;s own identity. Profiles and the metadata services are not read.</source>
+        <comment>aws.unsupportedAuthType</comment>
+        <translation>不支持 jsonData.%1 %2：请使用“keys”，或用“default”表示节点自身身份。不会读取配置文件和元数据服务。</translation>
+    </message>
+    <message>
+        <source>data sources of type &quot;%1&quot; are not backtested, because they have no history or charge for each request</source>
+        <comment>backtest.noHistory</comment>
+        <translation>“%1”类型的数据源不进行回测，因为它们没有历史数据或按请求收费</translation>
+    </message>
+    <message>
+        <source>ClickHouse did not return JSONCompact: remove any FORMAT clause</source>
+        <comment>clickhouse.format</comment>
+        <translation>ClickHouse 未返回 JSONCompact：请删除 FORMAT 子句</translation>
+    </message>
+    <message>
+        <source>Connected over HTTP, on port %1.</source>
+        <comment>clickhouse.healthy</comment>
+        <translation>已通过 HTTP 连接，端口 %1。</translation>
+    </message>
+    <message>
+        <source>This data source is read-only: expected one statement such as SELECT, got &quot;%1&quot;</source>
+        <comment>clickhouse.readOnly</comment>
+        <translation>此数据源为只读：应为一条 SELECT 之类的语句，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>jsonData.customSettings: %1 cannot be set, because queries are read-only and have a fixed format</source>
+        <comment>clickhouse.reservedSetting</comment>
+        <translation>jsonData.customSettings：无法设置 %1，因为查询为只读且格式固定</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <comment>expected.aList</comment>
+        <translation>列表</translation>
+    </message>
+    <message>
+        <source>the port of the HTTP interface, with the protocol http</source>
+        <comment>expected.httpPort</comment>
+        <translation>HTTP 接口的端口，且协议为 http</translation>
+    </message>
+    <message>
+        <source>a host name without scheme and port</source>
+        <comment>expected.plainHost</comment>
+        <translation>不含协议和端口的主机名</translation>
+    </message>
+    <message>
+        <source>a path of names and indexes, without filters or functions</source>
+        <comment>expected.plainPath</comment>
+        <translation>由名称和索引组成的路径，不含过滤器或函数</translation>
+    </message>
+    <message>
+        <source>a trace ID of up to 32 hexadecimal digits</source>
+        <comment>expected.traceId</comment>
+        <translation>最多 32 位十六进制数字的追踪 ID</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has an unclosed quote, or not %2 cells: check csv_options</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV 第 %1 行有未闭合的引号，或单元格数不是 %2：请检查 csv_options</translation>
+    </message>
+    <message>
+        <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
+        <comment>infinity.noHosts</comment>
+        <translation>数据源不能请求任何地址：请设置其 URL 或 jsonData.allowedHosts</translation>
+    </message>
+    <message>
+        <source>The selector &quot;%1&quot; matches nothing in the response.</source>
+        <comment>infinity.noMatch</comment>
+        <translation>选择器“%1”在响应中没有匹配项。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not within the data source&apos;s URL or jsonData.allowedHosts</source>
+        <comment>infinity.notAllowed</comment>
+        <translation>“%1”不在数据源的 URL 或 jsonData.allowedHosts 范围内</translation>
+    </message>
+    <message>
+        <source>The data is not JSON: %1</source>
+        <comment>infinity.notJson</comment>
+        <translation>数据不是 JSON：%1</translation>
+    </message>
+    <message>
+        <source>The settings are valid. No server was tested: set a health check URL for that.</source>
+        <comment>infinity.notTested</comment>
+        <translation>设置有效。未测试任何服务器：如需测试，请设置健康检查 URL。</translation>
+    </message>
+    <message>
+        <source>The server redirects too often, or outside the data source&apos;s URL and jsonData.allowedHosts</source>
+        <comment>infinity.redirect</comment>
+        <translation>服务器重定向次数过多，或目标不在数据源的 URL 和 jsonData.allowedHosts 范围内</translation>
+    </message>
+    <message>
+        <source>A query must not set the header or parameter &quot;%1&quot;</source>
+        <comment>infinity.reservedName</comment>
+        <translation>查询不能设置标头或参数“%1”</translation>
+    </message>
+    <message>
+        <source>The server returned HTTP status %1</source>
+        <comment>infinity.status</comment>
+        <translation>服务器返回了 HTTP 状态 %1</translation>
+    </message>
+    <message>
+        <source>Column %1: values such as %2 are not of type %3, and were left empty.</source>
+        <comment>infinity.unreadable</comment>
+        <translation>列 %1：%2 等值不是 %3 类型，已留空。</translation>
+    </message>
+    <message>
+        <source>Role ARN</source>
+        <comment>integrationOptions.roleArn</comment>
+        <translation>角色 ARN</translation>
+    </message>
+    <message>
+        <source>with a role or without keys, SNS sends only if the operator allows it in [aws_identity]: send a test</source>
+        <comment>integrations.snsNeedsIdentity</comment>
+        <translation>使用角色或没有密钥时，只有运维人员在 [aws_identity] 中允许，SNS 才会发送：请发送测试</translation>
+    </message>
+    <message>
+        <source>sigv4.profile is not supported: use keys, a role or the node&apos;s own identity</source>
+        <comment>integrations.snsProfile</comment>
+        <translation>不支持 sigv4.profile：请使用密钥、角色或节点自身身份</translation>
+    </message>
+    <message>
+        <source>The span has none of the link&apos;s tags: set other tags or a custom query in the data source.</source>
+        <comment>links.noSpanTags</comment>
+        <translation>该 Span 没有链接所需的任何标签：请在数据源中设置其他标签或自定义查询。</translation>
+    </message>
+    <message>
+        <source>The span has no value for %1.</source>
+        <comment>links.noSpanValue</comment>
+        <translation>该 Span 没有 %1 的值。</translation>
+    </message>
+    <message>
+        <source>The buckets of histogram() are shown as separate series, not as a distribution.</source>
+        <comment>logsql.histogram</comment>
+        <translation>histogram() 的各个桶显示为单独的序列，而不是分布。</translation>
+    </message>
+    <message>
+        <source>The statistic is not a number: %1. Use the query type for log lines.</source>
+        <comment>logsql.notANumber</comment>
+        <translation>统计结果不是数字：%1。请使用日志行查询类型。</translation>
+    </message>
+    <message>
+        <source>There may be more results: the query&apos;s %1 is %2.</source>
+        <comment>queries.limitReached</comment>
+        <translation>可能还有更多结果：查询的 %1 为 %2。</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 are read-only and have no proxy: use /api/ds/query</source>
+        <comment>queries.noProxy</comment>
+        <translation>%1 类型的数据源为只读且没有代理：请使用 /api/ds/query</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
+        <comment>queries.olderNodes</comment>
+        <translation>升级或停止以下节点后，%1 类型的数据源即可使用：%2</translation>
+    </message>
+    <message>
+        <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
+        <comment>queries.postNeedsEditor</comment>
+        <translation>使用 POST 方法的查询只能在已保存的面板或规则中运行，或由编辑者预览或发送到 /api/ds/query</translation>
+    </message>
+    <message>
+        <source>The result needs more than %1 requests: narrow the query</source>
+        <comment>queries.tooManyPages</comment>
+        <translation>结果需要超过 %1 次请求：请缩小查询范围</translation>
+    </message>
+    <message>
+        <source>Query %1: %2 is not supported</source>
+        <comment>queries.unsupportedMember</comment>
+        <translation>查询 %1：不支持 %2</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <comment>sourceTypes.accessKey</comment>
+        <translation>访问密钥</translation>
+    </message>
+    <message>
+        <source>Alerts and silences as tables</source>
+        <comment>sourceTypes.alertPanels</comment>
+        <translation>以表格显示告警和静默</translation>
+    </message>
+    <message>
+        <source>Allowed hosts</source>
+        <comment>sourceTypes.allowedHosts</comment>
+        <translation>允许的主机</translation>
+    </message>
+    <message>
+        <source>URLs, separated by commas. Queries can reach only these and the URL above, and send the credentials there.</source>
+        <comment>sourceTypes.allowedHostsHelp</comment>
+        <translation>以逗号分隔的 URL。查询只能访问这些地址和上面的 URL，并会向其发送凭据。</translation>
+    </message>
+    <message>
+        <source>Name of the API key</source>
+        <comment>sourceTypes.apiKeyName</comment>
+        <translation>API 密钥名称</translation>
+    </message>
+    <message>
+        <source>Send the API key in</source>
+        <comment>sourceTypes.apiKeyPlace</comment>
+        <translation>API 密钥发送位置</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>sourceTypes.apiKeyValue</comment>
+        <translation>API 密钥</translation>
+    </message>
+    <message>
+        <source>Authentication method</source>
+        <comment>sourceTypes.authMethod</comment>
+        <translation>认证方式</translation>
+    </message>
+    <message>
+        <source>default is the node&apos;s own identity. The operator must allow it, and any role, in [aws_identity].</source>
+        <comment>sourceTypes.awsAuthHelp</comment>
+        <translation>default 表示节点自身身份。运维人员必须在 [aws_identity] 中允许该身份及任何角色。</translation>
+    </message>
+    <message>
+        <source>Bearer token</source>
+        <comment>sourceTypes.bearerToken</comment>
+        <translation>Bearer 令牌</translation>
+    </message>
+    <message>
+        <source>Metrics of AWS</source>
+        <comment>sourceTypes.cloudWatch</comment>
+        <translation>AWS 指标</translation>
+    </message>
+    <message>
+        <source>Default database</source>
+        <comment>sourceTypes.defaultDatabase</comment>
+        <translation>默认数据库</translation>
+    </message>
+    <message>
+        <source>Default region</source>
+        <comment>sourceTypes.defaultRegion</comment>
+        <translation>默认区域</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <comment>sourceTypes.endpoint</comment>
+        <translation>端点</translation>
+    </message>
+    <message>
+        <source>External ID</source>
+        <comment>sourceTypes.externalId</comment>
+        <translation>外部 ID</translation>
+    </message>
+    <message>
+        <source>Filter logs by trace ID</source>
+        <comment>sourceTypes.filterByTrace</comment>
+        <translation>按追踪 ID 过滤日志</translation>
+    </message>
+    <message>
+        <source>Data source for the service graph</source>
+        <comment>sourceTypes.graphSource</comment>
+        <translation>服务图数据源</translation>
+    </message>
+    <message>
+        <source>Health check URL</source>
+        <comment>sourceTypes.healthCheckUrl</comment>
+        <translation>健康检查 URL</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <comment>sourceTypes.host</comment>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>JSON, CSV and TSV over HTTP</source>
+        <comment>sourceTypes.infinity</comment>
+        <translation>通过 HTTP 获取 JSON、CSV 和 TSV</translation>
+    </message>
+    <message>
+        <source>Traces</source>
+        <comment>sourceTypes.jaeger</comment>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>Columns of JSON over HTTP</source>
+        <comment>sourceTypes.jsonApi</comment>
+        <translation>通过 HTTP 获取 JSON 列</translation>
+    </message>
+    <message>
+        <source>Shift the end of logs</source>
+        <comment>sourceTypes.logsAfter</comment>
+        <translation>日志结束时间偏移</translation>
+    </message>
+    <message>
+        <source>Shift the start of logs</source>
+        <comment>sourceTypes.logsBefore</comment>
+        <translation>日志开始时间偏移</translation>
+    </message>
+    <message>
+        <source>Data source for logs</source>
+        <comment>sourceTypes.logsSource</comment>
+        <translation>日志数据源</translation>
+    </message>
+    <message>
+        <source>Max lines</source>
+        <comment>sourceTypes.maxLines</comment>
+        <translation>最大行数</translation>
+    </message>
+    <message>
+        <source>Data source for metrics</source>
+        <comment>sourceTypes.metricsSource</comment>
+        <translation>指标数据源</translation>
+    </message>
+    <message>
+        <source>Use a health check URL</source>
+        <comment>sourceTypes.ownHealthCheck</comment>
+        <translation>使用健康检查 URL</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <comment>sourceTypes.port</comment>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <comment>sourceTypes.protocol</comment>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>Queries always use HTTP. For native on 9000 or 9440, that is port 8123 or 8443.</source>
+        <comment>sourceTypes.protocolHelp</comment>
+        <translation>查询始终使用 HTTP。native 的 9000 或 9440 对应端口 8123 或 8443。</translation>
+    </message>
+    <message>
+        <source>Query parameters</source>
+        <comment>sourceTypes.queryParameters</comment>
+        <translation>查询参数</translation>
+    </message>
+    <message>
+        <source>Role ARN</source>
+        <comment>sourceTypes.roleArn</comment>
+        <translation>角色 ARN</translation>
+    </message>
+    <message>
+        <source>Secret key</source>
+        <comment>sourceTypes.secretKey</comment>
+        <translation>私有密钥</translation>
+    </message>
+    <message>
+        <source>Traces with TraceQL</source>
+        <comment>sourceTypes.tempo</comment>
+        <translation>使用 TraceQL 查询追踪</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <comment>sourceTypes.userName</comment>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>sourceTypes.userPassword</comment>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Logs with LogsQL</source>
+        <comment>sourceTypes.victoriaLogs</comment>
+        <translation>使用 LogsQL 查询日志</translation>
+    </message>
+    <message>
+        <source>macro __%1: expected %2 arguments, got %3</source>
+        <comment>sql.macroArguments</comment>
+        <translation>宏 __%1：应有 %2 个参数，实际为 %3 个</translation>
+    </message>
+    <message>
+        <source>The service graph needs a Prometheus data source without oauthPassThru in jsonData.serviceMap.datasourceUid</source>
+        <comment>tempo.noMetricsSource</comment>
+        <translation>服务图需要在 jsonData.serviceMap.datasourceUid 中指定未启用 oauthPassThru 的 Prometheus 数据源</translation>
+    </message>
+    <message>
+        <source>Some spans are their own ancestors. Cycles: %1.</source>
+        <comment>traces.cycles</comment>
+        <translation>部分 Span 是自身的祖先。循环数：%1。</translation>
+    </message>
+    <message>
+        <source>The trace is incomplete. Spans whose parent is missing: %1.</source>
+        <comment>traces.missingParents</comment>
+        <translation>追踪不完整。缺少父级的 Span：%1。</translation>
+    </message>
+    <message>
+        <source>The result is not a single trace</source>
+        <comment>traces.notATrace</comment>
+        <translation>结果不是单个追踪</translation>
+    </message>
+    <message>
+        <source>Trace %1 was not found. It may not have arrived yet, not have been sampled, or have expired.</source>
+        <comment>traces.notFound</comment>
+        <translation>未找到追踪 %1。它可能尚未到达、未被采样或已过期。</translation>
+    </message>
+    <message>
+        <source>Spans that repeat the ID of another: %1.</source>
+        <comment>traces.repeatedIds</comment>
+        <translation>ID 重复的 Span：%1。</translation>
+    </message>
+    <message>
+        <source>The trace has %1 roots. The critical path is that of the longest.</source>
+        <comment>traces.severalRoots</comment>
+        <translation>追踪有 %1 个根。关键路径取自最长的根。</translation>
+    </message>
+    <message>
+        <source>url: the variable %1 must not choose the host: write the host into the query or the data source</source>
+        <comment>variables.choosesHost</comment>
+        <translation>url：变量 %1 不能决定主机：请将主机写入查询或数据源</translation>
+    </message>
+    <message>
+        <source>expected a list of objects; anything else is not sent</source>
+        <comment>routing.notListOfObjects</comment>
+        <translation>应为对象列表；其他内容不会发送</translation>
     </message>
 </context>
 <context>
@@ -30501,6 +31145,14 @@ IP 地址：%2
     <message>
         <source>Authentication</source>
         <translation>身份验证</translation>
+    </message>
+    <message>
+        <source>AWS credentials</source>
+        <translation>AWS 凭据</translation>
+    </message>
+    <message>
+        <source>AWS role ARN</source>
+        <translation>AWS 角色 ARN</translation>
     </message>
 </context>
 <context>

@@ -343,3 +343,5 @@ qtTrId("explore.otherZone");
 qtTrId("browse.noneAtTop");
 //% "What is shared with you is in subfolders. Choose one in the folder tree, or search."
 qtTrId("browse.noneAtTopDo");
+//% "The node's own identity"
+qtTrId("sigv4.nodeIdentity");

@@ -1586,3 +1586,73 @@ qtTrId("query.showRate");
 qtTrId("option.colourCode");
 //% "Policy tree"
 qtTrId("alerting.policyTree");
+//% "The spans of one request on a timeline"
+qtTrId("gallery.traces");
+//% "Namespace"
+qtTrId("query.namespace");
+//% "Statistic"
+qtTrId("query.statistic");
+//% "Period"
+qtTrId("query.period");
+//% "Dimension"
+qtTrId("query.dimension");
+//% "Metrics Insights"
+qtTrId("query.metricsInsights");
+//% "No other dimensions"
+qtTrId("query.matchExact");
+//% "ID in expressions"
+qtTrId("query.idInExpressions");
+//% "Method"
+qtTrId("query.method");
+//% "Body"
+qtTrId("query.body");
+//% "Parameters"
+qtTrId("query.parameters");
+//% "Add parameter"
+qtTrId("query.addParameter");
+//% "Headers"
+qtTrId("query.headers");
+//% "Add header"
+qtTrId("query.addHeader");
+//% "Source"
+qtTrId("query.origin");
+//% "Parser"
+qtTrId("query.parser");
+//% "Content type"
+qtTrId("query.contentType");
+//% "Path of the rows"
+qtTrId("query.rowsPath");
+//% "Delimiter"
+qtTrId("query.delimiter");
+//% "Automatic"
+qtTrId("query.automatic");
+//% "State"
+qtTrId("query.state");
+//% "Alerts"
+qtTrId("query.alerts");
+//% "Silences"
+qtTrId("query.silences");
+//% "Receiver"
+qtTrId("query.receiver");
+//% "Active"
+qtTrId("query.active");
+//% "Silenced"
+qtTrId("query.silenced");
+//% "Inhibited"
+qtTrId("query.inhibited");
+//% "Search"
+qtTrId("query.search");
+//% "Service graph"
+qtTrId("query.serviceGraph");
+//% "Trace ID"
+qtTrId("query.traceId");
+//% "Service"
+qtTrId("query.service");
+//% "Min duration"
+qtTrId("query.minDuration");
+//% "Max duration"
+qtTrId("query.maxDuration");
+//% "TraceQL or trace ID"
+qtTrId("query.traceQlOrId");
+//% "Scope"
+qtTrId("query.scope");

@@ -30,3 +30,43 @@ qtTrId("logs.first");
 qtTrId("logs.last");
 //% "Download"
 qtTrId("logs.download");
+//% "Error in a hidden span"
+qtTrId("trace.hiddenError");
+//% "Service and span"
+qtTrId("trace.serviceAndSpan");
+//% "Duration"
+qtTrId("trace.duration");
+//% "Spans"
+qtTrId("trace.spans");
+//% "Its parent is missing from the trace."
+qtTrId("trace.missingParent");
+//% "It is its own ancestor, so it is shown as a root."
+qtTrId("trace.cycle");
+//% "Another span has the same ID."
+qtTrId("trace.repeatedId");
+//% "It starts before its parent. Their clocks may differ."
+qtTrId("trace.beforeParent");
+//% "Link copied"
+qtTrId("trace.linkCopied");
+//% "Copy link to span"
+qtTrId("trace.copyLink");
+//% "Start"
+qtTrId("trace.start");
+//% "Critical path"
+qtTrId("trace.criticalPath");
+//% "Span details"
+qtTrId("trace.details");
+//% "Attributes"
+qtTrId("trace.attributes");
+//% "Event at %1"
+qtTrId("trace.eventAt");
+//% "Resource"
+qtTrId("trace.resource");
+//% "Linked span %1"
+qtTrId("trace.linkedSpan");
+//% "Find spans"
+qtTrId("trace.find");
+//% "Next match (%1)"
+qtTrId("trace.nextMatch");
+//% "Next error (%1)"
+qtTrId("trace.nextError");

@@ -44,6 +44,8 @@ std::vector<SourceSetting> SourceKinds::httpFieldsOf(const SourceType &type)
     if (!type.sigV4Service.empty())
         fields.insert(fields.end(), {{"sigV4Auth", Switch, "jsonData", tr("AWS SigV4 authentication")},
                                      {"sigV4Region", Text, "jsonData", tr("AWS region"), u"us-east-1"_s},
+                                     {"sigV4AuthType", Choice, "jsonData", tr("AWS credentials"), {}, {u"keys"_s, u"default"_s}},
+                                     {"sigV4AssumeRoleArn", Text, "jsonData", tr("AWS role ARN")},
                                      {"sigV4AccessKey", Text, "secureJsonData", tr("AWS access key ID")},
                                      {"sigV4SecretKey", Text, "secureJsonData", tr("AWS secret access key")}});
     return fields;
@@ -53,7 +55,7 @@ std::vector<SourceKinds::FieldGroup> SourceKinds::fieldsOf(const SourceType &typ
 {
     using enum SourceSetting::Form;
     std::vector<SourceSetting> connection, authentication, settings;
-    if (type.connection != SourceConnection::None)
+    if (type.connection != SourceConnection::None && type.connection != SourceConnection::Own)
         connection.push_back({"url", Text, "", tr("Address"), type.urlExample});
     if (type.connection == SourceConnection::Http)
         authentication = httpFieldsOf(type);

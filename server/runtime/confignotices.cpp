@@ -44,8 +44,6 @@ ConfigNotice pluginNotice(const QString &id)
     const auto lost = [&](const QString &effect) {
         return ConfigNotice{Level::LostFunction, id, u"this plugin is not installed, so "_s + effect};
     };
-    if (id.endsWith("-alertmanager-datasource"_L1))
-        return lost(u"panels cannot query it; the data source type alertmanager shows alerts in the alerting pages"_s);
     if (id.endsWith("-datasource"_L1))
         return lost(u"its data sources cannot be queried"_s);
     if (id.endsWith("-panel"_L1))
@@ -83,7 +81,10 @@ void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings)
                                              settings.environment(), unread, unread.rules());
     NotificationFiles::check(files, unread);
     AlertRuleFiles::check(files, unread);
-    std::ranges::for_each(unusedFileWarnings(root, settings.environment(), {u"alerting"_s}), unread.rules().publish);
+    for (const QString &warning : unusedFileWarnings(root, settings.environment(), {u"alerting"_s})) {
+        const bool isDocumentation = warning.contains(".md is not read"_L1) || warning.contains("/README is not read"_L1);
+        notices.push_back({isDocumentation ? ConfigNotice::Level::Note : ConfigNotice::Level::LostFunction, {}, warning});
+    }
 }
 
 void addProvisioningNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, const Settings &settings)

@@ -83,7 +83,7 @@ void writeLabels(JsonWriter &writer, const Labels &labels)
 
 void writeField(JsonWriter &writer, const Field &field)
 {
-    const TypeName &names = typeNames[static_cast<std::size_t>(field.type())];
+    const TypeName names = field.values.isJson() ? TypeName{"other", "json.RawMessage"} : typeNames[static_cast<std::size_t>(field.type())];
     writer.beginObject();
     if (!field.name.empty())
         writer.member("name", field.name);
@@ -154,7 +154,9 @@ void writeColumn(JsonWriter &writer, const Column &column)
     switch (column.type()) {
     case FieldType::Time: each(column.times(), [&](std::int64_t millis) { writer.value(static_cast<qint64>(millis)); }); break;
     case FieldType::Number: each(column.numbers(), [&](double number) { writer.value(number); }); break;
-    case FieldType::String: each(column.strings(), [&](const std::string &text) { writer.value(text); }); break;
+    case FieldType::String:
+        each(column.strings(), [&](const std::string &text) { column.isJson() ? writer.raw(text) : writer.value(text); });
+        break;
     case FieldType::Boolean: each(column.booleans(), [&](std::uint8_t truth) { writer.value(truth != 0); }); break;
     }
     writer.endArray();

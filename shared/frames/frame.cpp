@@ -46,6 +46,13 @@ Column Column::strings(std::vector<std::string> values)
     return column;
 }
 
+Column Column::jsonTexts(std::vector<std::string> values)
+{
+    Column column = strings(std::move(values));
+    column.m_isJson = true;
+    return column;
+}
+
 Column Column::booleans(std::vector<std::uint8_t> values)
 {
     Column column;
@@ -66,6 +73,7 @@ std::size_t Column::size() const
 
 Column::Data &Column::writable()
 {
+    m_isJson = false;
     if (m_data.use_count() > 1)
         m_data = std::make_shared<Data>(*m_data);
     return *m_data;

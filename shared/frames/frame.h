@@ -31,6 +31,8 @@ public:
     static Column times(std::vector<std::int64_t> millis);
     static Column numbers(std::vector<double> values);
     static Column strings(std::vector<std::string> values);
+    /// Strings that are each valid JSON, which the API returns as the type `other`. Any change makes them plain strings.
+    static Column jsonTexts(std::vector<std::string> values);
     static Column booleans(std::vector<std::uint8_t> values);
 
     [[nodiscard]] FieldType type() const;
@@ -38,6 +40,7 @@ public:
     [[nodiscard]] bool isNull(std::size_t row) const { return m_missing && row < m_missing->size() && (*m_missing)[row]; }
     /// A null that a join or merge left where its input had no row. Arithmetic takes other nulls as 0, and these as NaN.
     [[nodiscard]] bool isAbsent(std::size_t row) const;
+    [[nodiscard]] bool isJson() const { return m_isJson; }
     [[nodiscard]] bool hasNulls() const { return static_cast<bool>(m_missing); }
 
     /// Typed access to all values; a null row holds an unspecified value. The type must match.
@@ -76,6 +79,7 @@ private:
     std::shared_ptr<Data> m_data;
     std::shared_ptr<std::vector<std::uint8_t>> m_missing; // by row, not 0 if null; nullptr = no nulls
     std::shared_ptr<std::vector<std::shared_ptr<const Frame>>> m_nested;
+    bool m_isJson = false;
 };
 
 /// What a data source says about a field. The dashboard's own field options are resolved later, in shared/panels.

@@ -38,6 +38,8 @@ mdash_add_library(mdash_panels HOT
         views/unsupportedoptions.cpp views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
         views/barstyle.cpp views/redranges.cpp views/tablefooter.cpp sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
         views/gaugearcs.cpp views/tablecolumn.cpp views/builtinoptions.cpp
+        links/spanlinks.cpp queries/formvariables.cpp queries/logsqlvariables.cpp queries/metricmath.cpp queries/variablesite.cpp
+        views/spantree.cpp views/viewtrace.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)
 # A changed option then recompiles one small file.

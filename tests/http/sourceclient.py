@@ -6,6 +6,7 @@ from ports import HANG_SECONDS
 
 BEGIN = 1_700_000_100_000  # 2023-11-14 22:15:00 UTC
 MINUTE = 60_000
+END = "2023-11-14T22:20:00Z"
 
 
 class SourceClient:
@@ -46,6 +47,9 @@ class SourceClient:
         assert not lines["panel"]["view"].get("error"), lines["panel"]["view"]
         return {name: values for frame in lines["stages"]["stages"][0] for name, values in columns_of(frame).items()}
 
+    def view(self, *targets, variables=(), kind="table"):
+        return self.preview(self.dashboard(targets, variables, kind=kind))["panel"]["view"]
+
     def options(self, query):
         line = self.preview(self.dashboard(variables=[{"name": "v", "type": "query", "query": query}]))["variable"]
         assert not line.get("error"), line["error"]
@@ -54,14 +58,15 @@ class SourceClient:
     def events(self, **annotation):
         return self.preview(self.dashboard(annotations=[{"name": "Events", "enable": True, **annotation}]))["annotations"]["items"]
 
-    def alerts(self, **model):
+    def alerts(self, now=None, **model):
         """The preview of a rule that fires above 5."""
         steps = [("A", self.uid, model),
                  ("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "max", "settings": {"mode": "dropNN"}}),
                  ("C", "__expr__", {"type": "math", "expression": "$B > 5"})]
         data = [{"refId": ref, "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": step}
                 for ref, uid, step in steps]
-        return self.api("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": {"condition": "C", "data": data}}).json()
+        condition = {"condition": "C", "data": data} | ({"now": now} if now else {})
+        return self.api("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": condition}).json()
 
     def states(self, **model):
         """The states of that rule's alerts, by their first label."""

@@ -19,7 +19,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         request = Request(self.command, self.path, self.headers, received.decode(errors="surrogateescape"))
         self.server.requests.append(request)
         status, body, *headers = self.server.respond(request)
-        data = (body if isinstance(body, str) else json.dumps(body)).encode()
+        data = (body if isinstance(body, str) else json.dumps(body)).encode(errors="surrogateescape")
         self.send_response_only(status)
         for header in [("Content-Length", len(data)), *headers]:
             self.send_header(*header)

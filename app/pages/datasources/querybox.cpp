@@ -64,6 +64,10 @@ std::string QueryBox::requestBody() const
     JsonTree query = sourceQuery(m_source, m_type, text, form == "table" ? "table" : "time_series");
     if (form == "logs" && m_type.language == QueryLanguage::Lucene)
         query.set("metrics", JsonTree::array({JsonTree::object({{"id", "1"}, {"type", "logs"}})}));
+    if (m_type.language == QueryLanguage::HttpRequest) { // the whole response
+        query.remove("format");
+        query.set("fields", JsonTree::array({JsonTree::object({{"jsonPath", "$"}})}));
+    }
     const JsonTree place = JsonTree::object({{"x", 0}, {"y", 0}, {"w", 24}, {"h", 8}});
     const JsonTree panel = JsonTree::object(
         {{"id", 1}, {"type", form}, {"gridPos", place}, {"datasource", query["datasource"]}, {"targets", JsonTree::array({query})}});

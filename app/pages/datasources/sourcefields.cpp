@@ -22,6 +22,22 @@ bool isSecretSetting(const SourceSetting &field)
     return field.container == "secureJsonData";
 }
 
+/// The object that holds @p field, and its name there. A key such as `a.b` is in a nested object.
+std::pair<JsonTree &, std::string> placeOfSetting(JsonTree &source, const SourceSetting &field)
+{
+    JsonTree &container = field.container.empty() ? source : source.at(field.container);
+    const std::size_t dot = isSecretSetting(field) ? std::string::npos : field.key.find('.');
+    return {dot == std::string::npos ? container : container.at(field.key.substr(0, dot)), field.key.substr(dot + 1)};
+}
+
+JsonTree listOfSetting(const QString &text)
+{
+    JsonTree list = JsonTree::array();
+    for (const QString &entry : text.split(QRegularExpression(u"[\\s,]+"_s), Qt::SkipEmptyParts))
+        list.append(entry.toStdString());
+    return list;
+}
+
 QVariant valueInField(const QWidget &widget)
 {
     return widget.metaObject()->userProperty().read(&widget);
@@ -29,7 +45,9 @@ QVariant valueInField(const QWidget &widget)
 
 QWidget *createSourceField(const SourceSetting &field, const JsonTree &stored, QWidget *parent)
 {
-    const QString text = fromUtf8(stored.isNumber() ? stored.json() : std::string(stored.text()));
+    QString text = fromUtf8(stored.isNumber() ? stored.json() : std::string(stored.text()));
+    for (const JsonTree &element : stored.elements())
+        text += (text.isEmpty() ? QString() : u", "_s) + fromUtf8(element.text());
     if (field.form == SourceSetting::Form::Switch) {
         auto *box = new QCheckBox(plainCaption(field.label), parent);
         box->setChecked(stored.truthy());
@@ -87,7 +105,9 @@ SourceFields::SourceFields(const JsonTree &source, const SourceType &type, QWidg
 
 void SourceFields::add(const SourceSetting &field, const JsonTree &source)
 {
-    Entry entry{field, createSourceField(field, (field.container.empty() ? source : source[field.container])[field.key], this)};
+    JsonTree copy = source;
+    const auto [container, key] = placeOfSetting(copy, field);
+    Entry entry{field, createSourceField(field, container[key], this)};
     entry.first = valueInField(*entry.widget);
     entry.widget->setAccessibleName(field.label);
     auto *row = new QHBoxLayout;
@@ -134,16 +154,18 @@ JsonTree SourceFields::appliedTo(JsonTree source) const
         const QVariant value = valueInField(*widget);
         if (value == first && !isRemoved)
             continue;
-        JsonTree &container = field.container.empty() ? source : source.at(field.container);
+        const auto [container, key] = placeOfSetting(source, field);
         const QString text = isSecretSetting(field) ? value.toString() : value.toString().trimmed();
         if (field.form == SourceSetting::Form::Switch)
-            container.set(field.key, value.toBool());
+            container.set(key, value.toBool());
         else if (text.isEmpty() && field.container == "jsonData")
-            container.remove(field.key);
+            container.remove(key);
+        else if (field.form == SourceSetting::Form::List)
+            container.set(key, listOfSetting(text));
         else if (field.form == SourceSetting::Form::Count)
-            container.set(field.key, text.toInt());
+            container.set(key, text.toInt());
         else
-            container.set(field.key, isRemoved ? std::string() : text.toStdString());
+            container.set(key, isRemoved ? std::string() : text.toStdString());
     }
     return source;
 }

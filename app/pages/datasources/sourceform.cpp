@@ -151,7 +151,8 @@ QString SourceForm::problemOf(const JsonTree &source) const
     if (source["name"].text().empty())
         return tr("Enter a name.");
     const SourceType type = m_kinds.of(fromUtf8(source["type"].text()));
-    if (type.connection != SourceConnection::None && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
+    const bool needsUrl = type.connection != SourceConnection::None && type.connection != SourceConnection::Own && !type.isUrlOptional;
+    if (needsUrl && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
         return tr("Enter the URL, such as %1.").arg(type.urlExample);
     return {};
 }

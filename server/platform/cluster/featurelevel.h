@@ -7,7 +7,8 @@ namespace mdash {
 /// Orders the versions within a schema release, for features that must wait until all nodes have them. Each heartbeat carries the level.
 enum class FeatureLevel {
     AllReceivers = 1, // also named policy trees
-    Current = AllReceivers,
+    MoreSources = 2, // the data source types whose descriptors have this featureLevel
+    Current = MoreSources,
 };
 inline constexpr std::string_view featureLevelField = "featureLevel";
 

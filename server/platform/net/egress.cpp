@@ -1,5 +1,6 @@
 #include "platform/net/egress.h"
 
+#include "platform/net/awsidentity.h"
 #include "platform/net/namelookups.h"
 #include "platform/net/transferqueue.h"
 
@@ -36,6 +37,7 @@ struct Egress::Private
     explicit Private(EgressOptions egressOptions) : options(std::move(egressOptions)), policy(options) {}
 
     void run();
+    void enqueue(EgressRequest request, QPromise<Result<EgressResponse>> promise);
     std::chrono::milliseconds releaseDelayed(std::chrono::steady_clock::time_point now);
     void startIncoming();
     void prepare(std::unique_ptr<Transfer> transfer);
@@ -258,17 +260,34 @@ void Egress::resume()
     curl_multi_wakeup(d->multi);
 }
 
+void Egress::Private::enqueue(EgressRequest request, QPromise<Result<EgressResponse>> promise)
+{
+    auto transfer = std::make_unique<Transfer>(std::move(request), std::move(promise), policy, options);
+    {
+        const std::lock_guard lock(mutex);
+        incoming.push_back(std::move(transfer));
+    }
+    curl_multi_wakeup(multi);
+}
+
 QFuture<Result<EgressResponse>> Egress::send(EgressRequest request)
 {
     QPromise<Result<EgressResponse>> promise;
     promise.start();
     auto future = promise.future();
-    auto transfer = std::make_unique<Transfer>(std::move(request), std::move(promise), d->policy, d->options);
-    {
-        const std::lock_guard lock(d->mutex);
-        d->incoming.push_back(std::move(transfer));
+    if (!request.aws || !request.aws->needsIdentity() || !d->options.awsIdentity) {
+        d->enqueue(std::move(request), std::move(promise));
+        return future;
     }
-    curl_multi_wakeup(d->multi);
+    request.redirects = EgressRequest::Redirects::None;
+    const auto pending = std::make_shared<QPromise<Result<EgressResponse>>>(std::move(promise));
+    d->options.awsIdentity->findKeys(*this, request, [own = d.get(), request, pending](const Result<AwsCredentials> &keys) mutable {
+        if (!keys)
+            return Transfer(std::move(request), std::move(*pending), own->policy, own->options).finish(keys.error());
+        request.aws = std::make_shared<AwsCredentials>(
+            AwsCredentials{request.aws->region, request.aws->service, keys->accessKey, keys->secretKey, keys->sessionToken});
+        own->enqueue(std::move(request), std::move(*pending));
+    });
     return future;
 }
 

@@ -36,6 +36,7 @@ public:
 };
 
 struct AwsCredentials;
+class AwsIdentity;
 
 /// The state of a protocol other than HTTP, as it follows from the bytes received so far.
 struct DialogueState
@@ -86,6 +87,7 @@ struct EgressRequest
     /// If set, the URL only selects the host, the port and TLS. The body opens the dialogue, and only the replies wait for the gate. The
     /// response has status 200 and all bytes received, also if the server closes the connection early.
     std::function<DialogueState(std::string_view received)> dialogue{};
+    std::vector<std::string> redirectBases{}; // if set, a redirect that is not within one of these URLs is the final response
 };
 
 struct EgressResponse
@@ -108,6 +110,7 @@ struct EgressOptions
     std::chrono::milliseconds timeout{30'000};
     OutboundProxy proxy = OutboundProxy::ofEnvironment();
     std::vector<std::string> authProxyHeaders{}; // a request with one of these names fails with InvalidInput
+    std::shared_ptr<AwsIdentity> awsIdentity{}; // serves only this Egress; without it, only static AWS keys work
 };
 
 /// Every outgoing HTTP request of the node, on one thread of its own (libcurl multi): connection reuse, deadlines, size

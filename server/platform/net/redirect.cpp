@@ -1,17 +1,10 @@
 #include "platform/net/redirect.h"
 
 #include "base/asciitext.h"
-#include "platform/net/curlurl.h"
+#include "platform/net/urlscope.h"
 
 namespace mdash {
 namespace {
-
-/// Empty unless @p text is an HTTP URL.
-std::string originOfUrl(const std::string &text)
-{
-    const CurlUrl url(text);
-    return url.isHttp() ? url.scheme() + "://" + lowered(url.host()) + ':' + std::to_string(url.port()) : std::string();
-}
 
 void dropCredentials(EgressRequest &request)
 {
@@ -32,6 +25,8 @@ std::optional<EgressRequest> redirectedRequest(const EgressRequest &request, int
     const std::string origin = originOfUrl(location);
     const bool isSameOrigin = origin == originOfUrl(request.url);
     if (origin.empty() || (!isSameOrigin && request.redirects == EgressRequest::Redirects::SameOrigin))
+        return std::nullopt;
+    if (!request.redirectBases.empty() && !isWithinUrls(location, request.redirectBases))
         return std::nullopt;
     EgressRequest next = request;
     next.url = location;

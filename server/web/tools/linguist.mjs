@@ -55,6 +55,9 @@ const packed = (entries) => {
   const [ids, texts] = [0, 1].map((part) => JSON.stringify(entries.map((entry) => entry[part])))
   return `((texts) => Object.fromEntries(${ids}.map((id, at) => [id, texts[at]])))(${texts})`
 }
+/** The forms of contact points and data sources, which few pages show. */
+const FORM_LABEL = '(integrationOptions|integrationTypes|sourceTypes)[.]'
+const isFormLabel = ([id]) => id.search(FORM_LABEL) === 0
 const isOptionHelp = ([id]) => id.startsWith('optionHelp.')
 
 /** The modules of one language for the build; the first fetches the others when a page asks for them. */
@@ -64,7 +67,13 @@ export function localeModules(tag, path, known) {
     language: `export default { ...${JSON.stringify({ tag, forms: formsOf(tag) })},
       texts: ${packed(Object.entries(texts).filter((entry) => !isOptionHelp(entry)))},
       sentences: () => import('virtual:locale/sentences-${tag}'), optionHelp: () => import('virtual:locale/optionhelp-${tag}') }`,
-    sentences: `import { translatorOf } from '/src/ui/servertexts'\nexport default translatorOf(${packed(Object.entries(sentences))})`,
+    sentences: `import { translatorOf } from '/src/ui/servertexts'
+      const patterns = ${packed(Object.entries(sentences).filter((entry) => !isFormLabel(entry)))}
+      export default translatorOf(patterns)
+      export async function prepare(json) {
+        if (/"${FORM_LABEL}/.test(json)) Object.assign(patterns, (await import('virtual:locale/formlabels-${tag}')).default)
+      }`,
+    formlabels: `export default ${packed(Object.entries(sentences).filter(isFormLabel))}`,
     optionhelp: `export default ${packed(Object.entries(texts).filter(isOptionHelp))}`,
   }
 }

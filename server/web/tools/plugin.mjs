@@ -90,7 +90,7 @@ function locales() {
     resolveId: (id) => (id === 'virtual:locales' || id.startsWith('virtual:locale/') ? virtual(id) : undefined),
     load(id) {
       if (id === virtual('virtual:locales')) return `export default {${Object.keys(languages).map((tag) => `'${tag}': () => import('virtual:locale/language-${tag}')`).join(',')}}`
-      const [, part, tag] = /^\0virtual:locale\/(language|sentences|optionhelp)-(.+)$/.exec(id) ?? []
+      const [, part, tag] = /^\0virtual:locale\/(language|sentences|optionhelp|formlabels)-(.+)$/.exec(id) ?? []
       return tag ? localeModules(tag, languages[tag], readCatalogue(TRANSLATIONS))[part] : undefined
     },
   }

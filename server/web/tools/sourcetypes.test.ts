@@ -64,7 +64,7 @@ it('keeps the names of types out of other files', { timeout: 60_000 }, () => {
 it('has a query editor for each type that can be queried, under each of its names', () => {
   sourceTypes.value = bundledTypes()
   expect([...folders.keys()].filter((name) => can(name, 'queries') && !languageName(name))).toEqual(COMMON_WORDS)
-  expect(['victoriametrics-metrics-datasource', 'mariadb', 'opensearch', 'mssql', 'tempo'].map(languageName)).toEqual([
+  expect(['victoriametrics-metrics-datasource', 'mariadb', 'opensearch', 'mssql', 'zipkin'].map(languageName)).toEqual([
     'promql',
     'sql',
     'lucene',

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "panels/bodies/charts.h"
+#include "panels/bodies/trace.h"
 #include "panels/views/tablefilter.h"
 
 // Tables, logs, text and lists.
@@ -72,6 +73,7 @@ struct TableBody
     std::vector<TableFilter> footerFilters{}; // the footer covers the rows that pass these
     std::size_t frozenColumns = 0;
     std::optional<double> maxRowHeight{}; // pixels
+    std::optional<Trace> trace{}; // browsers draw it in place of the rows
     friend bool operator==(const TableBody &, const TableBody &) = default;
 };
 

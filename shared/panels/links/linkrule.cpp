@@ -22,6 +22,7 @@ struct LinkRule
     std::vector<LinkTransformation> transformations;
     bool isCorrelation = false; // the row's values then win over dashboard variables, and `text` must have no unknown variable
     std::vector<std::string> names; // of the variables that the link uses, without macros
+    std::string spanId; // that the trace view selects
     UserText problem;
 };
 
@@ -39,6 +40,8 @@ std::string linkedQueryModel(const JsonTree &query, QueryLanguage language)
 {
     if (query.isObject())
         return query.json();
+    if (language == QueryLanguage::TraceQl || language == QueryLanguage::SpanSearch)
+        return JsonTree::object({{"query", query.text()}}).json();
     if (language != QueryLanguage::Lucene)
         return JsonTree::object({{"expr", query.text()}}).json();
     return JsonTree::object({{"query", query.text()}, {"metrics", JsonTree::array({JsonTree::object({{"id", "1"}, {"type", "logs"}})})}})
@@ -62,7 +65,8 @@ Result<std::string> linkedQuery(const JsonTree &query, QueryLanguage language, c
         for (const char *start : {"$__", "${", "[[__", "$timeFilter"})
             hasMacro |= text.find(start) != std::string::npos;
         value.trusted = std::ranges::all_of(text, [](char c) { return isWord(c); });
-        value.multi = language == QueryLanguage::PromQl || language == QueryLanguage::LogQl; // escaped in regular expressions too
+        // Escaped in regular expressions too.
+        value.multi = language == QueryLanguage::PromQl || language == QueryLanguage::LogQl || language == QueryLanguage::LogsQl;
         return value;
     });
     auto model = interpolateJson(linkedQueryModel(query, language), scope, language);
@@ -87,6 +91,14 @@ Result<std::string> exploreLinkUrl(const LinkRule &rule, const std::optional<Exp
     JsonWriter json(panes);
     json.beginObject().key("a").beginObject().member("datasource", target->uid);
     json.key("queries").beginArray().raw(withMembersOfObject(query, {{"datasource", source}})).endArray();
+    if (!rule.spanId.empty())
+        json.key("panelsState")
+            .beginObject()
+            .key("trace")
+            .beginObject()
+            .member("spanId", interpolate(rule.spanId, row))
+            .endObject()
+            .endObject();
     json.key("range").beginObject().member("from", std::to_string(context.range.from.time_since_epoch().count()));
     json.member("to", std::to_string(context.range.to.time_since_epoch().count())).endObject().endObject().endObject();
     return context.withValues("/explore?orgId=${__org.id}&schemaVersion=1&panes=") + percentEncode(panes);
@@ -119,6 +131,7 @@ std::shared_ptr<const LinkRule> readLinkRule(const JsonValue &link)
     if (target.isObject())
         rule->targetUid = target["datasourceUid"].string();
     rule->query = JsonTree(target["query"]);
+    rule->spanId = target["panelsState"]["trace"]["spanId"].string();
     rule->isCorrelation = link["origin"].string() == "Correlations";
     rule->text = std::string(link["url"].string()) + ' ' + rule->query.json();
     rule->names = referencedNamesIn(link);
@@ -174,6 +187,13 @@ view::Links linksOfRow(const PanelFrame &frame, std::size_t row, const ViewConte
         }
     }
     return links;
+}
+
+view::Link linkToExplore(const std::string &sourceUid, const std::string &query, const Scope &values, const ViewContext &context)
+{
+    const auto target = context.exploreTargets(sourceUid);
+    const auto url = exploreLinkUrl({.targetUid = sourceUid, .query = query}, target, values, context);
+    return {.text = target ? target->name : sourceUid, .url = url.value_or(""), .problem = url ? UserText() : url.error().detail};
 }
 
 } // namespace mdash

@@ -15,4 +15,8 @@ namespace mdash {
 /// The links of all fields that have a value in @p row.
 [[nodiscard]] view::Links linksOfRow(const PanelFrame &frame, std::size_t row, const ViewContext &context);
 
+/// A link that runs @p query over the range of @p context. The variables of @p values are escaped like a viewer's input.
+[[nodiscard]] view::Link linkToExplore(const std::string &sourceUid, const std::string &query, const Scope &values,
+                                       const ViewContext &context);
+
 } // namespace mdash

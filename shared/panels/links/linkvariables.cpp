@@ -1,20 +1,12 @@
 #include "panels/links/linkvariables.h"
 
+#include "base/utf8.h"
 #include "frames/numbertext.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-/// Reads `a=1 b="two words"`.
-void addLogfmtVariables(std::string_view text, Labels &variables)
-{
-    static const Regex pair = Regex::compile(R"re((?<!\S)([^\s="]+)=(?:"((?:[^"\\]+|\\.)*+)"|(\S*)))re").value();
-    static const Regex escape = Regex::compile(R"(\\(.))", "g").value();
-    for (const RegexMatch &match : pair.matchAll(text))
-        variables[std::string(match.group(1))] = escape.replace(match.group(2), "$1").append(match.group(3));
-}
 
 /// As in Grafana, the last match counts.
 void addRegexVariables(std::string_view text, const LinkTransformation &step, const std::string &fieldName, Labels &variables)
@@ -83,6 +75,15 @@ Labels linkVariables(const RowMacros &macros, const std::vector<LinkTransformati
             addLogfmtVariables(text, variables);
     }
     return variables;
+}
+
+bool addLogfmtVariables(std::string_view text, Labels &variables)
+{
+    static const Regex pair = Regex::compile(R"re((?<!\S)([^\s="]+)=(?:"((?:[^"\\]+|\\.)*+)"|(\S*)))re", "g").value();
+    static const Regex escape = Regex::compile(R"(\\(.))", "g").value();
+    for (const RegexMatch &match : pair.matchAll(text))
+        variables[std::string(match.group(1))] = escape.replace(match.group(2), "$1").append(match.group(3));
+    return trimmed(pair.replace(text, "")).empty();
 }
 
 } // namespace mdash

@@ -22,4 +22,7 @@ struct LinkTransformation
 /// The unformatted value in @p row. Empty for null.
 [[nodiscard]] std::string rawCellText(const PanelField &field, std::size_t row);
 
+/// Reads `a=1 b="two words"`. Returns false if @p text has anything else too.
+bool addLogfmtVariables(std::string_view text, Labels &variables);
+
 } // namespace mdash

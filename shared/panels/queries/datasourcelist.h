@@ -49,7 +49,12 @@ private:
 
 [[nodiscard]] constexpr bool isSql(QueryLanguage language)
 {
-    return language == QueryLanguage::Sql || language == QueryLanguage::MySql;
+    return language == QueryLanguage::Sql || language == QueryLanguage::MySql || language == QueryLanguage::ClickHouseSql;
+}
+
+[[nodiscard]] constexpr bool isFormLanguage(QueryLanguage language)
+{
+    return language >= QueryLanguage::AlertMatchers;
 }
 
 /// One id for a kind of data source that has several.

@@ -1,6 +1,8 @@
 #include "panels/queries/querytext.h"
 
 #include "base/utf8.h"
+#include "panels/queries/datasourcelist.h"
+#include "panels/queries/formvariables.h"
 #include "panels/queries/querylexer.h"
 
 #include <algorithm>
@@ -35,7 +37,9 @@ public:
     /// Writes @p value, found under @p key, with its variables replaced.
     void write(JsonWriter &writer, const JsonValue &value, std::string_view key)
     {
-        if (value.isObject()) {
+        if (value.isObject() && m_language == QueryLanguage::AwsMetrics && (key == "dimensions" || key == "dimensionFilters")) {
+            writer.raw(noted(interpolateDimensions(value, m_scope)));
+        } else if (value.isObject()) {
             writer.beginObject();
             for (const auto &[name, member] : value.members()) {
                 writer.key(name);
@@ -62,6 +66,8 @@ private:
     {
         if (text.find('$') == std::string_view::npos && text.find("[[") == std::string_view::npos)
             return std::string(text);
+        if (isFormLanguage(m_language))
+            return noted(interpolateFormMember(text, key, m_scope, m_language));
         if (m_language == QueryLanguage::Lucene)
             return inSearch(text, key);
         if (m_language == QueryLanguage::Graphite && key == "target")

@@ -13,7 +13,7 @@ void SqlScanner::take(char c)
     case Place::Code: takeInCode(c); break;
     case Place::BlockComment: takeInBlockComment(c); break;
     case Place::LineComment:
-        if (c == '\n' || (c == '\r' && !m_isMySql))
+        if (c == '\n' || (c == '\r' && !m_isMySql && !m_isClickHouse))
             m_place = Place::Code;
         break;
     case Place::DollarText:
@@ -37,7 +37,7 @@ void SqlScanner::takeInCode(char c)
 {
     const auto byte = static_cast<unsigned char>(c);
     const bool isBlank = byte <= ' ';
-    if (c == '\'' || c == '"' || (c == '`' && m_isMySql)) {
+    if (c == '\'' || c == '"' || (c == '`' && (m_isMySql || m_isClickHouse))) {
         openQuote(c);
         return;
     }
@@ -45,7 +45,8 @@ void SqlScanner::takeInCode(char c)
     if (c == '$' && !m_isMySql && m_word.starts_with('$')) {
         m_place = Place::DollarText;
         m_matched = 0;
-    } else if (m_isMySql ? c == '#' || (isBlank && c != '\n' && m_last == '-' && m_beforeLast == '-') : c == '-' && m_last == '-') {
+    } else if ((m_isClickHouse && (c == '#' || (c == '/' && m_last == '/'))) ||
+               (m_isMySql ? c == '#' || (isBlank && c != '\n' && m_last == '-' && m_beforeLast == '-') : c == '-' && m_last == '-')) {
         m_place = Place::LineComment;
     } else if (c == '*' && m_last == '/') {
         m_place = Place::BlockComment;
@@ -60,8 +61,8 @@ void SqlScanner::takeInCode(char c)
 void SqlScanner::openQuote(char quote)
 {
     m_quote = quote;
-    m_place = quote == (m_isMySql ? '`' : '"') ? Place::Name : Place::Text;
-    m_hasEscapes = m_place == Place::Text && (m_isMySql || m_hasEscapes || m_word == "e" || m_word == "E");
+    m_place = quote == '`' || (quote == '"' && !m_isMySql) ? Place::Name : Place::Text;
+    m_hasEscapes = m_isClickHouse || (m_place == Place::Text && (m_isMySql || m_hasEscapes || m_word == "e" || m_word == "E"));
     m_word.clear();
 }
 
@@ -82,7 +83,7 @@ std::string sqlCodeOf(std::string_view sql, SqlDialect dialect)
         scanner.take(sql[at]);
         const bool isEmptyComment = sql[at] == '\n' && sql.substr(0, at).ends_with("--");
         if (wasCode && (scanner.isInComment() || isEmptyComment)) {
-            const std::size_t mark = sql[at] == '#' ? 1 : sql[at] == '*' || sql[at] == '-' ? 2 : 3;
+            const std::size_t mark = sql[at] == '#' ? 1 : sql[at] == '*' || sql[at] == '-' || sql[at] == '/' ? 2 : 3;
             code.replace(at + 1 - mark, mark, mark, ' ');
         } else if (!wasCode || scanner.place() != SqlScanner::Place::Code) {
             code[at] = wasComment ? ' ' : '\'';

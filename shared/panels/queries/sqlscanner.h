@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-enum class SqlDialect { Postgres, MySql };
+enum class SqlDialect { Postgres, MySql, ClickHouse };
 
 /// Scans SQL character by character to distinguish code from quoted text and comments. Assumes standard_conforming_strings and no
 /// NO_BACKSLASH_ESCAPES, which data source connections ensure.
@@ -14,7 +14,7 @@ class SqlScanner
 public:
     enum class Place { Code, Text, Name, DollarText, LineComment, BlockComment };
 
-    explicit SqlScanner(SqlDialect dialect) : m_isMySql(dialect == SqlDialect::MySql) {}
+    explicit SqlScanner(SqlDialect dialect) : m_isMySql(dialect == SqlDialect::MySql), m_isClickHouse(dialect == SqlDialect::ClickHouse) {}
 
     void take(char c);
 
@@ -31,7 +31,7 @@ private:
     void openQuote(char quote);
     void takeInBlockComment(char c);
 
-    bool m_isMySql;
+    bool m_isMySql, m_isClickHouse;
     Place m_place = Place::Code;
     std::string m_word; // the word that ends here; in a DollarText, its tag
     std::size_t m_matched = 0; // matched characters of that tag

@@ -13,7 +13,7 @@ namespace {
 class SqlWriter
 {
 public:
-    explicit SqlWriter(SqlDialect dialect) : m_scanner(dialect), m_isMySql(dialect == SqlDialect::MySql) {}
+    explicit SqlWriter(SqlDialect dialect) : m_scanner(dialect), m_dialect(dialect) {}
 
     void write(std::string_view text)
     {
@@ -28,8 +28,9 @@ public:
         using enum SqlScanner::Place;
         const std::string_view format = reference.format;
         const SqlScanner::Place place = m_scanner.place();
-        const bool requestsStrings =
-            format == "sqlstring" || format == "singlequote" || (format.empty() && value.multi) || (format == "doublequote" && m_isMySql);
+        const bool isList = m_dialect == SqlDialect::ClickHouse ? value.isList || value.all : value.multi;
+        const bool requestsStrings = format == "sqlstring" || format == "singlequote" || (format.empty() && isList) ||
+                                     (format == "doublequote" && m_dialect == SqlDialect::MySql);
         const std::string text = formatValue(reference.name, value, format.empty() ? "csv" : format, zone);
         if (m_scanner.isInComment() || value.filters)
             write(m_scanner.isInComment() ? " " : "");
@@ -73,7 +74,7 @@ private:
     }
 
     SqlScanner m_scanner;
-    bool m_isMySql;
+    SqlDialect m_dialect;
     std::string m_sql;
 };
 
@@ -96,6 +97,33 @@ Result<std::string> interpolateSql(std::string_view text, const Scope &scope, Sq
         at = reference->end;
     }
     return writer.sql() + std::string(text.substr(at));
+}
+
+std::string withConditionalAll(std::string_view text, const Scope &scope)
+{
+    constexpr std::string_view macro = "$__conditionalAll(";
+    constexpr int maxMacros = 1'000; // the backend refuses any that remain
+    std::string sql(text), code = sql;
+    std::ranges::replace(code, '$', '@'); // so that `$a$b` does not open a string
+    code = sqlCodeOf(code, SqlDialect::ClickHouse);
+    for (int count = 0; count < maxMacros; ++count) {
+        const std::size_t begin = code.rfind("@__conditionalAll(");
+        if (begin == std::string::npos || sql[begin] != '$')
+            break;
+        std::size_t end = begin + macro.size(), comma = 0;
+        for (int depth = 0; end < code.size() && (depth > 0 || code[end] != ')'); ++end) {
+            depth += int{code[end] == '('} - int{code[end] == ')'};
+            comma = depth == 0 && code[end] == ',' ? end : comma;
+        }
+        if (comma == 0 || end == code.size())
+            break;
+        const auto reference = nextReference(std::string_view(sql).substr(comma, end - comma), 0);
+        const auto value = reference ? scope.find(reference->name) : nullptr;
+        const bool isAll = value && (value->all || std::ranges::all_of(value->values, &std::string::empty));
+        for (std::string *each : {&sql, &code})
+            each->replace(begin, end + 1 - begin, isAll ? "1=1" : each->substr(begin + macro.size(), comma - begin - macro.size()));
+    }
+    return sql;
 }
 
 } // namespace mdash

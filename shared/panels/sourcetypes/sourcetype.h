@@ -11,12 +11,24 @@
 // The descriptors of data source types. server/features/datasources/README.md explains their fields.
 namespace mdash {
 
-enum class SourceCapability { Queries, Exemplars, MetricMetadata, RemoteWrite, Rules, Alerts, Synthetic, Scenarios };
-enum class SourceConnection { None, Http, Database };
+enum class SourceCapability {
+    Queries,
+    Exemplars,
+    MetricMetadata,
+    RemoteWrite,
+    Rules,
+    Alerts,
+    Synthetic,
+    Scenarios,
+    Traces,
+    Billed,
+    CurrentOnly
+};
+enum class SourceConnection { None, Http, Database, Own };
 
 struct SourceSetting
 {
-    enum class Form { Any, Text, Switch, Count, Duration, Choice };
+    enum class Form { Any, Text, Switch, Count, Duration, Choice, List };
     std::string key;
     Form form = Form::Text;
     std::string container = "jsonData"; // or `secureJsonData`; empty for a top-level field
@@ -34,6 +46,7 @@ struct SourceProxyRules
     std::optional<Rewrites> resources;
     std::optional<std::string> rulesPrefix;
     std::string databaseParameter;
+    bool isRefused = false;
 };
 
 struct SourceType
@@ -43,10 +56,12 @@ struct SourceType
     QString name, title;
     std::string category;
     int position = 0; // in the list of types that a form offers; 0 if it is not offered
+    int featureLevel = 0; // that all live nodes must have before it is queried
     QueryLanguage language = QueryLanguage::None;
     std::set<SourceCapability> capabilities;
     SourceConnection connection = SourceConnection::None;
     QString urlExample;
+    bool isUrlOptional = false;
     std::string sigV4Service;
     std::string queryMember;
     QString queryExample, queryPanel;

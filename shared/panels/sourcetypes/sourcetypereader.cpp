@@ -5,10 +5,21 @@
 namespace mdash {
 namespace {
 
-constexpr std::pair<std::string_view, QueryLanguage> sourceLanguageNames[] = {
-    {"promql", QueryLanguage::PromQl}, {"logql", QueryLanguage::LogQl}, {"influx", QueryLanguage::InfluxQl},
-    {"sql", QueryLanguage::Sql},       {"mysql", QueryLanguage::MySql}, {"graphite", QueryLanguage::Graphite},
-    {"lucene", QueryLanguage::Lucene}};
+constexpr std::pair<std::string_view, QueryLanguage> sourceLanguageNames[] = {{"promql", QueryLanguage::PromQl},
+                                                                              {"logql", QueryLanguage::LogQl},
+                                                                              {"influx", QueryLanguage::InfluxQl},
+                                                                              {"sql", QueryLanguage::Sql},
+                                                                              {"mysql", QueryLanguage::MySql},
+                                                                              {"graphite", QueryLanguage::Graphite},
+                                                                              {"lucene", QueryLanguage::Lucene},
+                                                                              {"chsql", QueryLanguage::ClickHouseSql},
+                                                                              {"matchers", QueryLanguage::AlertMatchers},
+                                                                              {"logsql", QueryLanguage::LogsQl},
+                                                                              {"httprows", QueryLanguage::HttpRequest},
+                                                                              {"httpcolumns", QueryLanguage::HttpRequest},
+                                                                              {"spansearch", QueryLanguage::SpanSearch},
+                                                                              {"traceql", QueryLanguage::TraceQl},
+                                                                              {"awsmetrics", QueryLanguage::AwsMetrics}};
 constexpr std::pair<std::string_view, SourceCapability> sourceCapabilityNames[] = {{"queries", SourceCapability::Queries},
                                                                                    {"exemplars", SourceCapability::Exemplars},
                                                                                    {"metricMetadata", SourceCapability::MetricMetadata},
@@ -16,14 +27,15 @@ constexpr std::pair<std::string_view, SourceCapability> sourceCapabilityNames[] 
                                                                                    {"rules", SourceCapability::Rules},
                                                                                    {"alerts", SourceCapability::Alerts},
                                                                                    {"synthetic", SourceCapability::Synthetic},
-                                                                                   {"scenarios", SourceCapability::Scenarios}};
-constexpr std::pair<std::string_view, SourceConnection> sourceConnectionNames[] = {{"http", SourceConnection::Http},
-                                                                                   {"database", SourceConnection::Database}};
-constexpr std::pair<std::string_view, SourceSetting::Form> sourceSettingFormNames[] = {{"any", SourceSetting::Form::Any},
-                                                                                       {"switch", SourceSetting::Form::Switch},
-                                                                                       {"count", SourceSetting::Form::Count},
-                                                                                       {"duration", SourceSetting::Form::Duration},
-                                                                                       {"choice", SourceSetting::Form::Choice}};
+                                                                                   {"scenarios", SourceCapability::Scenarios},
+                                                                                   {"traces", SourceCapability::Traces},
+                                                                                   {"billed", SourceCapability::Billed},
+                                                                                   {"currentOnly", SourceCapability::CurrentOnly}};
+constexpr std::pair<std::string_view, SourceConnection> sourceConnectionNames[] = {
+    {"http", SourceConnection::Http}, {"database", SourceConnection::Database}, {"own", SourceConnection::Own}};
+constexpr std::pair<std::string_view, SourceSetting::Form> sourceSettingFormNames[] = {
+    {"any", SourceSetting::Form::Any},           {"switch", SourceSetting::Form::Switch}, {"count", SourceSetting::Form::Count},
+    {"duration", SourceSetting::Form::Duration}, {"choice", SourceSetting::Form::Choice}, {"list", SourceSetting::Form::List}};
 
 template<class Enum, std::size_t Count>
 std::optional<Enum> descriptorEnum(const std::pair<std::string_view, Enum> (&table)[Count], const JsonValue &written)
@@ -48,6 +60,7 @@ SourceProxyRules readProxyRules(const JsonValue &json)
     rules.alsoFor = descriptorPattern(json["alsoFor"]);
     rules.readsByPost = descriptorPattern(json["readsByPost"]);
     rules.allowedWrites = descriptorPattern(json["allowedWrites"]);
+    rules.isRefused = json["isRefused"].boolean();
     rules.databaseParameter = json["databaseParameter"].string();
     if (json["rulesPrefix"].isString())
         rules.rulesPrefix = json["rulesPrefix"].string();
@@ -91,6 +104,8 @@ SourceType readSourceType(const JsonValue &json)
             type.capabilities.insert(*capability);
     }
     type.connection = descriptorEnum(sourceConnectionNames, json["connection"]).value_or(SourceConnection::None);
+    type.featureLevel = static_cast<int>(json["featureLevel"].integer());
+    type.isUrlOptional = json["isUrlOptional"].boolean();
     type.urlExample = json["urlExample"].text();
     type.sigV4Service = json["sigV4Service"].string();
     type.queryMember = json["query"]["member"].string();

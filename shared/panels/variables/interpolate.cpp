@@ -112,6 +112,8 @@ Result<std::string> interpolateQuery(std::string_view text, const Scope &scope, 
 {
     if (language == QueryLanguage::Sql || language == QueryLanguage::MySql)
         return interpolateSql(text, scope, language == QueryLanguage::MySql ? SqlDialect::MySql : SqlDialect::Postgres);
+    if (language == QueryLanguage::ClickHouseSql)
+        return interpolateSql(withConditionalAll(text, scope), scope, SqlDialect::ClickHouse);
     QueryLexer lexer(language);
     std::optional<Error> error;
     const auto replacement = [&](const Reference &reference) -> std::optional<std::string> {

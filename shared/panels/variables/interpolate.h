@@ -10,7 +10,26 @@
 namespace mdash {
 
 /// The language of the text that values are put into, which says how they are escaped.
-enum class QueryLanguage { None, PromQl, LogQl, InfluxQl, Flux, Sql, MySql, Graphite, Lucene, Expression };
+enum class QueryLanguage {
+    None,
+    PromQl,
+    LogQl,
+    InfluxQl,
+    Flux,
+    Sql,
+    MySql,
+    ClickHouseSql,
+    Graphite,
+    Lucene,
+    Expression,
+    // The queries of these are forms, whose members are escaped each in its own way. See queries/formvariables.h.
+    AlertMatchers,
+    LogsQl,
+    HttpRequest,
+    SpanSearch,
+    TraceQl,
+    AwsMetrics,
+};
 
 /// Replaces `$x ${x} ${x:format} ${x.path} [[x]] [[x:format]]` by the values in @p scope. A name that nobody knows is left as it
 /// stands. @p format is used where the text names none: "text" for titles, "glob" for anything else.

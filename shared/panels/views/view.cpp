@@ -30,7 +30,7 @@ struct PanelKind
     bool needsData = true;
 };
 
-constexpr std::array<PanelKind, 22> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
+constexpr std::array<PanelKind, 23> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
                                            {"stat", buildStat, "thresholds"},
                                            {"gauge", buildGauge, "thresholds"},
                                            {"bargauge", buildBarGauge, "thresholds"},
@@ -48,6 +48,7 @@ constexpr std::array<PanelKind, 22> kinds{{{"timeseries", buildTimeSeries, "pale
                                            {"candlestick", buildCandlestick, "palette-classic"},
                                            {"geomap", buildGeomap, "thresholds"},
                                            {"nodeGraph", buildNodeGraph, "palette-classic"},
+                                           {"traces", buildTrace, "palette-classic"},
                                            {"canvas", buildCanvas, "thresholds"},
                                            {"dashlist", buildDashboardList, "thresholds", false},
                                            {"alertlist", buildAlertList, "thresholds", false},

@@ -42,6 +42,7 @@ void buildXyChart(const ViewInput &input, PanelView &view);
 void buildCandlestick(const ViewInput &input, PanelView &view);
 void buildGeomap(const ViewInput &input, PanelView &view);
 void buildNodeGraph(const ViewInput &input, PanelView &view);
+void buildTrace(const ViewInput &input, PanelView &view);
 void buildCanvas(const ViewInput &input, PanelView &view);
 
 /// The values at 0 % and 100 % of thresholds in per cent.

@@ -276,6 +276,10 @@ view::TableColumn plainTableColumn(const PanelField &field)
 
 bool isHiddenInTable(const PanelField &field)
 {
+    if (const std::string &ofSource = field.field.config.extraJson; !ofSource.empty()) {
+        if (const auto config = JsonDocument::parse(ofSource); config && config->root()["custom"]["hideFrom"]["viz"].boolean())
+            return true;
+    }
     return field.options.custom["hidden"].boolean() || field.options.custom["hideFrom.viz"].boolean();
 }
 

@@ -178,6 +178,11 @@ Result<QueryResult> Backtest::runQuery(DataQuery query)
     if (!backend)
         return fail(ErrorCode::InvalidInput,
                     userText("backtest.unsupportedDataSource", u"rules cannot query data sources of type \"%1\""_s, source.type));
+    if (const SourceType &type = sourceTypeOf(source.type); type.has(SourceCapability::Billed) || type.has(SourceCapability::CurrentOnly))
+        return fail(ErrorCode::InvalidInput,
+                    userText("backtest.noHistory",
+                             u"data sources of type \"%1\" are not backtested, because they have no history or charge for each request"_s,
+                             source.type));
     if (!isSyntheticSource(source) && ++m_report.queries > BacktestPlan::maxQueries)
         return fail(ErrorCode::InvalidInput,
                     userText("backtest.tooManySeries", u"the rule has too many series for %1 queries: choose a shorter time range"_s,

@@ -14,6 +14,7 @@
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/states/storabletext.h"
+#include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "model/failurereason.h"
@@ -150,9 +151,9 @@ void PreviewRoutes::declare(Router &router)
     for (const auto &each : {std::pair("/api/v1/eval", Form::Results),
                              {"/api/v1/rule/test/grafana", Form::States},
                              {"/api/alerting/preview", Form::Preview}}) {
-        router.add(
-            {Method::Post, each.first, Access::to("datasources:query"), Effect::reads(), 2_MiB,
-             [this, form = each.second](const Request &request, const Principal &caller) { return evaluate(request, caller, form); }});
+        router.add(routeForQueries(
+            each.first, Access::to("datasources:query"), 2_MiB,
+            [this, form = each.second](const Request &request, const Principal &caller) { return evaluate(request, caller, form); }));
     }
     router.add({Method::Post, "/api/alerting/routes", Access::to("alert.notifications:read"), Effect::reads(), 1_MiB,
                 handler(this, &PreviewRoutes::routes)});

@@ -3,6 +3,7 @@
 #include "features/alerting/delivery/notificationhistory.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/identity/people/authproxyheaders.h"
+#include "platform/net/awsidentity.h"
 #include "platform/storage/schemastore.h"
 
 #include <QLoggingCategory>
@@ -70,6 +71,7 @@ Result<void> AlertDeliveryNode::start()
     EgressOptions egress;
     egress.ownPorts = {static_cast<int>(m_node.settings->integer(u"server"_s, u"http_port"_s))};
     egress.authProxyHeaders = authProxyHeaderNames(*m_node.settings);
+    egress.awsIdentity = awsIdentityForReceivers(*m_node.settings);
     m_sender = std::make_unique<NotificationSender>(
         SenderDependencies{.database = m_node.database,
                            .owner = m_node.leases->owner(),

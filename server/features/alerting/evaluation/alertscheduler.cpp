@@ -5,6 +5,7 @@
 #include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/evaluation/serieswriter.h"
+#include "panels/sourcetypes/sourcetype.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -60,7 +61,7 @@ void AlertScheduler::adoptPeerResults()
         const TimePoint tick = result.outcome.tick;
         if (!rule || !rule->adopt(result.ruleVersion, std::move(result.outcome)))
             continue;
-        if (m_mode != EvaluationMode::All)
+        if (!runsOnEveryNode(*rule))
             rule->skipTo(tick);
         schedulePersist(std::move(rule));
     }
@@ -105,7 +106,7 @@ std::optional<TimePoint> AlertScheduler::dueTickOf(const TrackedRule &rule, Time
     constexpr Millis replayTime{12'000};
     if (m_caches.shared.copy && m_clock.now() < m_startedAt + replayTime && !rule.rule()->settings.recording)
         return rule.nextMissedTick(now);
-    return m_mode == EvaluationMode::All || rule.isHeld() ? rule.dueTick(now) : std::nullopt;
+    return rule.isHeld() || runsOnEveryNode(rule) ? rule.dueTick(now) : std::nullopt;
 }
 
 AlertScheduler::DueRules AlertScheduler::dueRules(TimePoint now) const
@@ -274,6 +275,8 @@ void AlertScheduler::admit(EvaluationContext &context)
     lock.unlock();
     std::map<TimePoint, Rules> byTick;
     for (EvaluationRun::Rule &rule : admitted) {
+        if (m_mode == EvaluationMode::All)
+            markIfBilled(*rule.rule, context.queries);
         if (divertIfOutdated(rule)) {
             leaveQueue(*rule.rule);
             continue;
@@ -285,10 +288,20 @@ void AlertScheduler::admit(EvaluationContext &context)
         begin(tick, std::move(rules), context);
 }
 
+void AlertScheduler::markIfBilled(const PreparedRule &rule, QueryService &queries) const
+{
+    rule.isBilled = std::ranges::any_of(rule.queries, [&](const PreparedRule::Query &each) {
+        const auto source = queries.source(rule.rule.orgId, {{}, each.query.datasourceUid}, withoutSession);
+        return source && sourceTypeOf((*source)->type).has(SourceCapability::Billed);
+    });
+    if (rule.isBilled && m_caches.shared.peers)
+        m_caches.shared.peers->hasBilledRules = true;
+}
+
 bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
 {
     const PreparedRulePtr current = rule.tracked->rule();
-    if (m_mode != EvaluationMode::All && !owns(*rule.tracked))
+    if (!runsOnEveryNode(*rule.tracked) && !owns(*rule.tracked))
         skip(rule, Skip::OtherNode);
     else if (current->rule.isPaused || m_caches.ruleRegistry.find(current->rule.orgId, current->rule.uid) != rule.tracked)
         skip(rule, Skip::Changed);

@@ -62,6 +62,8 @@ private:
     void admit(EvaluationContext &context);
     /// Handles a rule that was changed, deleted or given up while it waited. Returns false for any other.
     [[nodiscard]] bool divertIfOutdated(const EvaluationRun::Rule &rule);
+    void markIfBilled(const PreparedRule &rule, QueryService &queries) const;
+    [[nodiscard]] bool runsOnEveryNode(const TrackedRule &rule) const { return m_mode == EvaluationMode::All && !rule.rule()->isBilled; }
     /// Ends the rule's wait, and returns its evaluation time.
     [[nodiscard]] TimePoint takeTurn(const EvaluationRun::Rule &rule);
     void begin(TimePoint tick, Rules rules, EvaluationContext &context);

@@ -151,7 +151,7 @@ bool PeerEvaluation::failsAtPeer(const PreparedRule &rule) const
 bool PeerEvaluation::isEvaluatedByPeer(const PreparedRule &rule) const
 {
     const std::lock_guard lock(m_mutex);
-    return m_shardsOfPeers[static_cast<std::size_t>(rule.schedule.shard)] && !failsAtPeer(rule);
+    return (sharesShards || rule.isBilled) && m_shardsOfPeers[static_cast<std::size_t>(rule.schedule.shard)] && !failsAtPeer(rule);
 }
 
 void PeerEvaluation::offer(const PreparedRule &rule, const AlertOutcome &outcome, bool isOrdered)
@@ -160,7 +160,8 @@ void PeerEvaluation::offer(const PreparedRule &rule, const AlertOutcome &outcome
         return;
     const bool hasFailed = outcome.error && outcome.error->isError;
     const std::lock_guard lock(m_mutex);
-    if ((m_offeredShards[static_cast<std::size_t>(rule.schedule.shard)] && !isOrdered) || (!hasFailed && failsAtPeer(rule)))
+    if (((sharesShards || rule.isBilled) && m_offeredShards[static_cast<std::size_t>(rule.schedule.shard)] && !isOrdered) ||
+        (!hasFailed && failsAtPeer(rule)))
         m_offered.push_back({rule.rule.orgId, rule.rule.uid, hasFailed ? 0 : rule.rule.version, outcome});
 }
 

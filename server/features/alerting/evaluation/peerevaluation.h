@@ -49,6 +49,7 @@ public:
     [[nodiscard]] bool isLeftToPeers(const AlertSource &source) const;
 
     std::atomic<bool> sharesShards{false}; // in all evaluation modes but `all`
+    std::atomic<bool> hasBilledRules{false}; // these are shared in that mode too
     std::atomic<qint64> skippedOnCopy{0}; // evaluations that the node's metrics have yet to count
 
 private:

@@ -4,6 +4,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/querymodel.h"
+#include "panels/queries/metricmath.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -51,6 +52,16 @@ std::optional<DataQuery> recoveryOf(DataQuery condition)
     return condition;
 }
 
+std::map<std::string, std::string> ruleModelsOf(const AlertRule &rule, const std::string &sourceUid)
+{
+    std::map<std::string, std::string> models;
+    for (const AlertQuery &query : rule.data) {
+        if (query.datasourceUid == sourceUid)
+            models.emplace(query.refId, query.model);
+    }
+    return models;
+}
+
 std::string keyOf(const AlertRule &rule, const AlertQuery &query)
 {
     std::string key = std::to_string(rule.orgId.value);
@@ -89,7 +100,9 @@ PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
       memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
       note(expressions.warning().toStdString()), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
-    for (const AlertQuery &one : rule.data) {
+    for (AlertQuery one : rule.data) {
+        if (one.datasourceUid != "__expr__")
+            one.model = withReferencedMetrics(one.model, [&] { return ruleModelsOf(rule, one.datasourceUid); }).value_or(one.model);
         DataQuery query = dataQueryOf(one);
         query.isOfLegacyRule = rule.behaviour == Behaviour::Legacy;
         if (!isExpression(query))

@@ -42,6 +42,8 @@ public:
     const PreparedExpressions expressions;
     const MemoryBudget::Owner memoryOwner;
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
+    /// One of its data sources charges for requests, so only one node evaluates it. Set before its first query.
+    mutable std::atomic<bool> isBilled{false};
 
     /// The data sources that it queries.
     [[nodiscard]] std::set<std::string> sourceUids() const;

@@ -24,7 +24,7 @@ public:
     {
         const std::lock_guard lock(m_mutex);
         m_outdated.erase({orgId, uid});
-        if (source)
+        if (source && source->olderNodes.isEmpty())
             m_sources.insert_or_assign({orgId, uid}, std::move(source));
     }
     void forget()

@@ -4,6 +4,7 @@
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/net/awsidentity.h"
 
 using namespace Qt::StringLiterals;
 
@@ -12,7 +13,8 @@ namespace mdash {
 IntegrationsNode::IntegrationsNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting"_s, u"enabled"_s)),
       m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))},
-                .authProxyHeaders = authProxyHeaderNames(*node.settings)}),
+                .authProxyHeaders = authProxyHeaderNames(*node.settings),
+                .awsIdentity = awsIdentityForReceivers(*node.settings)}),
       m_forwarder(node, m_egress, deps.get<QueriesNode>().egress())
 {
     AlertTemplate::setRootUrl(node.rootUrl.toString(QUrl::FullyEncoded).toStdString());

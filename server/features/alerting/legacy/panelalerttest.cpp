@@ -8,6 +8,7 @@
 #include "features/alerting/evaluation/preparedrule.h"
 #include "features/alerting/legacy/panelalert.h"
 #include "features/datasources/queries/expressions/classicconditions.h"
+#include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "model/failurereason.h"
 #include "panels/upgrade/upgrade.h"
@@ -108,8 +109,7 @@ void writePanelAlertTest(JsonWriter &json, const AlertRule &rule, const QueryRes
 
 void PanelAlertTest::declare(Router &router)
 {
-    router.add(
-        {Method::Post, "/api/alerts/test", Access::to("datasources:query"), Effect::reads(), 16_MiB, handler(this, &PanelAlertTest::run)});
+    router.add(routeForQueries("/api/alerts/test", Access::to("datasources:query"), 16_MiB, handler(this, &PanelAlertTest::run)));
 }
 
 Result<AlertRule> PanelAlertTest::ruleOf(const Request &request, const Principal &caller)

@@ -36,6 +36,7 @@ constexpr std::array panelKinds{
     PanelKind{"candlestick", "Candlestick"},
     PanelKind{"geomap", "Geomap"},
     PanelKind{"nodeGraph", "Node graph"},
+    PanelKind{"traces", "Traces"},
     PanelKind{"canvas", "Canvas"},
     PanelKind{"graph", "Graph (old)"},
 };

@@ -31,6 +31,9 @@ struct DataSourceSettings
     // Set only in the copy for one caller, which is never cached. See queries/tokenforwarding.h.
     SessionId session{};
     Secret accessToken{}, idToken{};
+
+    QString olderNodes{}; // the live nodes that cannot query its type; while there are any, it is neither queried nor cached
+    std::shared_ptr<const DataSourceSettings> serviceMapSource{}; // the one that jsonData.serviceMap names, if it exists
 };
 
 /// Names a data source. The first member that is set decides; none of them means the organisation's default.

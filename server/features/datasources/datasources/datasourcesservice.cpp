@@ -3,10 +3,13 @@
 #include "api/bodyreader.h"
 #include "base/badrequest.h"
 #include "base/commontexts.h"
+#include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/datasources/datasourcecheck.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "panels/sourcetypes/sourcetype.h"
+#include "platform/cluster/featurelevel.h"
 #include "platform/crypto/random.h"
 
 #include <QLoggingCategory>
@@ -292,8 +295,13 @@ Result<DataSourceRegistry::Settings> DataSourcesService::open(OrgId orgId, const
     DataSourceSettings settings = settingsOf(orgId, **source);
     for (auto it = secrets->begin(); it != secrets->end(); ++it)
         settings.secureJsonData.emplace(it.key().toStdString(), it.value());
+    if (const int level = sourceTypeOf(settings.type).featureLevel; level > 0) {
+        const QStringList older = TRY(nodesBelow(m_database, static_cast<FeatureLevel>(level)));
+        settings.olderNodes = older.join(u", "_s);
+    }
     auto shared = std::make_shared<const DataSourceSettings>(std::move(settings));
-    m_cache.put(shared);
+    if (shared->olderNodes.isEmpty())
+        m_cache.put(shared);
     return shared;
 }
 
@@ -301,9 +309,15 @@ Result<DataSourceRegistry::Settings> DataSourcesService::find(OrgId orgId, const
 {
     if (auto builtIn = builtInDataSource(orgId, ref))
         return builtIn;
-    if (ref.id.isSet())
-        return open(orgId, m_store.findById(orgId, ref.id));
-    return open(orgId, ref.uid.empty() ? m_store.findDefault(orgId) : m_store.findByUid(orgId, QString::fromStdString(ref.uid)));
+    const Settings source = TRY(open(orgId, ref.id.isSet()    ? m_store.findById(orgId, ref.id)
+                                            : ref.uid.empty() ? m_store.findDefault(orgId)
+                                                              : m_store.findByUid(orgId, QString::fromStdString(ref.uid))));
+    if (!source || source->jsonData.find("serviceMap") == std::string::npos)
+        return source;
+    const JsonDocument json = TRY(JsonDocument::parse(source->jsonData));
+    const auto linked = std::make_shared<DataSourceSettings>(*source); // not cached, because the other has its own version
+    linked->serviceMapSource = open(orgId, m_store.findByUid(orgId, json.root()["serviceMap"]["datasourceUid"].text())).value_or(nullptr);
+    return linked;
 }
 
 } // namespace mdash

@@ -20,6 +20,10 @@ std::vector<SourceSetting> jsonDataSettingsOf(const SourceType &type)
 {
     std::vector<SourceSetting> settings = type.settings;
     std::erase_if(settings, [](const SourceSetting &setting) { return setting.container != "jsonData"; });
+    for (SourceSetting &setting : settings) {
+        if (const std::size_t dot = setting.key.find('.'); dot != std::string::npos)
+            setting = {setting.key.substr(0, dot), SettingForm::Any};
+    }
     const auto add = [&settings](SettingForm form, std::initializer_list<const char *> keys) {
         for (const char *key : keys)
             settings.push_back({key, form});
@@ -34,7 +38,7 @@ std::vector<SourceSetting> jsonDataSettingsOf(const SourceType &type)
     }
     if (!type.sigV4Service.empty()) {
         add(SettingForm::Switch, {"sigV4Auth"});
-        add(SettingForm::Text, {"sigV4AuthType", "sigV4Region", "sigV4AssumeRoleArn"});
+        add(SettingForm::Text, {"sigV4AuthType", "sigV4Region", "sigV4AssumeRoleArn", "sigV4ExternalId"});
     }
     return settings;
 }
@@ -52,6 +56,7 @@ UserText expectationOfSetting(const SourceSetting &known, const JsonValue &value
     switch (known.form) {
     case SettingForm::Any: break;
     case SettingForm::Text: return value.isString() ? UserText() : userText("expected.string", u"a string"_s);
+    case SettingForm::List: return value.isArray() ? UserText() : userText("expected.aList", u"a list"_s);
     case SettingForm::Switch: return asBoolean(value) ? UserText() : userText("expected.boolean", u"true or false"_s);
     case SettingForm::Count: return asNumber(value).value_or(-1) >= 0 ? UserText() : userText("expected.number", u"a number"_s);
     case SettingForm::Duration:
@@ -77,11 +82,12 @@ UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
     const std::vector<SourceSetting> settings = jsonDataSettingsOf(described);
     UserTextList warnings = linkSettingWarnings(document->root());
     if (!sigV4ServiceOf(type.toStdString(), document->root()).empty()) {
-        if (const UserText problem = sigV4ProblemOf(document->root()); !problem.isEmpty())
+        if (const UserText problem = awsProblemOf(document->root(), sigV4Names); !problem.isEmpty())
             warnings.append(problem);
     }
     for (const auto &[key, value] : document->root().members()) {
-        if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() >= maxWarnings)
+        if (isSettingOff(value) || key.starts_with("httpHeaderName") || key.starts_with("secureQueryName") ||
+            warnings.size() >= maxWarnings)
             continue;
         const QString name = fromUtf8(key).left(maxNameLength);
         if (const auto known = std::ranges::find(settings, key, &SourceSetting::key); known == settings.end())

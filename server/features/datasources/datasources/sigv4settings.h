@@ -17,21 +17,28 @@ namespace mdash {
     return service == "es" && asBoolean(jsonData["serverless"]).value_or(false) ? "aoss" : service;
 }
 
-/// Why requests cannot be signed with @p jsonData, or empty if they can. A node's own AWS identity is never used.
-[[nodiscard]] inline UserText sigV4ProblemOf(const JsonValue &jsonData)
+/// The keys of a data source's AWS settings. The last three are in secureJsonData.
+struct AwsSettingNames
+{
+    const char *authType, *region, *role, *externalId, *accessKey, *secretKey, *sessionToken;
+};
+inline constexpr AwsSettingNames sigV4Names{"sigV4AuthType",  "sigV4Region",    "sigV4AssumeRoleArn", "sigV4ExternalId",
+                                            "sigV4AccessKey", "sigV4SecretKey", "sigV4SessionToken"};
+
+/// Why requests cannot be signed with @p jsonData, or empty if they can. @p region replaces that of the settings.
+[[nodiscard]] inline UserText awsProblemOf(const JsonValue &jsonData, const AwsSettingNames &names, std::string_view region = {})
 {
     using namespace Qt::Literals::StringLiterals;
-    if (const JsonValue type = jsonData["sigV4AuthType"]; !type.isNull() && type.json() != R"("keys")" && type.json() != R"("")")
-        return userText("sigv4.unsupportedAuthType",
-                        u"jsonData.sigV4AuthType %1 is not supported: use \"keys\" with an access key and a secret key"_s,
-                        shownValue("type", type));
-    if (!jsonData["sigV4AssumeRoleArn"].string().empty())
-        return userText("sigv4.unsupportedRole",
-                        u"jsonData.sigV4AssumeRoleArn is not supported: remove it, and use keys that have access themselves"_s);
-    const std::string_view region = jsonData["sigV4Region"].string();
-    if (region.empty() || region == "default" || !std::ranges::all_of(region, [](char c) { return isWord(c) || c == '-'; }))
-        return userText("sigv4.invalidRegion", u"sigV4Auth needs a region such as us-east-1 in jsonData.sigV4Region, got \"%1\""_s,
-                        jsonData["sigV4Region"].text().left(100));
+    constexpr std::string_view supported[] = {"", "keys", "default", "arn"};
+    if (const JsonValue type = jsonData[names.authType]; !type.isNull() && std::ranges::count(supported, type.string("?")) == 0)
+        return userText(
+            "aws.unsupportedAuthType",
+            u"jsonData.%1 %2 is not supported: use \"keys\", or \"default\" for the node's own identity. Profiles and the metadata services are not read."_s,
+            std::string_view(names.authType), shownValue("type", type));
+    const std::string_view used = region.empty() ? jsonData[names.region].string() : region;
+    if (used.empty() || used == "default" || !std::ranges::all_of(used, [](char c) { return isWord(c) || c == '-'; }))
+        return userText("aws.invalidRegion", u"AWS needs a region such as us-east-1 in %1, got \"%2\""_s,
+                        region.empty() ? "jsonData." + std::string(names.region) : "region", used.substr(0, 100));
     return {};
 }
 

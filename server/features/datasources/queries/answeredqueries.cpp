@@ -10,16 +10,49 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QueryResult readAnswer(const SentQuery &query, Result<EgressResponse> response, std::chrono::steady_clock::time_point begun)
+struct StepRun
 {
-    QueryResult result;
-    auto frames = framesOfResponse(std::move(response), query.read);
-    if (frames)
-        result.frames = std::move(*frames);
-    else
-        result.error = frames.error();
-    result.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - begun);
-    return result;
+    Egress &egress;
+    Executor executor;
+    DataQuery query;
+    QPromise<QueryResult> promise{};
+    std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
+    int requests = 0;
+};
+
+Result<QueryStep> stepAfter(Result<EgressResponse> response, const QueryStep::Read &read, const MemoryCharge &memory)
+{
+    const std::size_t size = response ? response->body.size() : 0;
+    QueryStep next{Frames()};
+    Frames frames = TRY(framesOfResponse(std::move(response), [&](EgressResponse whole) -> Result<Frames> {
+        next = TRY(read(std::move(whole)));
+        return std::move(next.frames);
+    }));
+    next.frames = std::move(frames);
+    TRY(memory.add(next.read ? size : 0)); // for what the next step keeps of this page
+    return next;
+}
+
+void takeStep(const std::shared_ptr<StepRun> &run, Result<QueryStep> step)
+{
+    constexpr int maxRequests = 200;
+    if (step && step->read && ++run->requests > maxRequests)
+        step = fail(ErrorCode::TooLarge,
+                    userText("queries.tooManyPages", u"The result needs more than %1 requests: narrow the query"_s, maxRequests));
+    if (!step || !step->read) {
+        const auto took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - run->begun);
+        run->query.memory = {};
+        run->promise.addResult(step ? QueryResult{std::move(step->frames), {}, took} : QueryResult{{}, step.error(), took});
+        return run->promise.finish();
+    }
+    step->request.isUnwanted = run->query.isUnwanted;
+    step->request.waits = run->query.waits;
+    step->request.memory = run->query.memory;
+    step->request.keepsBeginning &= run->query.appliesFormat;
+    whenFinished(run->egress.send(std::move(step->request)),
+                 [run, read = std::move(step->read)](const QFuture<Result<EgressResponse>> &done) {
+                     run->executor([run, read, done] { takeStep(run, stepAfter(takeResultOf(done), read, run->query.memory)); });
+                 });
 }
 
 } // namespace
@@ -50,28 +83,29 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
     return frames;
 }
 
+QFuture<QueryResult> runSteps(Egress &egress, const Executor &executor, const DataQuery &query, Result<QueryStep> first)
+{
+    const auto run = std::make_shared<StepRun>(StepRun{egress, executor, query});
+    run->promise.start();
+    auto future = run->promise.future();
+    takeStep(run, std::move(first));
+    return future;
+}
+
 QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const std::vector<DataQuery> &queries,
                               const std::function<Result<SentQuery>(const DataQuery &)> &prepare)
 {
-    QueryResults results;
     std::vector<QFuture<AnsweredQuery>> answers;
     for (const DataQuery &asked : queries) {
-        auto ready = prepare(asked);
-        if (!ready) {
-            results[asked.refId].error = ready.error();
-            continue;
-        }
-        ready->request.isUnwanted = asked.isUnwanted;
-        ready->request.waits = asked.waits;
-        ready->request.memory = asked.memory;
-        ready->request.keepsBeginning = asked.appliesFormat;
-        auto sent = egress.send(std::move(ready->request));
+        auto step = prepare(asked).map([](SentQuery ready) {
+            ready.request.keepsBeginning = true;
+            return QueryStep(std::move(ready.request), std::move(ready.read));
+        });
         answers.push_back(
-            thenOn(executor, sent, [query = std::move(*ready), begun = std::chrono::steady_clock::now()](Result<EgressResponse> response) {
-                return AnsweredQuery(query.refId, readAnswer(query, std::move(response), begun));
-            }));
+            whenFinished(runSteps(egress, executor, asked, std::move(step)),
+                         [refId = asked.refId](const QFuture<QueryResult> &done) { return AnsweredQuery(refId, takeResultOf(done)); }));
     }
-    return gatherAnswers(std::move(answers), std::move(results));
+    return gatherAnswers(std::move(answers), {});
 }
 
 QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers, QueryResults results)

@@ -17,6 +17,33 @@ struct SentQuery
     std::function<Result<Frames>(EgressResponse)> read; // runs on the executor
 };
 
+/// The result of a query, or the next request on the way to it.
+struct QueryStep
+{
+    using Read = std::function<Result<QueryStep>(EgressResponse)>; // runs on the executor
+
+    QueryStep(Frames result) : frames(std::move(result)) {} // NOLINT(google-explicit-constructor)
+    /// @p reader returns a Result of Frames or of the step after it.
+    template<class Reader>
+    QueryStep(EgressRequest next, Reader reader)
+        : request(std::move(next)),
+          read([reader = std::move(reader)](EgressResponse response) { return from(reader(std::move(response))); })
+    {}
+
+    template<class T>
+    [[nodiscard]] static Result<QueryStep> from(Result<T> result)
+    {
+        return std::move(result).map([](T value) { return QueryStep(std::move(value)); });
+    }
+
+    Frames frames;
+    EgressRequest request; // its keepsBeginning applies only to panels
+    Read read; // empty once there is a result
+};
+
+/// Follows the steps of @p query, of which there may be 200.
+[[nodiscard]] QFuture<QueryResult> runSteps(Egress &egress, const Executor &executor, const DataQuery &query, Result<QueryStep> first);
+
 /// Sends what @p prepare makes of each query, and gathers what came.
 [[nodiscard]] QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const std::vector<DataQuery> &queries,
                                             const std::function<Result<SentQuery>(const DataQuery &)> &prepare);

@@ -72,12 +72,15 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
 {
     if (const Secret key = secretOf(source, "apiKey"); isSettingOn(json["apiKeyAuth"]) && !key.isEmpty())
         request.headers.emplace_back("Authorization", "ApiKey " + key.reveal().toStdString());
+    for (const char *name : {"AccountID", "ProjectID"}) {
+        if (std::string tenant = textSetting(json["multitenancyHeaders"][name]); !tenant.empty() && !hasHeader(request, name))
+            request.headers.emplace_back(name, std::move(tenant));
+    }
     if (sourceTypeOf(source.type).language != QueryLanguage::InfluxQl || source.user.empty() || source.basicAuth)
         return;
     const Secret password = secretOf(source, "password");
     const bool isHeaderTaken =
-        !source.accessToken.isEmpty() || source.url.find('@') != std::string::npos ||
-        std::ranges::any_of(request.headers, [](const auto &header) { return lowered(header.first) == "authorization"; });
+        !source.accessToken.isEmpty() || source.url.find('@') != std::string::npos || hasHeader(request, "Authorization");
     if (isHeaderTaken) { // by the credentials of a gateway
         request.url += request.url.find('?') == std::string::npos ? '?' : '&';
         request.url += FormText().add("u", source.user).add("p", password.reveal().toStdString()).text();
@@ -85,25 +88,6 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
         request.basicUser = source.user;
         request.basicPassword = password;
     }
-}
-
-Result<void> addAwsCredentials(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
-{
-    const std::string_view service = sigV4ServiceOf(source.type, json);
-    if (service.empty())
-        return {};
-    if (const UserText problem = sigV4ProblemOf(json); !problem.isEmpty())
-        return fail(ErrorCode::InvalidInput, problem);
-    // Keys from a Kubernetes secret often end with a line break.
-    const auto key = [&](const std::string &name) { return Secret(secretOf(source, name).reveal().trimmed()); };
-    for (const std::string name : {"sigV4AccessKey", "sigV4SecretKey"}) {
-        if (key(name).isEmpty())
-            return fail(ErrorCode::InvalidInput,
-                        userText("sigv4.keyMissing", u"sigV4Auth needs secureJsonData.%1: only static keys are supported"_s, name));
-    }
-    request.aws = std::make_shared<AwsCredentials>(AwsCredentials{std::string(json["sigV4Region"].string()), std::string(service),
-                                                                  key("sigV4AccessKey"), key("sigV4SecretKey"), key("sigV4SessionToken")});
-    return {};
 }
 
 void addTls(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
@@ -170,7 +154,8 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
     addProductCredentials(request, source, json);
     addForwardedTokens(request, source);
     addTls(request, source, json);
-    TRY(addAwsCredentials(request, source, json));
+    if (const std::string_view service = sigV4ServiceOf(source.type, json); !service.empty())
+        request.aws = TRY(awsCredentialsOf(source, sigV4Names, service));
     return request;
 }
 
@@ -200,6 +185,32 @@ tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::s
                              product, status),
                     id);
     return fail(status < 500 ? ErrorCode::InvalidInput : ErrorCode::BadGateway, product + u": "_s + fromUtf8(words.substr(0, 500)), id);
+}
+
+bool hasHeader(const EgressRequest &request, std::string_view name)
+{
+    return std::ranges::any_of(request.headers, [name](const auto &header) { return lowered(header.first) == lowered(name); });
+}
+
+Result<std::shared_ptr<const AwsCredentials>> awsCredentialsOf(const DataSourceSettings &source, const AwsSettingNames &names,
+                                                               std::string_view service, std::string_view region)
+{
+    const JsonDocument document = jsonOrEmpty(source.jsonData);
+    const auto text = [&document](const char *name) { return std::string(trimmed(document.root()[name].string())); };
+    if (const UserText problem = awsProblemOf(document.root(), names, region); !problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, problem);
+    const bool usesKeys = text(names.authType).empty() || text(names.authType) == "keys";
+    // Keys from a Kubernetes secret often end with a line break.
+    const auto key = [&](const std::string &name) { return usesKeys ? Secret(secretOf(source, name).reveal().trimmed()) : Secret(); };
+    for (const std::string name : {names.accessKey, names.secretKey}) {
+        if (usesKeys && key(name).isEmpty())
+            return fail(ErrorCode::InvalidInput,
+                        userText("aws.keyMissing", u"AWS needs secureJsonData.%1, or jsonData.%2 \"default\" for the node's own identity"_s,
+                                 name, std::string_view(names.authType)));
+    }
+    return std::make_shared<const AwsCredentials>(
+        AwsCredentials{region.empty() ? text(names.region) : std::string(region), std::string(service), key(names.accessKey),
+                       key(names.secretKey), key(names.sessionToken), text(names.role), text(names.externalId), source.orgId.value});
 }
 
 } // namespace mdash

@@ -11,6 +11,7 @@ class FormText
 {
 public:
     FormText &add(std::string_view name, std::string_view value);
+    FormText &addIfSet(std::string_view name, std::string_view value) { return value.empty() ? *this : add(name, value); }
     /// Appends `a=b&c=d` that is encoded already, or was typed by hand: what no URL may have is encoded.
     FormText &addEncoded(std::string_view pairs);
     [[nodiscard]] const std::string &text() const { return m_text; }
@@ -28,5 +29,12 @@ private:
 
 /// For an answer without data; @p words are those of @p product itself, if it has any.
 [[nodiscard]] tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::string_view words = {});
+
+[[nodiscard]] bool hasHeader(const EgressRequest &request, std::string_view name);
+
+struct AwsSettingNames;
+/// For EgressRequest::aws. @p region replaces that of the settings.
+[[nodiscard]] Result<std::shared_ptr<const AwsCredentials>> awsCredentialsOf(const DataSourceSettings &source, const AwsSettingNames &names,
+                                                                             std::string_view service, std::string_view region = {});
 
 } // namespace mdash

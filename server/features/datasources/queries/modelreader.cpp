@@ -63,4 +63,23 @@ Result<void> ModelReader::done() const
     return m_problem.isEmpty() ? Result<void>() : fail(ErrorCode::InvalidInput, m_problem);
 }
 
+void ModelReader::refuseIfSet(const JsonValue &model, std::initializer_list<std::string_view> names)
+{
+    for (const std::string_view name : names) {
+        const JsonValue value = model[name];
+        const bool isSet = value.isArray() || value.isObject() ? value.size() > 0
+                                                               : !isUnsetInModel(value) && value.boolean(true) && value.string() != "none";
+        if (isSet && m_problem.isEmpty())
+            m_problem = userText("queries.unsupportedMember", u"Query %1: %2 is not supported"_s, m_refId, name);
+    }
+}
+
+qint64 ModelReader::count(std::string_view path, const JsonValue &value, qint64 fallback)
+{
+    const double given = number(path, value).value_or(0);
+    if (given < 0)
+        reject(path, value, userText("expected.nonNegativeInteger", u"a whole number of 0 or more"_s));
+    return given >= 1 ? static_cast<qint64>(std::min(given, 1e9)) : fallback;
+}
+
 } // namespace mdash

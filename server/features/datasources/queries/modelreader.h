@@ -21,6 +21,10 @@ public:
     std::string_view choice(std::string_view path, const JsonValue &value, std::initializer_list<std::string_view> choices);
 
     void reject(std::string_view path, const JsonValue &value, const UserText &expected);
+    /// For members that would change the result, but are not implemented. False, an empty list and `none` count as not set.
+    void refuseIfSet(const JsonValue &model, std::initializer_list<std::string_view> names);
+    /// A whole number of at least 1, or @p fallback if the value is not set or 0.
+    qint64 count(std::string_view path, const JsonValue &value, qint64 fallback);
     /// Fails with InvalidInput.
     [[nodiscard]] Result<void> done() const;
 

@@ -70,8 +70,9 @@ const SourceType &proxiedTypeOf(std::string_view id)
 /// Loki, Mimir, VictoriaMetrics and Graphite accept these by GET too.
 bool writesByAnyMethod(std::string_view path)
 {
-    constexpr std::string_view starts[] = {"ingester/",       "api/v1/admin/",  "snapshot/create", "snapshot/delete",
-                                           "internal/force_", "internal/reset", "dashboard/delete"};
+    constexpr std::string_view starts[] = {"ingester/",       "api/v1/admin/",      "snapshot/create",  "snapshot/delete",
+                                           "internal/force_", "internal/reset",     "dashboard/delete", "delete/",
+                                           "insert/",         "internal/partition/"};
     return path == "flush" || path == "-/reload" ||
            std::ranges::any_of(starts, [&](std::string_view start) { return path.starts_with(start); });
 }
@@ -106,6 +107,9 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
                     withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
     const bool isWrite = method == "POST" || method == "PUT" || method == "DELETE" || method == "PATCH";
     const SourceType &described = proxiedTypeOf(type);
+    if (described.proxy.isRefused)
+        return fail(ErrorCode::Forbidden,
+                    userText("queries.noProxy", u"Data sources of type %1 are read-only and have no proxy: use /api/ds/query"_s, type));
     if (const auto &allowed = described.proxy.allowedWrites;
         isWrite && allowed && !fromUtf8(std::string(method) + ' ' + path).contains(*allowed))
         return refuseWrite(method, sourceTypeOf(described.family).name);

@@ -5,16 +5,21 @@
 #include "features/datasources/queries/countedbackend.h"
 #include "features/datasources/queries/elastic/elasticbackend.h"
 #include "features/datasources/queries/graphite/graphitebackend.h"
+#include "features/datasources/queries/infinity/infinity.h"
+#include "features/datasources/queries/infinity/jsonapi.h"
 #include "features/datasources/queries/influx/influxbackend.h"
 #include "features/datasources/queries/loki/lokibackend.h"
 #include "features/datasources/queries/prometheus/prometheusbackend.h"
 #include "features/datasources/queries/runningqueries.h"
 #include "features/datasources/queries/sql/sqlbackend.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/traces/jaeger/jaeger.h"
+#include "features/datasources/queries/traces/tempo/tempo.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "features/identity/people/peoplefeature.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/feature/registeredmetrics.h"
+#include "platform/net/awsidentity.h"
 
 #include <QRandomGenerator>
 #include <QTimer>
@@ -33,6 +38,7 @@ EgressOptions egressOptions(const Settings &settings)
     egress.timeout = settings.duration(u"dataproxy"_s, u"timeout"_s);
     egress.ownPorts = {static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s))};
     egress.authProxyHeaders = authProxyHeaderNames(settings);
+    egress.awsIdentity = awsIdentityForDataSources(settings);
     return egress;
 }
 
@@ -104,6 +110,11 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add("graphite", forwarding.wrap(std::make_shared<GraphiteBackend>(m_egress, executor)));
     add("elasticsearch", forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
     add("alertmanager", forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
+    const auto over = [&](SourceProtocol protocol) { return forwarding.wrap(backendFor(protocol, m_egress, executor)); };
+    add("yesoreyeram-infinity-datasource", over(infinityProtocol()));
+    add("marcusolsson-json-datasource", over(jsonApiProtocol()));
+    add("jaeger", over(jaegerProtocol()));
+    add("tempo", over(tempoProtocol()));
     add("postgres", std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
     add("mysql", std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
     add("testdata", testData);

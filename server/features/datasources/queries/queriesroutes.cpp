@@ -1,11 +1,14 @@
 #include "features/datasources/queries/queriesroutes.h"
 
 #include "api/warnings.h"
+#include "base/try.h"
 #include "base/usertextjson.h"
 #include "base/utf8.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
 #include "model/failurereason.h"
+#include "panels/queries/namedvalue.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -57,8 +60,8 @@ QueriesRoutes::QueriesRoutes(QueryService &queries, Executor executor, const Clo
 void QueriesRoutes::declare(Router &router)
 {
     const Access asks = Access::to("datasources:query");
-    router.add({Method::Post, "/api/ds/query", asks, Effect::reads(), 4_MiB,
-                [this](const Request &r, const Principal &c) { return query(r, c); }});
+    router.add(routeForQueries("/api/ds/query", asks, 4_MiB, handler(this, &QueriesRoutes::query)));
+    router.add({Method::Get, "/api/datasources/uid/:uid/options", asks, 0, handler(this, &QueriesRoutes::options)});
     for (const Method method : {Method::Get, Method::Post}) {
         for (const char *pattern : {"/api/datasources/uid/:uid/health", "/api/datasources/:id/health"})
             router.add(
@@ -97,6 +100,30 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
                   [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<UserText> &health) {
                       return healthAnswer(health, warnings, statusOfFailure, isServerAdmin);
                   });
+}
+
+/// The values of a variable query, for the pickers of editors.
+Reply QueriesRoutes::options(const Request &request, const Principal &caller)
+{
+    const auto text = [&request](std::string_view name, const QString &fallback) {
+        return request.query(name).value_or(fallback).toStdString();
+    };
+    const JsonDocument query = TRY(JsonDocument::parse(text("query", u"{}"_s)));
+    const TimeRange range = TRY(parseTimeRange(text("from", u"now-1h"_s), text("to", u"now"_s), m_clock.now(), QTimeZone::utc()));
+    if (hasPostingQuery(query.root()))
+        return refusePostingQuery();
+    const auto values =
+        m_queries.variableValues(caller.orgId, {{}, request.param("uid").toStdString()}, query.root().json(), range, caller.sessionId);
+    return thenOn(m_executor, values, [](const Result<std::vector<std::string>> &found) -> Result<Response> {
+        if (!found)
+            return tl::unexpected(found.error());
+        return Response::json(jsonBody([&found](JsonWriter &json) {
+            json.beginArray();
+            for (const std::string &value : *found)
+                json.value(NamedValue::read(value).value);
+            json.endArray();
+        }));
+    });
 }
 
 } // namespace mdash

@@ -16,6 +16,7 @@ public:
 
 private:
     Reply query(const Request &request, const Principal &caller);
+    Reply options(const Request &request, const Principal &caller);
     Reply health(const Request &request, const Principal &caller);
 
     QueryService &m_queries;

@@ -1,5 +1,6 @@
 #include "features/operations/live/livequeries.h"
 
+#include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
 #include "model/accessdenied.h"
 
@@ -14,6 +15,8 @@ Result<QFuture<QueryResults>> LiveQueries::run(const Principal &caller, const Js
         return tl::unexpected(mayAsk.error());
     if (!*mayAsk)
         return tl::unexpected(accessDenied(u"datasources:query"_s));
+    if (hasPostingQuery(body))
+        return refusePostingQuery();
     return readQueryRequest(body, m_clock.now()).map([&](std::vector<DataQuery> queries) {
         return m_queries.run(caller.orgId, std::move(queries), caller.sessionId);
     });

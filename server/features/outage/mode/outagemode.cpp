@@ -118,7 +118,7 @@ void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
             reach[{OrgId{each.orgId}, each.uid}] = fromEpochMillis(each.failingSince);
     }
     evaluation.setPeers(std::move(reaches));
-    const bool shares = evaluation.sharesShards && m_canStore;
+    const bool shares = (evaluation.sharesShards || evaluation.hasBilledRules) && m_canStore;
     const ShardSet own = evaluation.shareShards(self.id, shares ? shards : decltype(shards)());
     self.shards = shares ? QString::number(own.to_ullong(), 16) : QString();
     m_context.evaluation.skippedOnCopy += evaluation.skippedOnCopy.exchange(0);

@@ -99,6 +99,9 @@ std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
 {
     const JsonValue target = annotation["target"];
     const auto either = [&](const char *name) { return target[name].string().empty() ? annotation[name].string() : target[name].string(); };
+    if (isFormLanguage(language))
+        return (target.isObject() && !annotation["namespace"].exists() ? target : annotation)
+            .json(); // older AWS ones have no query in `target`
     std::string model;
     JsonWriter json(model);
     json.beginObject();

@@ -192,7 +192,7 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
 /// A query with the values of its variables, to go on with it elsewhere: its text, or all its JSON where a text alone does not say it.
 std::string expressionIn(const JsonValue &model, QueryLanguage language, const std::string &executed)
 {
-    if (isSql(language) || language == QueryLanguage::Graphite || language == QueryLanguage::Lucene)
+    if (isSql(language) || isFormLanguage(language) || language == QueryLanguage::Graphite || language == QueryLanguage::Lucene)
         return model.json();
     return language == QueryLanguage::InfluxQl ? executed : std::string(model["expr"].string());
 }

@@ -2,7 +2,9 @@
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
+#include "api/panelviewtypes.h"
 #include "base/try.h"
+#include "features/datasources/queries/postingqueries.h"
 #include "features/views/panels/viewresponses.h"
 #include "platform/work/continuation.h"
 
@@ -11,6 +13,12 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+template<>
+inline constexpr auto members<LinkedSpan> =
+    MemberList{member("traceId", &LinkedSpan::traceId), member("spanId", &LinkedSpan::spanId), member("name", &LinkedSpan::name),
+               member("service", &LinkedSpan::service), member("start", &LinkedSpan::start),   member("duration", &LinkedSpan::duration),
+               member("tags", &LinkedSpan::tags)};
 
 ViewRequest viewInAddress(const Request &request)
 {
@@ -46,8 +54,10 @@ void PanelsRoutes::declare(Router &router)
     const Access reads = Access::to("dashboards:read");
     router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB, handler(this, &PanelsRoutes::view),
                 WithoutDatabase::Remembers});
-    router.add({Method::Post, "/api/panels/preview", Access::to("datasources:explore|dashboards:write"), Effect::reads(), 16_MiB,
-                handler(this, &PanelsRoutes::preview)});
+    router.add(routeForQueries("/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB,
+                               handler(this, &PanelsRoutes::preview)));
+    router.add({Method::Post, "/api/datasources/uid/:uid/span-links", Access::to("datasources:query"), Effect::reads(), 1_MiB,
+                handler(this, &PanelsRoutes::spanLinks)});
     router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,
@@ -109,6 +119,14 @@ QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Pr
     return whenFinished(m_panels.options(caller, wanted), [](const Result<OptionsPage> &page) {
         return page.map([](const OptionsPage &found) { return Response::json(writeOptions(found)); });
     });
+}
+
+Result<Response> PanelsRoutes::spanLinks(const Request &request, const Principal &caller)
+{
+    const JsonDocument body = TRY(request.json());
+    const LinkedSpan span = TRY(readBody<LinkedSpan>(body.root()));
+    const view::Links links = TRY(m_panels.spanLinks(caller, request.param("uid").toStdString(), span));
+    return Response::json(jsonOf(links));
 }
 
 } // namespace mdash

@@ -4,6 +4,7 @@
 #include "base/queryinterval.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/views/panels/runlinks.h"
 #include "features/views/panels/viewrun.h"
 #include "model/accessdenied.h"
 
@@ -295,6 +296,16 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
             finish(pageOf(variable.options, request.search, request.page));
     });
     return future;
+}
+
+Result<view::Links> PanelsService::spanLinks(const Principal &caller, const std::string &sourceUid, const LinkedSpan &span)
+{
+    const auto source = TRY(m_parts.sources.settings(caller.orgId, sourceUid));
+    const JsonDocument settings = TRY(JsonDocument::parse(source->jsonData));
+    const DataSourceList list = TRY(m_parts.sources.dataSources(caller.orgId));
+    Scope scope;
+    scope.set("__org.id", ScopeValue::single(std::to_string(caller.orgId.value)));
+    return linksOfSpan(span, settings.root(), {.scope = &scope, .exploreTargets = exploreTargetsIn(list, m_parts.sources)});
 }
 
 } // namespace mdash

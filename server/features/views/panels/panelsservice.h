@@ -5,6 +5,7 @@
 #include "features/views/panels/viewoutline.h"
 #include "features/views/panels/viewparts.h"
 #include "features/views/panels/viewsubject.h"
+#include "panels/links/spanlinks.h"
 #include "platform/work/bodystream.h"
 
 #include <QFuture>
@@ -50,6 +51,8 @@ public:
     /// there is no such variable.
     [[nodiscard]] QFuture<Result<OptionsPage>> options(const Principal &caller, const OptionsRequest &request);
 
+    /// The links to logs and metrics that the data source @p sourceUid defines for one of its spans.
+    [[nodiscard]] Result<view::Links> spanLinks(const Principal &caller, const std::string &sourceUid, const LinkedSpan &span);
     /// The data sources that dashboard JSON names and that are not here. Fails with InvalidInput if it cannot be read.
     [[nodiscard]] Result<std::vector<MissingSource>> missingSources(const Principal &caller, std::string_view dashboard);
     /// Fails with Forbidden unless the caller may edit the dashboard, with InvalidInput for a choice that is not offered.

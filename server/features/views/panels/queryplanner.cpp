@@ -9,6 +9,7 @@
 #include "features/views/panels/panelfilters.h"
 #include "features/views/panels/timecomparison.h"
 #include "panels/queries/graphitetarget.h"
+#include "panels/queries/metricmath.h"
 #include "panels/queries/querytext.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "panels/variables/grouping.h"
@@ -87,7 +88,7 @@ Millis leastInterval(const PlanInput &input, const DataSourceEntry *source)
             return *ofSource;
         if (isPrometheus(source->type))
             return Millis(15'000);
-        if (isSql(queryLanguageOf(source->type)))
+        if (sourceTypeOf(source->type).connection == SourceConnection::Database)
             return Millis(60'000);
     }
     return Millis(1);
@@ -177,7 +178,7 @@ const PanelModel *panelWithId(const DashboardModel &dashboard, qint64 id)
     return nullptr;
 }
 
-/// Elasticsearch and InfluxDB take filters beside the text of their query.
+/// Elasticsearch, InfluxDB and VictoriaLogs take filters beside the text of their query.
 Result<std::string> withSearchFilters(const std::string &model, const std::vector<LabelFilter> &filters)
 {
     std::string list;
@@ -339,12 +340,14 @@ private:
                              std::string_view::npos;
         if (isBlank && (spoken == QueryLanguage::PromQl || spoken == QueryLanguage::LogQl || spoken == QueryLanguage::Graphite))
             return; // as an editor leaves it
-        auto query = spoken == QueryLanguage::Graphite ? graphiteQueryOf(target, source) : queryOf(target, source);
+        auto query = spoken == QueryLanguage::Graphite     ? graphiteQueryOf(target, source)
+                     : spoken == QueryLanguage::AwsMetrics ? awsQueryOf(target, source)
+                                                           : queryOf(target, source);
         if (!query)
             return;
         const bool isMadeUp = sourceTypeOf(source->type).has(SourceCapability::Synthetic);
         query->panelId = isMadeUp ? panel.id : 0;
-        const bool isTable = target.model["format"].string() == "table" && !isSql(spoken);
+        const bool isTable = target.model["format"].string() == "table" && !isSql(spoken) && !isFormLanguage(spoken);
         m_tables += isTable ? 1 : 0;
         const Millis keepFor = m_input.reuses && !m_input.isMoving ? keptForReuse : std::min(m_plan.interval, keptForViewers);
         m_plan.queries.push_back(
@@ -375,6 +378,21 @@ private:
         return queryOf(target, source);
     }
 
+    std::optional<DataQuery> awsQueryOf(Target target, const DataSourceEntry *source)
+    {
+        const auto whole = withReferencedMetrics(target.model.json(), [&] {
+            std::map<std::string, std::string> models;
+            for (const Target &each : m_input.panel.targets) {
+                if (each.datasource.uid == target.datasource.uid)
+                    models.emplace(each.refId, each.model.json());
+            }
+            return models;
+        });
+        const auto document = JsonDocument::parse(whole.value_or(""));
+        target.model = document ? document->root() : target.model;
+        return queryOf(target, source);
+    }
+
     /// Of a data source variable with several values a query takes the first.
     Result<std::string> firstValue(const std::string &uid) const
     {
@@ -388,7 +406,8 @@ private:
     {
         const std::vector<LabelFilter> filters = TRY(filtersFor(m_input, source));
         const QueryLanguage language = queryLanguageOf(source.type);
-        if (!filters.empty() && (language == QueryLanguage::Lucene || language == QueryLanguage::InfluxQl))
+        if (!filters.empty() &&
+            (language == QueryLanguage::Lucene || language == QueryLanguage::InfluxQl || language == QueryLanguage::LogsQl))
             return withSearchFilters(model, filters);
         if (filters.empty() || takesFilters(source))
             return filters.empty() ? std::move(model) : withFilters(model, filters, language);
@@ -432,7 +451,8 @@ private:
         query.maxDataPoints = pointsFor(m_input);
         query.interval = calculateInterval(m_plan.time.range, query.maxDataPoints, leastInterval(m_input, source));
         query.range = m_plan.time.range;
-        const Millis offset = language == QueryLanguage::PromQl ? stepOffsetOf(m_input, target.model, query) : Millis(0);
+        const Millis offset =
+            language == QueryLanguage::PromQl || language == QueryLanguage::LogsQl ? stepOffsetOf(m_input, target.model, query) : Millis(0);
         if (offset != Millis(0))
             query.model =
                 withTopLevelMembers(query.model, {{"utcOffsetSec", std::to_string(offset.count() / 1'000)}}).value_or(query.model);

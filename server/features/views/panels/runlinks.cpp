@@ -35,11 +35,16 @@ ExploreTargets RunLinks::exploreTargets() const
 {
     if (m_subject.isPublished() || !m_subject.mayQuery)
         return {};
-    return [this](const std::string &uid) -> std::optional<ExploreTarget> {
-        const DataSourceEntry *source = uid.empty() ? nullptr : m_list.find({uid, {}});
+    return exploreTargetsIn(m_list, m_sources);
+}
+
+ExploreTargets exploreTargetsIn(const DataSourceList &list, PanelSources &sources)
+{
+    return [&list, &sources](const std::string &uid) -> std::optional<ExploreTarget> {
+        const DataSourceEntry *source = uid.empty() ? nullptr : list.find({uid, {}});
         if (!source)
             return std::nullopt;
-        return ExploreTarget{source->uid, source->name, source->type, m_sources.backend(source->type) != nullptr};
+        return ExploreTarget{source->uid, source->name, source->type, sources.backend(source->type) != nullptr};
     };
 }
 

@@ -29,4 +29,7 @@ private:
     std::optional<Result<std::vector<CorrelationLink>>> m_correlations; // read on first use
 };
 
+/// Both arguments must outlive the result.
+[[nodiscard]] ExploreTargets exploreTargetsIn(const DataSourceList &list, PanelSources &sources);
+
 } // namespace mdash

@@ -146,7 +146,7 @@ export async function decodedAnswer<T>(response: Response, decoder: Decoder<T>, 
   try {
     const text = await response.text()
     body = text === '' ? null : JSON.parse(text)
-    if (text.includes('Translation":')) await loadSentences() // the decoders translate, see fieldOf()
+    if (text.includes('Translation":')) await loadSentences(text) // the decoders translate, see fieldOf()
   } catch (problem) {
     if (signal?.aborted) return fail(aborted)
     if (decoder !== ignored) return fail({ kind: 'malformed', status: response.status, message: problem instanceof Error ? problem.message : String(problem) })

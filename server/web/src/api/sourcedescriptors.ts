@@ -13,6 +13,7 @@ const settingDecoder = object({
   start: optional(string),
   required: optional(boolean),
   isDatabase: optional(boolean),
+  sourceLanguages: optional(array(string)),
   when: withDefault(record(string), {}),
 })
 
@@ -23,6 +24,7 @@ export const descriptorsDecoder = array(
     description: optional(string),
     position: optional(number),
     connection: optional(string),
+    isUrlOptional: optional(boolean),
     urlExample: optional(string),
     sigV4Service: optional(string),
     settings: withDefault(array(settingDecoder), []),

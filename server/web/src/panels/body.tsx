@@ -26,6 +26,7 @@ const later = {
   xy: () => import('./figures/xy').then((module) => module.XyPanel),
   map: () => import('./figures/map').then((module) => module.MapPanel),
   graph: () => import('./figures/graph').then((module) => module.GraphPanel),
+  trace: () => import('./trace/panel').then((module) => module.TracePanel),
   canvas: () => import('./figures/elements').then((module) => module.CanvasPanel),
 }
 type LaterKind = keyof typeof later
@@ -41,6 +42,7 @@ const bodies = ['table', 'text', 'slices', 'bars', 'heatmap', 'spans', 'logs', '
 /** Which code draws a view, and what it draws; null: code that is always here, or nothing. */
 function laterPart(view: PanelView): [LaterKind, unknown] | null {
   if (view.stats && view.stats.kind !== 'stat') return [view.stats.kind, view.stats]
+  if (view.table?.trace) return ['trace', view.table.trace]
   if (view.timeseries?.candles) return ['candles', view.timeseries]
   const kind = bodies.find((one) => view[one])
   return kind ? [kind, view[kind]] : null
@@ -53,7 +55,7 @@ export function missingCode(view: PanelView): Promise<void> | null {
 }
 
 const kindOfType: Record<string, LaterKind> = {
-  gauge: 'gauge', bargauge: 'bargauge', table: 'table', text: 'text', piechart: 'slices', barchart: 'bars', histogram: 'bars', heatmap: 'heatmap', 'state-timeline': 'spans', 'status-history': 'spans', logs: 'logs', dashlist: 'list', annolist: 'list', alertlist: 'list',
+  gauge: 'gauge', bargauge: 'bargauge', table: 'table', text: 'text', piechart: 'slices', barchart: 'bars', histogram: 'bars', heatmap: 'heatmap', 'state-timeline': 'spans', 'status-history': 'spans', logs: 'logs', traces: 'trace', dashlist: 'list', annolist: 'list', alertlist: 'list',
 }
 
 /** Starts the loading of the code that these panel types will need. */
@@ -88,6 +90,6 @@ function bodyOf({ view, title, panelKey, tabular }: BodyProps): JSX.Element | nu
   if (tabular && !view.table) return <Later kind="tabular" body={view} title={title} panelKey={panelKey} />
   if (view.timeseries && !view.timeseries.candles) return <TimeSeriesPanel body={view.timeseries} title={title} panelKey={panelKey} />
   if (view.stats?.kind === 'stat') return <StatPanel body={view.stats} />
-  const part = laterPart(view)
+  const part = tabular ? (['table', view.table] as const) : laterPart(view)
   return part && <Later key={part[0]} kind={part[0]} body={part[1]} title={title} panelKey={panelKey} />
 }

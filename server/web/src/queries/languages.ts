@@ -8,8 +8,13 @@ import { FLUX, INFLUXQL } from './languages/influx'
 import type { QueryLanguage } from './languages/language'
 import { LOGQL } from './languages/loki'
 import { PROMQL } from './languages/prometheus'
-import { SQL } from './languages/sql'
+import { CLICKHOUSE_SQL, SQL } from './languages/sql'
 import { TEST_DATA } from './languages/testdata'
+import { AWS_METRICS } from './languages/awsmetrics'
+import { HTTP_COLUMNS, HTTP_ROWS } from './languages/http'
+import { LOGSQL } from './languages/logsql'
+import { ALERT_MATCHERS } from './languages/matchers'
+import { SPAN_SEARCH, TRACEQL } from './languages/traces'
 import { NO_SCOPE } from './scope'
 import { OTHER_PANEL, refOf, resolveSource, type Source, type SourceRef } from './sources'
 import { languageName, type LanguageName } from './sourcetypes'
@@ -21,6 +26,14 @@ const BY_NAME: Record<LanguageName, QueryLanguage> = {
   sql: SQL,
   graphite: GRAPHITE,
   lucene: LUCENE,
+  chsql: CLICKHOUSE_SQL,
+  matchers: ALERT_MATCHERS,
+  logsql: LOGSQL,
+  httprows: HTTP_ROWS,
+  httpcolumns: HTTP_COLUMNS,
+  spansearch: SPAN_SEARCH,
+  traceql: TRACEQL,
+  awsmetrics: AWS_METRICS,
   test: TEST_DATA,
   expression: EXPRESSIONS,
 }

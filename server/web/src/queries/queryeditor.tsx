@@ -127,6 +127,15 @@ function BrowserButton({ language, source, value, onValue }: LanguageProps): JSX
   )
 }
 
+function vocabularyOf({ words, macros }: QueryLanguage, source: Source, variables: string[], inputs: string[]): Vocabulary {
+  const own = source.uid === EXPRESSION.uid ? inputs.map((name) => `$${name}`) : (macros?.split(' ') ?? [])
+  return {
+    source,
+    variables: [...variables, ...own, ...BUILT_IN_VARIABLES.split(' ')],
+    ...(words && { words: (before, whole) => words(source, before, whole) }),
+  }
+}
+
 type QueryEditorProps = {
   datasource: SourceRef
   query: JsonObject
@@ -134,21 +143,18 @@ type QueryEditorProps = {
   onRun?: () => void
   /** Names of the queries that an expression may use. */
   inputs?: string[]
+  /** Replaces the language's form, for a variable or an annotation. */
+  settings?: Setting[] | undefined
 }
 
 /** Edits one query in its data source's language. Variables and the time range come from the enclosing `QueryScope`. */
-export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }: QueryEditorProps): JSX.Element {
+export function QueryEditor({ datasource, query, onChange, onRun, inputs = [], settings }: QueryEditorProps): JSX.Element {
   const scope = useContext(QueryScope)
   const source = resolveSource(datasource, scope)
   const language = languageOf(source)
   if (!language) return <ObjectField value={query} onValue={onChange} />
-  const { builder, words, macros } = language
-  const own = source.uid === EXPRESSION.uid ? inputs.map((name) => `$${name}`) : (macros?.split(' ') ?? [])
-  const vocabulary: Vocabulary = {
-    source,
-    variables: [...variableNames(scope), ...own, ...BUILT_IN_VARIABLES.split(' ')],
-    ...(words && { words: (before, whole) => words(source, before, whole) }),
-  }
+  const { builder } = language
+  const vocabulary = vocabularyOf(language, source, variableNames(scope), inputs)
   const suggest: Suggest = async (topic, owner) => {
     if (topic === 'queries') return inputs
     const variables = topic === 'variables' || topic === 'values' ? variableNames(scope) : []
@@ -181,7 +187,9 @@ export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }:
                 .map((one) => ({ value: textAt(one, 'id'), text: textAt(one, 'title') || `#${textAt(one, 'id')}` }))}
             />
           )}
-          {builder && language.text ? (
+          {settings ? (
+            <QueryForm settings={settings} value={query} onValue={onChange} />
+          ) : builder && language.text ? (
             <BuilderOrText key={source.type} {...props} builder={builder} path={language.text.path} />
           ) : (
             <>

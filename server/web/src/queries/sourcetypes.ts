@@ -10,7 +10,24 @@ export const typeName = (type: string): string => typeOf(type)?.title ?? typeOf(
 type Capability = 'queries' | 'exemplars' | 'metricMetadata' | 'remoteWrite' | 'rules' | 'alerts'
 export const can = (type: string, capability: Capability): boolean => typeOf(type)?.capabilities.includes(capability) ?? false
 
-const LANGUAGES = ['promql', 'logql', 'influx', 'sql', 'graphite', 'lucene', 'test', 'expression'] as const
+const LANGUAGES = [
+  'promql',
+  'logql',
+  'influx',
+  'sql',
+  'graphite',
+  'lucene',
+  'chsql',
+  'matchers',
+  'logsql',
+  'httprows',
+  'httpcolumns',
+  'spansearch',
+  'traceql',
+  'awsmetrics',
+  'test',
+  'expression',
+] as const
 export type LanguageName = (typeof LANGUAGES)[number]
 
 export const isMysqlDialect = (type: string): boolean => typeOf(type)?.language === 'mysql'

@@ -6,13 +6,15 @@ export type MessageId = keyof Messages
 export type PlainId = { [Id in MessageId]: Messages[Id] extends [] ? Id : never }[MessageId]
 type Text = string | string[]
 type Sentences = (translation: unknown) => string | undefined
+/** `prepare` fetches the labels of forms if `json` has their ids. */
+type SentencesModule = { default: Sentences; prepare?: (json: string) => Promise<void> }
 /** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` fetches the translation of what a node says. */
-export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<{ default: Sentences }>
+export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<SentencesModule>
   optionHelp?: () => Promise<{ default: Record<string, Text> }> }
 
 const english = new Map<string, Text>()
 let spoken: Catalogue | undefined
-let sentences: Sentences | undefined
+let sentences: SentencesModule | undefined
 let plural = new Intl.PluralRules('en')
 
 /** BCP 47 tag for Intl: numbers, dates, plural rules. */
@@ -53,8 +55,9 @@ export function t<Id extends MessageId>(id: Id, ...args: Messages[Id]): string {
 export const msg = <Id extends MessageId>(id: Id): Id => id
 
 /** Fetches the node's sentences in the reader's language, which weigh as much as all other texts. If they do not come, they stay English. */
-export async function loadSentences(): Promise<void> {
-  sentences ??= (await spoken?.sentences().catch(() => undefined))?.default
+export async function loadSentences(json = ''): Promise<void> {
+  sentences ??= await spoken?.sentences().catch(() => undefined)
+  await sentences?.prepare?.(json).catch(() => undefined)
 }
 
 /** Fetches the translated help of the panel options. If it does not come, it stays English. */
@@ -63,10 +66,10 @@ export async function loadOptionHelp(): Promise<void> {
 }
 
 /** A server text in the user's language, by the id and arguments in `translation`. English if an id is unknown or the texts are not loaded. */
-export const readable = (original: string, translation: unknown): string => sentences?.(translation) ?? original
+export const readable = (original: string, translation: unknown): string => sentences?.default(translation) ?? original
 
 /** As `readable`, but loads the server texts first if they are needed. */
 export async function translated(original: string, translation: unknown): Promise<string> {
-  if (translation) await loadSentences()
+  if (translation) await loadSentences(JSON.stringify(translation))
   return readable(original, translation)
 }

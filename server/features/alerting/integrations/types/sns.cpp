@@ -19,6 +19,7 @@ std::vector<IntegrationOption> snsOptions()
         {"sigv4.secret_key*", Text, userText("integrationOptions.secretKey", u"Secret key"_s)},
         {"sigv4.region", Text, userText("integrationOptions.region", u"Region"_s), "",
          userText("integrationOptions.regionHelp", u"If empty, that of the ARN."_s)},
+        {"sigv4.role_arn", Text, userText("integrationOptions.roleArn", u"Role ARN"_s)},
         {"target_arn", Template, userText("integrationOptions.targetArn", u"Target ARN"_s)},
         {"phone_number", Template, userText("integrationOptions.phoneNumber", u"Phone number"_s)},
         {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
@@ -38,18 +39,24 @@ std::string snsRegion(const IntegrationSettings &settings)
 
 UserText snsProblem(const IntegrationSettings &settings)
 {
-    const bool hasKeys = settings.isPresent("sigv4.access_key") && settings.isPresent("sigv4.secret_key");
-    const bool hasRole = settings.isSet("sigv4.role_arn") || settings.isSet("assumeRoleARN");
-    if (hasRole || !hasKeys)
-        return withLabel(hasRole ? u"sigv4.role_arn"_s : u"sigv4.access_key, sigv4.secret_key"_s,
-                         userText("integrations.snsNeedsKeys",
-                                  u"expected static keys; roles, profiles and the node's own identity are not supported"_s));
+    if (settings.isPresent("sigv4.access_key") != settings.isPresent("sigv4.secret_key"))
+        return firstMissing(settings, {"sigv4.access_key", "sigv4.secret_key"});
+    if (!settings.isPresent("sigv4.access_key") && settings.isSet("sigv4.profile"))
+        return userText("integrations.snsProfile", u"sigv4.profile is not supported: use keys, a role or the node's own identity"_s);
     if (!settings.isSet("topic_arn") && !settings.isSet("target_arn") && !settings.isSet("phone_number"))
         return firstMissing(settings, {"topic_arn"});
     const std::string region = snsRegion(settings); // it becomes part of the host
     if (region.empty() || region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != region.npos)
         return invalidSetting("sigv4.region", userText("expected.awsRegion", u"a region such as eu-central-1"_s), region).value().detail;
     return {};
+}
+
+UserText snsWarning(const IntegrationSettings &settings)
+{
+    if (settings.isPresent("sigv4.access_key") && !settings.isSet("sigv4.role_arn"))
+        return {};
+    return userText("integrations.snsNeedsIdentity",
+                    u"with a role or without keys, SNS sends only if the operator allows it in [aws_identity]: send a test"_s);
 }
 
 /// Other targets take more than a template can produce.
@@ -97,7 +104,14 @@ ServiceRequests snsRequests(const OutgoingNotification &message)
     const std::string standardUrl = "https://sns." + region + (region.starts_with("cn-") ? ".amazonaws.com.cn/" : ".amazonaws.com/");
     EgressRequest request = formPost(settings.isSet("api_url") ? settings.text("api_url") : standardUrl, snsForm(message));
     const auto key = [&](std::string_view name) { return Secret(QByteArray::fromStdString(settings.text(name))); };
-    request.aws = std::make_shared<AwsCredentials>(AwsCredentials{region, "sns", key("sigv4.access_key"), key("sigv4.secret_key")});
+    request.aws = std::make_shared<AwsCredentials>(AwsCredentials{region,
+                                                                  "sns",
+                                                                  key("sigv4.access_key"),
+                                                                  key("sigv4.secret_key"),
+                                                                  {},
+                                                                  settings.text("sigv4.role_arn"),
+                                                                  settings.text("sigv4.external_id"),
+                                                                  message.claim.orgId.value});
     return {std::move(request)};
 }
 
@@ -124,11 +138,13 @@ IntegrationType snsIntegration()
         .name = "AWS SNS",
         .description = sendsTo("AWS SNS"),
         .options = snsOptions(),
-        .aliases = "topic:topic_arn accessKey:sigv4.access_key secretKey:sigv4.secret_key body:message", // from the Terraform provider
-        .toleratedSettings = "authProvider sigv4.role_arn assumeRoleARN",
+        // The names of the Terraform provider.
+        .aliases = "topic:topic_arn assumeRoleARN:sigv4.role_arn accessKey:sigv4.access_key secretKey:sigv4.secret_key body:message",
+        .toleratedSettings = "authProvider sigv4.external_id",
         .formerOptions = "api_url sigv4.region topic_arn subject message",
         .hasSecretInBody = true, // in effect: the signature is valid for one host
         .problem = snsProblem,
+        .warning = snsWarning,
         .titleOption = "subject",
         .messageOption = "message",
         .isTooLong = [](const IntegrationSettings &settings, std::string_view text) { return truncatedForSns(settings, text) != text; },

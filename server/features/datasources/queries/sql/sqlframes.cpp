@@ -57,6 +57,8 @@ struct SqlColumns
 {
     const Column &time;
     std::vector<const Field *> labels{}, values{};
+    std::string timeName = "Time";
+    bool namesByMetric = true; // a single label `metric` becomes the name of its series
 
     [[nodiscard]] std::vector<std::string> labelsAt(std::size_t row) const
     {
@@ -88,7 +90,7 @@ struct SqlColumns
 
     [[nodiscard]] Field emptySeries(const Field &value, const std::vector<std::string> &key, bool needsLabels) const
     {
-        const bool isNamedByMetric = labels.size() == 1 && values.size() == 1 && labels.front()->name == "metric";
+        const bool isNamedByMetric = namesByMetric && labels.size() == 1 && values.size() == 1 && labels.front()->name == "metric";
         Field field = plainField(isNamedByMetric ? key.front() : value.name, Column(FieldType::Number));
         if (isNamedByMetric && needsLabels)
             field.config.displayNameFromDS = field.name;
@@ -147,13 +149,39 @@ Frames framesOfSqlSeries(const SqlColumns &columns, const RowsByLabels &groups, 
         for (const auto &[key, rows] : groups) {
             if (frames.empty() || shared.empty()) {
                 frames.emplace_back().meta.type = shared.empty() ? "timeseries-multi" : "timeseries-wide";
-                frames.back().fields.push_back(plainField("Time", shared.empty() ? columns.time.selected(rows) : Column::times(shared)));
+                frames.back().fields.push_back(
+                    plainField(columns.timeName, shared.empty() ? columns.time.selected(rows) : Column::times(shared)));
             }
             Field series = columns.emptySeries(*value, key, needsLabels);
             columns.fillSeries(series.values, value->values, rows, frames.back().fields.front().values.times(), fill);
             frames.back().fields.push_back(std::move(series));
         }
     }
+    return frames;
+}
+
+Result<Frames> seriesOfSqlColumns(const SqlColumns &columns, const std::vector<Notice> &notices, const SqlFill &fill,
+                                  const DataQuery &query)
+{
+    bool isCut = false;
+    const RowsByLabels groups = columns.grouped(needsCompleteResponse(query) ? query.mostSeries : maxSqlSeries, isCut);
+    if (isCut && needsCompleteResponse(query))
+        return tooManySeries(query.mostSeries);
+    if (groups.empty())
+        return Frames();
+    const qint64 step = notices.empty() ? fill.step.count() : 0; // truncated rows are not gaps
+    const SqlTimes shared = sharedSqlTimes(columns.time, groups, step, query.range, maxWideCells / (groups.size() * columns.values.size()));
+    Frames frames = framesOfSqlSeries(columns, groups, shared, fill, needsCompleteResponse(query) || query.feedsExpression);
+    for (const Notice &notice : notices)
+        addWarning(frames, notice.text);
+    if (isCut)
+        addWarning(frames,
+                   userText("sql.seriesTruncated",
+                            u"Only the first 10,000 series are shown. Each combination of values in the string columns is one series."_s));
+    if (step > 0 && shared.empty())
+        addWarning(frames,
+                   userText("sql.gapsNotFilled",
+                            u"Gaps are not filled, because that would result in more than 2,000,000 points: choose a longer interval."_s));
     return frames;
 }
 
@@ -190,26 +218,23 @@ Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &quer
         time->name = std::string("Time");
         return Frames{std::move(table)};
     }
-    bool isCut = false;
-    const RowsByLabels groups = columns.grouped(needsCompleteResponse(query) ? query.mostSeries : maxSqlSeries, isCut);
-    if (isCut && needsCompleteResponse(query))
-        return tooManySeries(query.mostSeries);
-    if (groups.empty())
-        return Frames();
-    const qint64 step = table.meta.notices.empty() ? fill.step.count() : 0; // truncated rows are not gaps
-    const SqlTimes shared = sharedSqlTimes(columns.time, groups, step, query.range, maxWideCells / (groups.size() * columns.values.size()));
-    Frames frames = framesOfSqlSeries(columns, groups, shared, fill, needsCompleteResponse(query) || query.feedsExpression);
-    for (const Notice &notice : table.meta.notices)
-        addWarning(frames, notice.text);
-    if (isCut)
-        addWarning(frames,
-                   userText("sql.seriesTruncated",
-                            u"Only the first 10,000 series are shown. Each combination of values in the string columns is one series."_s));
-    if (step > 0 && shared.empty())
-        addWarning(frames,
-                   userText("sql.gapsNotFilled",
-                            u"Gaps are not filled, because that would result in more than 2,000,000 points: choose a longer interval."_s));
-    return frames;
+    return seriesOfSqlColumns(columns, table.meta.notices, fill, query);
+}
+
+Result<Frames> seriesOfLongTable(Frame table, const DataQuery &query)
+{
+    const auto time = std::ranges::find(table.fields, FieldType::Time, &Field::type);
+    if (time == table.fields.end())
+        return Frames{std::move(table)};
+    SqlColumns columns{.time = time->values, .timeName = time->name, .namesByMetric = false};
+    for (const Field &field : table.fields) {
+        if (field.type() != FieldType::Time)
+            (field.type() == FieldType::Number ? columns.values : columns.labels).push_back(&field);
+    }
+    if (columns.values.empty() || columns.labels.empty())
+        return Frames{std::move(table)};
+    std::ranges::stable_sort(columns.values, {}, &Field::name);
+    return seriesOfSqlColumns(columns, table.meta.notices, {}, query);
 }
 
 } // namespace mdash

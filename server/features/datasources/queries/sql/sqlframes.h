@@ -12,4 +12,7 @@ namespace mdash {
 /// filled. Returns one wide frame, or a frame per series if that would be too large. Fails with InvalidInput if there is no time column.
 [[nodiscard]] Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query);
 
+/// The time series format of plugins: the text columns of a table with a time and numbers become labels. Any other table stays as it is.
+[[nodiscard]] Result<Frames> seriesOfLongTable(Frame table, const DataQuery &query);
+
 } // namespace mdash

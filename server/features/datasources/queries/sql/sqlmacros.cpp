@@ -100,7 +100,7 @@ private:
         if (m_isPostgres && name == "timeGroup" && m_code[m_at] == ',' && isFirstColumn(m_sql.size() - rest.size() - 3))
             name += "Alias"; // as old dashboards expect
         arguments.resize(3);
-        return macro(name, arguments);
+        return m_context.ownMacros ? m_context.ownMacros(name, arguments) : macro(name, arguments);
     }
 
     [[nodiscard]] bool isFirstColumn(std::size_t begin) const

@@ -20,6 +20,8 @@ struct SqlMacroContext
     SqlDialect dialect = SqlDialect::Postgres;
     TimeRange range{};
     bool isTimescale = false;
+    /// Replaces the built-in macros. It gets the name without `$__`, and at least three arguments, of which the missing ones are empty.
+    std::function<Result<std::string>(const std::string &, const std::vector<std::string> &)> ownMacros{};
 };
 
 struct ExpandedSql

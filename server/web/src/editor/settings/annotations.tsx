@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { SearchableSelect } from '../../queries/form/controls'
 import { choice, code, colour, flag, numeric, multiSelect, text, under, type Setting } from '../../queries/form/setting'
-import { ObjectField, SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
+import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
 import { refOf } from '../../queries/sources'
 import { languageName } from '../../queries/sourcetypes'
@@ -12,6 +12,8 @@ import { useEditing } from '../editing'
 import { listAt, objectAt, textAt, valueAt, withValue, type JsonObject } from '../json'
 import { AnnotationTest } from './annotationtest'
 import { Entries } from './entries'
+import { languageOfQuery } from '../../queries/languages'
+import { QueryEditor } from '../../queries/queryeditor'
 
 /** The data source that dashboards use to query the annotations stored on the server. */
 const STORED = { type: 'grafana', uid: '-- Grafana --' }
@@ -58,7 +60,7 @@ function querySettings(annotation: JsonObject, type: string): Setting[] {
   if (language === 'influx') return [query('query', { example: 'SELECT title, text, tags FROM events WHERE $timeFilter' })]
   if (language === 'graphite')
     return [query('target', { example: 'deploys.*' }), multiSelect(annotation['tags'] ? 'tags' : 'target.tags', msg('edit.tags'))]
-  if (language === 'sql')
+  if (language === 'sql' || language === 'chsql')
     return [query('rawSql', { language: 'sql', example: 'SELECT time, text, tags FROM events WHERE $__timeFilter(time)' }, 'rawQuery')]
   return language === 'lucene' ? [query('query', { example: 'kind:deploy' }), ...DOCUMENT_SETTINGS] : []
 }
@@ -85,7 +87,12 @@ function AnnotationForm(edited: Edited): JSX.Element {
       {settings.length > 0 ? (
         <SettingFields key={settings[0]?.language} settings={settings} {...edited} />
       ) : (
-        <ObjectField value={objectAt(value, 'target')} onValue={(target, typedAt) => onValue({ ...value, target }, typedAt)} />
+        <QueryEditor
+          datasource={refOf(value['datasource'])}
+          settings={languageOfQuery(value)?.annotation}
+          query={objectAt(value, 'target')}
+          onChange={(target, typedAt) => onValue({ ...value, target }, typedAt)}
+        />
       )}
       {!isStored(value) && <AnnotationTest key={JSON.stringify(value)} annotation={value} />}
       <SearchableSelect

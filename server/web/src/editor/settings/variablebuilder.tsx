@@ -1,7 +1,7 @@
-// Builds `label_values(selector, label)` from the names that Prometheus or Loki has.
+// The forms for the query of a variable.
 import type { JSX } from 'preact'
 import { useCallback } from 'preact/hooks'
-import { text, withShown } from '../../queries/form/setting'
+import { shownValue, text, withShown, type Setting } from '../../queries/form/setting'
 import { SettingFields, type Editing } from '../../queries/form/settingfields'
 import { Suggestions, type Suggest } from '../../queries/form/suggestions'
 import { labelValues, METRIC } from '../../queries/labels'
@@ -9,8 +9,10 @@ import { NO_SCOPE } from '../../queries/scope'
 import { refOf, resolveSource } from '../../queries/sources'
 import { languageName } from '../../queries/sourcetypes'
 import { msg } from '../../ui/i18n'
-import { textAt, type JsonObject } from '../json'
+import { objectAt, textAt, type JsonObject } from '../json'
 import { QUERY, queryText, syncQueryFields } from './variablekinds'
+import { languageOf } from '../../queries/languages'
+import { QueryEditor } from '../../queries/queryeditor'
 
 const LABEL_VALUES = /^\s*(?:label_values\((?:(.*),\s?)?([^,]*)\))?\s*$/s
 const FIELDS = [
@@ -18,7 +20,7 @@ const FIELDS = [
   text('label', msg('edit.valuesOfLabel'), { topic: 'labels' }),
 ]
 
-/** Shows nothing for other queries. */
+/** Builds `label_values(selector, label)` from the names that Prometheus or Loki has. Shows nothing for other queries. */
 export function VariableBuilder({ value, onValue, variables }: Editing & { variables: JsonObject[] }): JSX.Element | null {
   const source = resolveSource(refOf(value['datasource']), { ...NO_SCOPE, variables })
   const language = languageName(source.type)
@@ -39,5 +41,37 @@ export function VariableBuilder({ value, onValue, variables }: Editing & { varia
     <Suggestions.Provider value={suggest}>
       <SettingFields<JsonObject> settings={FIELDS} value={{ selector: parts[1], label: parts[2] }} onValue={write} />
     </Suggestions.Provider>
+  )
+}
+
+type SettingsProps = Editing & { settings: Setting[]; variables: JsonObject[] }
+
+/** The settings of a variable. Some data sources have their own form in place of the query's text. */
+export function VariableSettings({ settings, variables, ...editing }: SettingsProps): JSX.Element {
+  const { value, onValue } = editing
+  const source = resolveSource(refOf(value['datasource']), { ...NO_SCOPE, variables })
+  const form = settings.includes(QUERY) ? languageOf(source)?.variable : undefined
+  const isOlderText = typeof value['query'] === 'string' && value['query'] !== ''
+  if (!Array.isArray(form) || isOlderText)
+    return (
+      <SettingFields
+        settings={settings.map((each) => (each === QUERY && typeof form === 'string' ? { ...each, example: form } : each))}
+        {...editing}
+      />
+    )
+  const query = form.reduce(
+    (all, each) => (each.kind === 'choice' && shownValue(each, all) === undefined ? withShown(each, all, each.defaultValue) : all),
+    objectAt(value, 'query'),
+  )
+  return (
+    <>
+      <QueryEditor
+        datasource={source}
+        settings={form}
+        query={query}
+        onChange={(next, typedAt) => onValue({ ...value, query: next }, typedAt)}
+      />
+      <SettingFields settings={settings.filter((each) => each !== QUERY)} {...editing} />
+    </>
   )
 }

@@ -21,7 +21,7 @@ import { useEditing } from '../editing'
 import { objectAt, textAt, withValue, type JsonObject } from '../json'
 import { createPreviewRequest } from '../livepanels'
 import { Entries } from './entries'
-import { VariableBuilder } from './variablebuilder'
+import { VariableBuilder, VariableSettings } from './variablebuilder'
 import { COMMON, queryText, variableKinds, syncQueryFields } from './variablekinds'
 
 const MAX_SHOWN = 30
@@ -118,7 +118,8 @@ function VariableForm({ value, onValue, at, section }: Edited & { at: number; se
         <SourcePicker value={value['datasource']} variables={list} onChange={(datasource) => onValue({ ...value, datasource })} />
       )}
       {type === 'query' && <VariableBuilder value={value} onValue={onValue} variables={list} />}
-      <SettingFields
+      <VariableSettings
+        variables={list}
         settings={kinds[type]?.settings ?? []}
         value={value}
         onValue={(next, typedAt) => onValue(next['query'] === value['query'] ? next : syncQueryFields(next), typedAt)}

@@ -1,8 +1,9 @@
 // The form of a data source as one value: from what is stored, to what is sent.
 import type { DataSource, SourceDraft } from '../../api/datasources'
 import type { Setting } from '../../api/sourcedescriptors'
+import { valueAt, withValue, type Json, type JsonObject } from '../../editor/json'
 import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
-import { canBeDefault, hasSetting, isDatabaseKind, isSecret, settingsOf, shownSettings } from './kinds'
+import { canBeDefault, hasSetting, isDatabaseKind, isSecret, kindOf, settingsOf, shownSettings } from './kinds'
 import { canSign, sigV4Of, sigV4Secrets, type SigV4 } from './sigv4'
 
 export type Draft = Access & SigV4 & {
@@ -32,6 +33,9 @@ export const emptyDraft = (type: string): Draft => ({
   database: '', ...accessOf({}), ...sigV4Of(type),
 })
 
+/** What Grafana stores for an optional URL that is not set. */
+const NO_URL = '__IGNORE_URL__'
+
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
 
 /** Files of different ages have it in different places; so they have the index of a search engine. */
@@ -39,13 +43,13 @@ const databaseOf = ({ jsonData, database }: DataSource): string => text(jsonData
 
 function storedSettings(source: DataSource): Record<string, string> {
   const fallback = ({ isDatabase, start, required }: Setting): string => (isDatabase ? databaseOf(source) : (required && start) || '')
-  const containers: Record<string, Record<string, unknown>> = { '': source, jsonData: source.jsonData }
-  const valueOf = (setting: Setting): string => String(containers[setting.container]?.[setting.key] || fallback(setting))
+  const containers: Record<string, unknown> = { '': source, jsonData: source.jsonData }
+  const valueOf = (setting: Setting): string => [valueAt(containers[setting.container] as Json, setting.key) || fallback(setting)].flat().join(', ')
   return Object.fromEntries(settingsOf(source.type).map((setting) => [setting.key, valueOf(setting)]))
 }
 
 export const draftOf = (source: DataSource): Draft => ({
-  type: source.type, name: source.name, url: source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
+  type: source.type, name: source.name, url: source.url === NO_URL ? '' : source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
   settings: storedSettings(source), user: source.user, password: '', tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
   database: databaseOf(source),
   ...accessOf(source.jsonData), ...sigV4Of(source.type, source.jsonData, source.secureJsonFields),
@@ -64,7 +68,7 @@ function originOf(address: string): string {
 }
 
 /** The address leads to another server, which must not get what was stored for the one before. */
-export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean => stored !== undefined && originOf(draft.url.trim()) !== originOf(stored.url)
+export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean => stored !== undefined && originOf(draft.url.trim()) !== originOf(stored.url === NO_URL ? '' : stored.url)
 
 function secretError(name: string, typed: string, isStored: boolean, moved: boolean): DraftError | undefined {
   if (typed) return name.startsWith('tls') && !typed.includes('-----BEGIN') ? 'pem' : undefined
@@ -97,7 +101,7 @@ export function errorsOf(draft: Draft, needsUrl: boolean, stored?: DataSource): 
   const errors: DraftErrors = {}
   if (!draft.name.trim()) errors.name = 'missing'
   const isDatabase = isDatabaseKind(draft.type)
-  const wrongAddress = needsUrl && addressError(draft.url.trim(), isDatabase)
+  const wrongAddress = needsUrl && (draft.url.trim() !== '' || !kindOf(draft.type)?.isUrlOptional) && addressError(draft.url.trim(), isDatabase)
   if (wrongAddress) errors.url = wrongAddress
   if (isDatabase && !draft.user.trim()) errors.user = 'missing'
   for (const setting of shownSettings(draft)) {
@@ -120,15 +124,14 @@ function isHttpUrl(wanted: string): boolean {
 
 /** What is sent; settings that the form does not show stay as they were. */
 export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraft {
-  const jsonData: Record<string, unknown> = Object.fromEntries(Object.entries(stored?.jsonData ?? {}).filter(([key]) => !HEADER_NAME.test(key)))
-  const put = (key: string, value: unknown, keep: boolean): void => {
-    if (keep) jsonData[key] = value
-    else delete jsonData[key]
+  let jsonData = Object.fromEntries(Object.entries(stored?.jsonData ?? {}).filter(([key]) => !HEADER_NAME.test(key))) as JsonObject
+  const put = (key: string, value: Json, keep: boolean): void => {
+    if (keep || valueAt(jsonData, key) !== undefined) jsonData = withValue(jsonData, key, keep ? value : undefined)
   }
   const topLevel: Record<string, string> = isDatabaseKind(draft.type) ? { database: draft.database.trim() } : {}
   for (const { key, form, container, isDatabase } of settingsOf(draft.type)) {
     const typed = draft.settings[key]?.trim() ?? ''
-    if (container === 'jsonData') put(key, form === 'switch' ? typed === 'true' : form === 'count' ? Number(typed) : typed, typed !== '')
+    if (container === 'jsonData') put(key, form === 'switch' ? typed === 'true' : form === 'count' ? Number(typed) : form === 'list' ? typed.split(/[\s,]+/).filter(Boolean) : typed, typed !== '')
     if (container === '' || isDatabase) topLevel[isDatabase ? 'database' : key] = typed
   }
   const { database } = topLevel

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact'
 import type { DataSource } from '../../api/datasources'
 import type { Kind, Setting } from '../../api/sourcedescriptors'
+import { knownSources } from '../../queries/sources'
+import { languageName } from '../../queries/sourcetypes'
 import { Card } from '../../ui/card'
 import { Check, SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
@@ -35,10 +37,15 @@ const sentenceOf = (error: DraftError | undefined, label?: string): string | und
 
 type SettingProps = { setting: Setting; value: string; onValue: (value: string) => void; error: string | undefined; disabled: boolean }
 
-function SettingField({ setting: { label, help, form, choices, required, example }, ...field }: SettingProps): JSX.Element {
+function SettingField({ setting: { label, help, form, choices, required, example, sourceLanguages }, ...field }: SettingProps): JSX.Element {
   const about = { label, help }
   if (form === 'switch') {
     return <div><Check label={about.label} disabled={field.disabled} checked={field.value === 'true'} onChecked={(isOn) => field.onValue(isOn ? 'true' : '')} /><p class="help">{about.help}</p></div>
+  }
+  if (sourceLanguages) {
+    const names = new Map([[field.value, field.value], ['', t('source.unset')]])
+    for (const { uid, name, type } of knownSources()) if (sourceLanguages.includes(languageName(type) ?? '')) names.set(uid, name)
+    return <SelectField {...about} {...field} options={[...names].map(([value, text]) => ({ value, text }))} />
   }
   if (choices) return <SelectField {...about} {...field} options={[...new Set([...(required ? [] : ['']), ...choices, field.value])].map((value) => ({ value, text: value || t('source.unset') }))} />
   return <TextField {...about} {...field} autocomplete="off" spellcheck={false} placeholder={exampleOf(example)} />

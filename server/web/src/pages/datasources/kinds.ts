@@ -22,7 +22,7 @@ export const offeredKinds = (): Kind[] =>
     .map((kind) => ({ ...kind, id: kind.newId ?? kind.id }))
 
 export const kindOf = (type: string): Kind | undefined => typeAmong(kinds.value, type)
-export const hasUrl = (type: string): boolean => !kindOf(type) || kindOf(type)?.connection !== undefined
+export const hasUrl = (type: string): boolean => !kindOf(type) || (kindOf(type)?.connection ?? 'own') !== 'own'
 export const isDatabaseKind = (type: string): boolean => kindOf(type)?.connection === 'database'
 export const canBeDefault = (type: string): boolean => kindOf(type)?.capabilities.includes('queries') ?? true
 export const hasSetting = (type: string, key: string): boolean => kindOf(type)?.settings.some((one) => one.key === key) ?? false

@@ -3,7 +3,7 @@ import { kindOf } from './kinds'
 
 export type SigV4 = {
   sigV4Auth: boolean
-  /** Only `keys` works. Another type, or a role, can come from Grafana and is shown so that the user can change it. */
+  /** `keys` and `default` work. Another type can come from Grafana and is shown so that the user can change it. */
   sigV4AuthType: string
   sigV4AssumeRoleArn: string
   sigV4Region: string
@@ -29,9 +29,10 @@ export const sigV4Of = (type: string, jsonData: Record<string, unknown> = {}, se
 /** The secrets in use, by name. A value is empty if the user entered nothing. */
 export const sigV4Secrets = ({
   sigV4Auth,
+  sigV4AuthType,
   sigV4AccessKey,
   sigV4SecretKey,
   sigV4SessionToken,
   withSessionToken,
 }: SigV4): Record<string, string> =>
-  sigV4Auth ? { sigV4AccessKey, sigV4SecretKey, ...(withSessionToken ? { sigV4SessionToken } : {}) } : {}
+  sigV4Auth && sigV4AuthType !== 'default' ? { sigV4AccessKey, sigV4SecretKey, ...(withSessionToken ? { sigV4SessionToken } : {}) } : {}

@@ -23,18 +23,21 @@ export function SigV4Fields({ access, stored, disabled, noteOf, onAccess }: Prop
   const storedType = String(stored?.jsonData['sigV4AuthType'] || 'keys')
   const types = [
     { value: 'keys', text: t('sigv4.keys') },
-    { value: storedType, text: t('source.unsupported', storedType) },
+    { value: 'default', text: t('sigv4.nodeIdentity') },
   ]
+  if (!types.some(({ value }) => value === storedType)) types.push({ value: storedType, text: t('source.unsupported', storedType) })
   return (
     <>
       <Check label={t('sigv4.enable')} checked={access.sigV4Auth} disabled={disabled} onChecked={(sigV4Auth) => onAccess({ sigV4Auth })} />
       {access.sigV4Auth && (
         <>
-          {storedType !== 'keys' && <SelectField label={t('sigv4.provider')} options={types} {...field('sigV4AuthType')} />}
-          {Boolean(stored?.jsonData['sigV4AssumeRoleArn']) && (
-            <TextField label={t('source.unsupported', t('sigv4.role'))} {...field('sigV4AssumeRoleArn')} />
-          )}
+          <SelectField label={t('sigv4.provider')} options={types} {...field('sigV4AuthType')} />
+          <TextField label={t('sigv4.role')} {...field('sigV4AssumeRoleArn')} />
           <TextField label={t('sigv4.region')} placeholder={t('query.example', 'us-east-1')} {...field('sigV4Region')} />
+        </>
+      )}
+      {access.sigV4Auth && access.sigV4AuthType !== 'default' && (
+        <>
           <TextField label={t('sigv4.accessKey')} {...secret} {...field('sigV4AccessKey')} />
           <TextField label={t('sigv4.secretKey')} {...secret} {...field('sigV4SecretKey')} />
           <Check

@@ -11,7 +11,7 @@ import { Button } from '../../ui/button'
 import { msg, t, type PlainId } from '../../ui/i18n'
 import { Blank, Loading } from '../../ui/states'
 import { LogLines } from './loglines'
-import { PANEL_TYPES } from './panelof'
+import { PANEL_TYPES, suggestedView } from './panelof'
 import type { PanelKind, ViewKind } from './place'
 import downloadIcon from 'icon:download'
 import compassIcon from 'icon:compass'
@@ -22,6 +22,8 @@ const VIEWS: [ViewKind, PlainId][] = [
   ['table', msg('explore.table')],
   ['both', msg('explore.graphAndTable')],
   ['logs', msg('panelType.logs')],
+  ['trace', msg('panelType.traces')],
+  ['nodes', msg('panelType.nodeGraph')],
 ]
 
 const LOOKS: Record<PanelKind, Setting[]> = {
@@ -34,6 +36,8 @@ const LOOKS: Record<PanelKind, Setting[]> = {
     }),
   ],
   table: [],
+  trace: [],
+  nodes: [],
   logs: under('logs', [
     choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
     flag('showLabels', msg('query.labels')),
@@ -91,6 +95,7 @@ export function Answer({ box, look, onKind, kind: chosen, table, ...body }: Answ
   const kind = chosen === 'both' ? 'graph' : chosen
   const { preview } = body
   const { view } = preview
+  const isOffered = (one: ViewKind): boolean => (one !== 'trace' && one !== 'nodes') || one === chosen || one === suggestedView([], preview.stages[0])
   const count = view?.timeseries && t('explore.answered', view.count ?? view.timeseries.series.length)
   const said = view && (view.error?.message ?? count ?? (view.state === 'nodata' ? t('explore.nothing') : t('explore.answer')))
   useEffect(() => {
@@ -100,7 +105,7 @@ export function Answer({ box, look, onKind, kind: chosen, table, ...body }: Answ
     <><div class="card" role="group" aria-label={t('explore.answer')} aria-busy={preview.busy}>
       <div class="step-head explore-looks">
         <span class="group" role="group" aria-label={t('explore.view')}>
-          {VIEWS.map(([one, word]) => (
+          {VIEWS.filter(([one]) => isOffered(one)).map(([one, word]) => (
             <Button key={one} small label={t(word)} aria-pressed={one === chosen} onClick={() => onKind(one)} />
           ))}
         </span>

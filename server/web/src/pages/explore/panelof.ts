@@ -3,7 +3,7 @@ import type { Frame } from '../../api/queries'
 import { objectAt, textAt, withValue, type JsonObject } from '../../editor/json'
 import { languageOfQuery, newQuery } from '../../queries/languages'
 import { PROMQL } from '../../queries/languages/prometheus'
-import { SQL } from '../../queries/languages/sql'
+import { CLICKHOUSE_SQL, SQL } from '../../queries/languages/sql'
 import { sourceOfTarget, withTargets } from '../../queries/targets'
 import { nextRefId } from '../alerting/editor/steps'
 import type { Pane, PanelKind, ViewKind } from './place'
@@ -31,13 +31,18 @@ const isBoth = (query: JsonObject): boolean => query['instant'] === true && quer
 const asksForTable = (query: JsonObject): boolean => !query['hide'] && (isInstant(query) || isBoth(query))
 
 export function suggestedView(queries: JsonObject[], frames: Frame[] = []): ViewKind {
-  if (frames.some((frame) => frame.schema.meta?.preferredVisualisationType === 'logs')) return 'logs'
+  const views: Record<string, ViewKind> = { logs: 'logs', trace: 'trace', nodeGraph: 'nodes' }
+  const preferred = [
+    ...frames.map((frame) => views[frame.schema.meta?.preferredVisualisationType ?? '']),
+    ...queries.map((query) => !query['hide'] && languageOfQuery(query)?.view?.(query)),
+  ].find(Boolean)
+  if (preferred) return preferred
   if (queries.length > 0 && queries.every(isInstant)) return 'table'
   if (queries.some(asksForTable)) return 'both'
   return frames.some(isSeries) || frames.every((frame) => !frame.data.values[0]?.length) ? 'graph' : 'table'
 }
 
-export const PANEL_TYPES = { graph: 'timeseries', table: 'table', logs: 'logs' }
+export const PANEL_TYPES = { graph: 'timeseries', table: 'table', logs: 'logs', trace: 'traces', nodes: 'nodeGraph' }
 
 const STACKED = { stacking: { mode: 'normal', group: 'A' } }
 const STYLES: Record<string, JsonObject> = {
@@ -49,6 +54,7 @@ const STYLES: Record<string, JsonObject> = {
 /** A PromQL table shows the latest value of each series, with its labels as columns. */
 function forTable(query: JsonObject): JsonObject {
   const language = languageOfQuery(query)
+  if (language === CLICKHOUSE_SQL) return { ...query, format: 1 }
   if (language === SQL) return { ...query, format: 'table' }
   return language === PROMQL && query['format'] !== 'table' ? { ...query, instant: true, range: false, format: 'table' } : query
 }
@@ -70,6 +76,8 @@ function panelOf(queries: JsonObject[], view: PanelKind, style: JsonObject): Jso
       fieldConfig: { defaults: { custom: { filterable: true } }, overrides: [] },
     },
     logs: { options: { showTime: true, ...objectAt(style, 'logs') } },
+    trace: {},
+    nodes: {},
   }
   return withTargets(
     { type: PANEL_TYPES[view], ...own[view] },

@@ -2,7 +2,7 @@
 import type { RangeText } from '../../dashboards/time/range'
 import { objectAt, objectsAt, parseJson, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
 
-const VIEWS = ['graph', 'table', 'both', 'logs'] as const
+const VIEWS = ['graph', 'table', 'both', 'logs', 'trace', 'nodes'] as const
 export type ViewKind = (typeof VIEWS)[number]
 /** The view `both` consists of two of these. */
 export type PanelKind = Exclude<ViewKind, 'both'>
@@ -14,6 +14,8 @@ export type Pane = {
   range: RangeText
   view?: ViewKind | undefined
   options?: JsonObject | undefined
+  /** Names the selected span of a trace. */
+  panelsState?: Json | undefined
 }
 
 function paneOf(written: Json | undefined): Pane {
@@ -25,6 +27,7 @@ function paneOf(written: Json | undefined): Pane {
     datasource: valueAt(written, 'datasource'),
     queries: objectsAt(written, 'queries'),
     range: { from: textAt(written, 'range.from') || 'now-1h', to: textAt(written, 'range.to') || 'now' },
+    panelsState: valueAt(written, 'panelsState'),
     view: VIEWS.find((view) => view === valueAt(written, 'view')),
     ...(valueAt(written, 'options')
       ? { options: { interval: valueAt(written, 'options.interval'), maxDataPoints: valueAt(written, 'options.maxDataPoints') } }

@@ -12,6 +12,7 @@ const PROMQL_KEYWORDS = 'by without on ignoring group_left group_right and or un
 const SYNTAX: Partial<Record<CodeLanguage, { comment: string; keywords: string }>> = {
   promql: { comment: '#', keywords: PROMQL_KEYWORDS },
   logql: { comment: '#', keywords: `${PROMQL_KEYWORDS} ${LOG_STAGES}` },
+  dotted: { comment: '#', keywords: 'and or not in by as stats sort limit fields filter' },
   sql: { comment: '--', keywords: SQL_WORDS },
   json: { comment: '//', keywords: 'true false null' },
 }

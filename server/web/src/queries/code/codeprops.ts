@@ -1,7 +1,8 @@
 import { createContext } from 'preact'
 import type { Source } from '../sources'
 
-export type CodeLanguage = 'promql' | 'logql' | 'sql' | 'json' | 'text'
+/** `dotted` stands for languages whose names contain dots: LogsQL and TraceQL. */
+export type CodeLanguage = 'promql' | 'logql' | 'dotted' | 'sql' | 'json' | 'text'
 
 export type CodeProps = {
   language: CodeLanguage

@@ -21,6 +21,8 @@ const completionSource = (from: number, words: string[]): CompletionResult => ({
   options: [...new Set(words)].map((label) => ({ label })),
 })
 
+const WORD: Partial<Record<CodeLanguage, RegExp>> = { logql: /(?<=[=~]")[^"]*|\w*/, dotted: /(?<=[=~:] ?")[^"]*|[\w.]*/ }
+
 async function complete(
   context: CompletionContext,
   language: CodeLanguage,
@@ -31,8 +33,8 @@ async function complete(
   // The query may be complete, and Tab or Enter would insert an unwanted completion.
   if (!context.explicit && context.matchBefore(/[)\]}]\s*|(?<![\w.])\d+/)) return null
   if (language === 'promql') return new HybridComplete(source && clientOf(source)).promQL(context)
-  if (!words || !(context.explicit || context.matchBefore(/[\w.{[]|[=~]"|\| /))) return null
-  const word = context.matchBefore(language === 'logql' ? /(?<=[=~]")[^"]*|\w*/ : /[\w@-]*/)
+  if (!words || !(context.explicit || context.matchBefore(/[\w.{[]|[=~:]"|\| /))) return null
+  const word = context.matchBefore(WORD[language] ?? /[\w@-]*/)
   return completionSource(word?.from ?? context.pos, await words(context.state.sliceDoc(0, context.pos), context.state.sliceDoc()))
 }
 

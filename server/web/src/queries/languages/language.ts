@@ -19,6 +19,12 @@ export type QueryLanguage = {
   suggest?: (source: Source, query: JsonObject, topic: string, owner: Json) => Promise<string[]>
   /** The title of the label browser. */
   browser?: PlainId
+  /** The form of a variable's `query`, or an example where that is a text. */
+  variable?: Setting[] | string
+  /** The form of an annotation's `target`, where it differs from that of a query. */
+  annotation?: Setting[]
+  /** The view in which Explore starts, where the query already says it. */
+  view?: (query: JsonObject) => 'trace' | 'nodes' | 'logs' | 'table' | undefined
   hint?: (text: string) => QueryHint | undefined
 }
 

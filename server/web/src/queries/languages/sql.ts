@@ -1,10 +1,10 @@
-// PostgreSQL, MySQL and MariaDB. The builder stores its model in `sql`; the data source runs only `rawSql`.
+// PostgreSQL, MySQL, MariaDB and ClickHouse. The builder stores its model in `sql`; the data source runs only `rawSql`.
 import { listAt, objectAt, objectsAt, textAt, type Json, type JsonObject } from '../../editor/json'
 import { msg, type PlainId } from '../../ui/i18n'
 import { choice, code, list, numeric, text, under, verbatim, type Setting } from '../form/setting'
 import { columnOf } from '../lookup'
 import type { Source, SourceRef } from '../sources'
-import { isMysqlDialect } from '../sourcetypes'
+import { isMysqlDialect, languageName } from '../sourcetypes'
 import { FORMATS, type QueryLanguage } from './language'
 
 export const SQL_WORDS =
@@ -12,7 +12,8 @@ export const SQL_WORDS =
   'WHEN THEN ELSE END'
 const AGGREGATES = 'AVG COUNT MAX MIN SUM'
 
-const isMysql = ({ type }: SourceRef): boolean => isMysqlDialect(type)
+/** ClickHouse quotes, and lists its tables, as MySQL does. */
+const isMysql = ({ type }: SourceRef): boolean => isMysqlDialect(type) || languageName(type) === 'chsql'
 const literal = (value: string, source: SourceRef): string => `'${value.replace(isMysql(source) ? /['\\]/g : /'/g, '$&$&')}'`
 
 function quoteIdentifier(name: string, source: SourceRef): string {
@@ -103,7 +104,8 @@ const tablesOf = (source: Source): Promise<string[]> =>
   runQuery(
     source,
     `SELECT concat(CASE WHEN table_schema = ${ownSchema(source)} THEN '' ELSE concat(table_schema, '.') END, table_name) ` +
-      `FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'pg_catalog', 'mysql', 'performance_schema', 'sys')`,
+      `FROM information_schema.tables WHERE lower(table_schema) NOT IN ` +
+      `('information_schema', 'pg_catalog', 'mysql', 'performance_schema', 'sys')`,
   )
 
 function columnsOf(source: Source, table: string): Promise<string[]> {
@@ -171,4 +173,22 @@ export const SQL: QueryLanguage = {
   macros: '$__time $__timeFilter $__timeFrom $__timeTo $__timeGroup $__timeGroupAlias $__unixEpochFilter $__unixEpochGroupAlias',
   words: sqlWords,
   suggest: (source, query, topic) => (topic === 'tables' ? tablesOf(source) : columnsOf(source, textAt(query, 'table'))),
+}
+
+export const CLICKHOUSE_SQL: QueryLanguage = {
+  initial: () => ({ editorType: 'sql', format: 0, rawSql: '' }),
+  text: code('rawSql', msg('explore.query'), {
+    language: 'sql',
+    example: 'SELECT $__timeInterval(at) AS time, count() FROM orders WHERE $__timeFilter(at) GROUP BY time ORDER BY time',
+  }),
+  settings: [
+    choice(
+      'format',
+      msg('query.format'),
+      [FORMATS.time_series, FORMATS.table, msg('panelType.logs'), msg('panelType.traces')].map((word, format) => [format, word]),
+    ),
+  ],
+  macros: '$__timeFilter $__timeFilter_ms $__timeInterval $__dateFilter $__fromTime $__toTime $__interval_s $__conditionalAll',
+  words: sqlWords,
+  variable: 'SELECT DISTINCT host FROM requests',
 }

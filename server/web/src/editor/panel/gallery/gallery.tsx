@@ -30,6 +30,7 @@ export const DESCRIPTIONS: Record<string, PlainId> = {
   xychart: msg('gallery.xychart'),
   candlestick: msg('gallery.candlestick'),
   geomap: msg('gallery.geomap'),
+  traces: msg('gallery.traces'),
   nodeGraph: msg('gallery.nodeGraph'),
   canvas: msg('gallery.canvas'),
 }

@@ -14,6 +14,7 @@ export function suggestedTypes(frames: Frame[] = []): string[] {
   const rows = filled.reduce((highest, frame) => Math.max(highest, frame.data.values[0]?.length ?? 0), 0)
   const isOverTime = count('time') > 0 && rows > 1 && filled.some((frame) => frame.data.values[0]?.[0] !== frame.data.values[0]?.at(-1))
   if (prefers('logs')) return ['logs', 'table']
+  if (prefers('trace')) return ['traces', 'table']
   if (prefers('nodeGraph') || has(/^source$/i, /^target$/i)) return ['nodeGraph', 'table']
   if (has(/^lat(itude)?$/i, /^(lng|lon(gitude)?)$/i) || has(/^geohash$/i)) return ['geomap', 'table']
   if (numbers === 0) return isOverTime ? ['state-timeline', 'status-history', 'table'] : ['table']

@@ -65,6 +65,7 @@ const THUMBNAILS: Record<string, Paths> = {
     first: dots(4, [16, 11], [49, 13]),
     second: dots(3, [39, 23]),
   },
+  traces: { first: 'M6 6h52v5H6zM10 14h16v5H10z', second: 'M28 22h26v5H28zM33 30h14v5H33z' },
   nodeGraph: { grid: 'M12 20L32 9 52 20 32 31zM32 9V31', first: dots(5, [12, 20], [32, 9], [52, 20]), second: dots(5, [32, 31]) },
   canvas: { grid: 'M24 12H47V20M15 19V31H38', first: boxes([6, 5, 19, 14]), second: dots(9, [47, 28]) },
   text: { grid: 'M30 9H58M30 18H58M7 27H58M7 35H42', line: 'M7 6H23M15 6V20' },

@@ -233,6 +233,7 @@ export const SCENES: Record<string, Declaration> = {
     ),
     unsupported('custom.', 'hideFrom.legend=false hideFrom.viz=false'),
   ],
+  traces: [],
   nodeGraph: [
     section(
       msg('option.display'),

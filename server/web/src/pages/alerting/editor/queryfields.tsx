@@ -38,7 +38,7 @@ export function QueryFields({
   const language = languageOf(type)
   const change = (part: Step['model']): void => onValue({ ...step, model: { ...model, ...part } })
   const isBuilt = language === 'influx' && Boolean(model['measurement']) && !model['rawQuery']
-  const hasForm = ['sql', 'graphite', 'lucene'].includes(language)
+  const hasForm = !['expr', 'influx', 'test'].includes(language)
   const SourceForm = useSourceForm(hasForm)
   const json = (
     <JsonField label={t('alerting.asJson')} decoder={record(unknown)} value={model} onValue={(next) => onValue({ ...step, model: next })} />

@@ -7,7 +7,8 @@ const DEFAULT_TIME_RANGE = { from: 600, to: 0 }
 
 export const isExpression = (step: Step): boolean => step.datasourceUid === EXPRESSIONS || step.datasourceUid === '-100'
 const writtenIn = (model: Step['model']): unknown => model['rawSql'] ?? model['expr'] ?? model['query'] ?? model['target']
-export const queryText = ({ model }: Step): string => String(writtenIn(model) ?? model['measurement'] ?? model['scenarioId'] ?? '')
+export const queryText = ({ model }: Step): string =>
+  String(writtenIn(model) ?? ['measurement', 'scenarioId', 'metricName', 'url', 'urlPath'].map((name) => model[name]).find(Boolean) ?? '')
 export const isQueryEmpty = ({ model }: Step): boolean =>
   !model['measurement'] && !model['scenarioId'] && !model['metrics'] && String(writtenIn(model)).trim() === ''
 export const isInstant = ({ model, queryType }: Step): boolean =>
@@ -45,6 +46,14 @@ const NEW_MODELS = {
   expr: { expr: '', instant: true, range: false },
   sql: { rawSql: '', format: 'time_series', intervalMs: 60_000 },
   graphite: { target: '' },
+  chsql: { rawSql: '', format: 0, intervalMs: 60_000 },
+  logsql: { expr: '', queryType: 'stats' },
+  httprows: { type: 'json', source: 'url', parser: 'backend', url: '' },
+  httpcolumns: { fields: [{ jsonPath: '' }] },
+  traceql: { queryType: 'traceql', query: '' },
+  awsmetrics: { metricEditorMode: 0, region: 'default', statistic: 'Average' },
+  matchers: {},
+  spansearch: {},
   lucene: { ...COUNT_OVER_TIME, intervalMs: 60_000 },
 }
 

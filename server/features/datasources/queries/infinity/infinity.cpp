@@ -1,0 +1,151 @@
+#include "features/datasources/queries/infinity/infinity.h"
+
+#include "base/try.h"
+#include "base/utf8.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/infinity/chosenrequest.h"
+#include "features/datasources/queries/infinity/csvrows.h"
+#include "features/datasources/queries/infinity/infinityframes.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+JsonColumn readInfinityColumn(const JsonValue &given, bool isJson, bool isSimple, ModelReader &reader)
+{
+    JsonColumn column{.name = reader.text("columns.text", given["text"]),
+                      .selector = reader.text("columns.selector", given["selector"]),
+                      .type = reader.choice("columns.type", given["type"],
+                                            {"string", "number", "boolean", "timestamp", "timestamp_epoch", "timestamp_epoch_s"}),
+                      .timeLayout = reader.text("columns.timestampFormat", given["timestampFormat"]),
+                      .isLenient = isSimple};
+    if (column.selector != "$$key" && column.selector != "$$value")
+        column.path = isJson && !column.selector.empty() ? readPlainPath(reader, "columns.selector", given["selector"])
+                                                         : PlainPath::ofName(column.selector);
+    if (column.path.hasWildcard())
+        reader.reject("columns.selector", given["selector"],
+                      userText("expected.plainPath", u"a path of names and indexes, without filters or functions"_s));
+    if (column.name.empty())
+        column.name = column.selector;
+    return column;
+}
+
+InfinityShape readInfinityShape(const JsonValue &model, bool isJson, bool isOfPanel, ModelReader &reader)
+{
+    InfinityShape shape{.rootSelector = std::string(trimmed(isJson ? model["root_selector"].string() : ""))};
+    const std::string_view parser = reader.choice("parser", model["parser"], {"backend", "simple"});
+    const bool isOldPanelQuery =
+        isOfPanel && !model["parser"].exists() && (model["source"].string() == "inline" || !model["url"].string().empty());
+    shape.isSimple = parser.empty() ? !shape.rootSelector.empty() || model["columns"].size() > 0 || isOldPanelQuery : parser == "simple";
+    if (shape.isSimple)
+        reader.refuseIfSet(model, {"filters"});
+    else
+        reader.refuseIfSet(model, {"computed_columns", "filterExpression", "summarizeExpression", "pagination_mode"});
+    if (isJson)
+        shape.root = readPlainPath(reader, "root_selector", model["root_selector"]);
+    shape.format = reader.choice("format", model["format"],
+                                 {"table", "timeseries", "dataframe", "logs", "trace", "node-graph-nodes", "node-graph-edges"});
+    shape.hasRowsInObject = shape.isSimple && isJson && isSettingOn(model["json_options"]["root_is_not_array"]);
+    shape.isColumnar = shape.isSimple && isJson && isSettingOn(model["json_options"]["columnar"]);
+    for (const JsonValue &column : model["columns"].elements())
+        shape.columns.push_back(readInfinityColumn(column, isJson, shape.isSimple, reader));
+    return shape;
+}
+
+ChosenRequest readInfinityRequest(const JsonValue &model, std::string_view type, ModelReader &reader)
+{
+    const JsonValue options = model["url_options"];
+    ChosenRequest chosen{.url = reader.text("url", model["url"]),
+                         .parameters = options["params"],
+                         .headers = options["headers"],
+                         .isPost = readIsPost(model, reader),
+                         .accept = type == "csv"   ? "text/csv; charset=utf-8"
+                                   : type == "tsv" ? ""
+                                                   : "application/json;q=0.9,text/plain"};
+    if (!chosen.isPost)
+        return chosen;
+    const std::string_view bodyType =
+        reader.choice("url_options.body_type", options["body_type"], {"raw", "none", "x-www-form-urlencoded"});
+    chosen.body = reader.text("url_options.data", options["data"]);
+    chosen.contentType = bodyType == "none"                              ? "application/json"
+                         : options["body_content_type"].string().empty() ? "text/plain"
+                                                                         : options["body_content_type"].string();
+    if (bodyType == "x-www-form-urlencoded") {
+        FormText form;
+        for (const JsonValue &pair : options["body_form"].elements())
+            form.add(pair["key"].string(), textSetting(pair["value"]));
+        chosen.body = form.text();
+        chosen.contentType = "application/x-www-form-urlencoded";
+    }
+    return chosen;
+}
+
+Result<QueryStep> runInfinity(const SourceQuery &asked, const JsonValue &written, bool isOfPanel,
+                              const std::function<Frames(Frames)> &finish)
+{
+    const JsonDocument document = TRY(withTimeMacros(written, asked.query));
+    const JsonValue model = document.root();
+    ModelReader reader(asked.query.refId);
+    const std::string_view type = reader.choice("type", model["type"], {"json", "csv", "tsv"});
+    const bool isJson = type.empty() || type == "json", isInline = reader.choice("source", model["source"], {"url", "inline"}) == "inline";
+    const InfinityShape shape = readInfinityShape(model, isJson, isOfPanel, reader);
+    const ChosenRequest chosen = isInline ? ChosenRequest() : readInfinityRequest(model, type, reader);
+    TRY(reader.done());
+    const auto read = [=, query = asked.query](const std::string &text) -> Result<Frames> {
+        const JsonDocument data =
+            TRY(isJson ? jsonOfText(text) : csvAsJson(text, document.root()["csv_options"], type == "tsv" ? '\t' : ',', query.memory));
+        Frames frames = TRY(infinityFrames(data.root(), shape, query));
+        signFrames(frames, query.refId, isInline ? "" : (chosen.isPost ? "POST " : "GET ") + chosen.url);
+        return finish(std::move(frames));
+    };
+    if (isInline)
+        return QueryStep::from(read(isJson && textSetting(model["data"]).empty() ? "[]" : textSetting(model["data"])));
+    EgressRequest request = TRY(checkedRequest(asked, chosen));
+    return QueryStep(std::move(request), [read](const EgressResponse &response) { return textOfResponse(response).and_then(read); });
+}
+
+Result<QueryStep> infinityQuery(const SourceQuery &asked)
+{
+    return runInfinity(asked, asked.model, asked.query.appliesFormat, std::identity());
+}
+
+/// Of two columns without special names, the first has the texts and the second the values. Of more, the first has both.
+Frames asInfinityOptions(Frames frames)
+{
+    for (Frame &table : frames) {
+        const auto column = [&table](const char *name) { return std::ranges::find(table.fields, name, &Field::name); };
+        const auto text = column("__text"), value = column("__value"), none = table.fields.end(), first = table.fields.begin();
+        if (table.fields.size() < 2)
+            continue;
+        const auto values = value != none ? value : text != none ? text : first + int{table.fields.size() == 2};
+        table.fields.insert(none, {plainField("__text", (text != none    ? text
+                                                         : value != none ? value
+                                                                         : first)
+                                                            ->values),
+                                   plainField("__value", values->values)});
+    }
+    return frames;
+}
+
+Result<QueryStep> infinityVariable(const SourceQuery &asked)
+{
+    if (const std::string_view type = asked.model["queryType"].string();
+        !asked.model["infinityQuery"].isObject() || (!type.empty() && type != "infinity"))
+        return fail(ErrorCode::InvalidInput, userText("queries.unsupportedMember", u"Query %1: %2 is not supported"_s, asked.query.refId,
+                                                      "queryType " + std::string(type.empty() ? "legacy" : type)));
+    return runInfinity(asked, asked.model["infinityQuery"], true, asInfinityOptions);
+}
+
+} // namespace
+
+SourceProtocol infinityProtocol()
+{
+    return {infinityQuery, checkChosenServer, infinityVariable};
+}
+
+} // namespace mdash

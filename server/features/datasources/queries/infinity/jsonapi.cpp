@@ -1,0 +1,146 @@
+#include "features/datasources/queries/infinity/jsonapi.h"
+
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "features/datasources/queries/completeness.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/infinity/chosenrequest.h"
+#include "features/datasources/queries/infinity/jsoncolumn.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/sql/sqlrows.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// The plugin has one type for times, and tells texts, seconds and milliseconds apart by the values.
+std::string_view jsonApiTypeOf(std::string_view given, const std::vector<JsonValue> &cells)
+{
+    const auto all = [&cells](const auto &test) {
+        return std::ranges::all_of(cells, [&](const JsonValue &cell) { return cell.isNull() || test(cell); });
+    };
+    const auto isIsoTime = [](const JsonValue &cell) {
+        return cell.string().size() >= 10 && cell.string()[4] == '-' && parseSqlTime(cell.string());
+    };
+    if (given.empty() || given == "auto")
+        return std::ranges::any_of(cells, isIsoTime) && all(isIsoTime) ? "timestamp" : "";
+    if (given != "time")
+        return given;
+    if (std::ranges::any_of(cells, &JsonValue::isString))
+        return "timestamp";
+    return all([](const JsonValue &cell) { return cell.number() < 1e12; }) ? "timestamp_epoch_s" : "timestamp_epoch";
+}
+
+Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColumn> &columns, const DataQuery &query)
+{
+    Frame frame{.name = query.refId};
+    for (JsonColumn column : columns) {
+        const std::vector<JsonValue> matches = column.path.select(document, column.isJsonata);
+        std::vector<JsonValue> cells;
+        for (const JsonValue &match : matches)
+            std::ranges::copy(column.isJsonata && match.isArray() ? match.elements() : std::vector{match}, std::back_inserter(cells));
+        if (matches.empty() && !column.path.hasWildcard())
+            return fail(ErrorCode::InvalidInput,
+                        userText("infinity.noMatch", u"The selector \"%1\" matches nothing in the response."_s, column.selector));
+        if (!frame.fields.empty() && cells.size() != frame.rows())
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(column.selector,
+                                  userText("frames.columnLengthMismatch", u"expected columns of equal length, got %1 and %2 rows"_s,
+                                           frame.rows(), cells.size())));
+        column.type = jsonApiTypeOf(column.type, cells);
+        addJsonColumn(frame, column, cells);
+        TRY(query.memory.add(sizeOf(Frame{.fields = {frame.fields.back()}})));
+    }
+    if (needsCompleteResponse(query) && !frame.meta.notices.empty())
+        frame.meta.notices.front().text = missingDataNotice(frame.meta.notices.front().text);
+    return frame;
+}
+
+Result<Frames> groupedJsonApiFrames(Frame table, const JsonValue &model)
+{
+    constexpr std::size_t maxGroups = 10'000;
+    const auto key = std::ranges::find(table.fields, model["experimentalGroupByField"].string(), &Field::name);
+    if (key == table.fields.end())
+        return Frames{std::move(table)};
+    Frames frames;
+    std::map<std::string, std::vector<std::size_t>> rows;
+    for (std::size_t row = 0; row < table.rows(); ++row) {
+        const std::string name = key->values.isNull(row) ? "" : optionTextAt(key->values, row);
+        if (!rows.contains(name))
+            frames.push_back({.name = name, .meta = table.meta});
+        if (frames.size() > maxGroups)
+            return tooManySeries(maxGroups);
+        rows[name].push_back(row);
+    }
+    table.fields.erase(key);
+    for (Frame &frame : frames) {
+        for (const Field &field : table.fields) {
+            Field &own = frame.fields.emplace_back(plainField(field.name, field.values.selected(rows[frame.name])));
+            own.config.displayNameFromDS = field.name == model["experimentalMetricField"].string() ? frame.name : "";
+        }
+    }
+    return frames;
+}
+
+Result<Frames> jsonApiOptions(Frame table, const JsonValue &model)
+{
+    const auto column = [&](const char *setting, const Column &fallback) {
+        const auto field = std::ranges::find(table.fields, model[setting].string(), &Field::name);
+        return field == table.fields.end() ? fallback : field->values;
+    };
+    const Column texts = column("experimentalVariableTextField", table.fields.front().values);
+    table.fields = {plainField("__text", texts), plainField("__value", column("experimentalVariableValueField", texts))};
+    return Frames{std::move(table)};
+}
+
+template<Result<Frames> (*finish)(Frame, const JsonValue &)>
+Result<QueryStep> runJsonApi(const SourceQuery &asked)
+{
+    const JsonDocument document = TRY(withTimeMacros(asked.model, asked.query));
+    const JsonValue model = document.root();
+    ModelReader reader(asked.query.refId);
+    std::vector<JsonColumn> columns;
+    for (const JsonValue &field : model["fields"].elements()) {
+        if (field["jsonPath"].string().empty())
+            continue;
+        const PlainPath path = readPlainPath(reader, "fields.jsonPath", field["jsonPath"]);
+        const std::string name = reader.text("fields.name", field["name"]);
+        columns.push_back({.name = name.empty() ? path.lastName() : name,
+                           .selector = std::string(field["jsonPath"].string()),
+                           .path = path,
+                           .type = reader.choice("fields.type", field["type"], {"auto", "string", "number", "boolean", "time"}),
+                           .isLenient = true,
+                           .isJsonata = reader.choice("fields.language", field["language"], {"jsonpath", "jsonata"}) == "jsonata"});
+        if (name.empty() && columns.back().isJsonata)
+            columns.back().name = "result" + (model["fields"].size() > 1 ? std::to_string(columns.size() - 1) : "");
+    }
+    ChosenRequest chosen{reader.text("urlPath", model["urlPath"]),
+                         model["params"],
+                         model["headers"],
+                         readIsPost(model, reader),
+                         reader.text("body", model["body"]),
+                         "application/json",
+                         "application/json, text/plain, */*"};
+    if (!model["params"].isArray()) // of early versions
+        reader.refuseIfSet(model, {"queryParams", "jsonPath"});
+    TRY(reader.done());
+    if (columns.empty())
+        return Frames();
+    EgressRequest request = TRY(checkedRequest(asked, chosen));
+    return QueryStep(std::move(request), [document, columns, query = asked.query](const EgressResponse &response) -> Result<Frames> {
+        const JsonDocument data = TRY(textOfResponse(response).and_then(jsonOfText));
+        return finish(TRY(jsonApiTable(data.root(), columns, query)), document.root());
+    });
+}
+
+} // namespace
+
+SourceProtocol jsonApiProtocol()
+{
+    return {runJsonApi<groupedJsonApiFrames>, checkChosenServer, runJsonApi<jsonApiOptions>};
+}
+
+} // namespace mdash

@@ -1,0 +1,128 @@
+#include "panels/queries/formvariables.h"
+
+#include "base/asciitext.h"
+#include "base/percentencoding.h"
+#include "base/try.h"
+#include "base/utf8.h"
+#include "panels/queries/logsqlvariables.h"
+#include "panels/queries/querylexer.h"
+#include "panels/queries/variablesite.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+bool isAnyOfKeys(std::string_view key, std::initializer_list<std::string_view> keys)
+{
+    return std::ranges::count(keys, key) > 0;
+}
+
+/// Outside a string, a viewer may only type a number, a duration or an ID.
+std::optional<std::string> stringOrAmount(const VariableSite &site, const std::string &text)
+{
+    if (site.quote != 0)
+        return site.inString(text);
+    const bool isId = text.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
+    const bool continuesName = !site.before.empty() && (isWord(site.before.back()) || site.before.back() == '.');
+    return site.value.trusted || (!continuesName && (isAmount(text) || isId)) ? std::optional(text) : std::nullopt;
+}
+
+std::optional<std::string> writeTraceVariable(const VariableSite &site)
+{
+    return stringOrAmount(site, site.formatted("pipe"));
+}
+
+std::optional<std::string> writePlainVariable(const VariableSite &site)
+{
+    return stringOrAmount(site, site.formatted("glob"));
+}
+
+std::optional<std::string> writeUrlVariable(const VariableSite &site)
+{
+    const std::string text = site.formatted("glob");
+    const std::string_view format = site.reference.format.substr(0, site.reference.format.find(':'));
+    if (isAnyOfKeys(format, {"percentencode", "queryparam", "customqueryparam"}) ||
+        (site.value.trusted && isAnyOfKeys(format, {"raw", "uriencode"})))
+        return text;
+    return percentEncode(text, site.value.trusted ? "/:," : "");
+}
+
+Result<std::string> interpolateRequestUrl(std::string_view text, const Scope &scope)
+{
+    std::string url = TRY(writeVariables(text, scope, "", writeUrlVariable));
+    const auto first = nextReference(text, 0);
+    if (first && isAbsoluteUrl(url) && first->begin < std::min(url.find_first_of("/?#", url.find("//") + 2), url.size()))
+        return fail(ErrorCode::Forbidden,
+                    userText("variables.choosesHost",
+                             u"url: the variable %1 must not choose the host: write the host into the query or the data source"_s,
+                             first->name));
+    return url;
+}
+
+Result<std::string> inHttpRequest(std::string_view text, std::string_view key, const Scope &scope)
+{
+    if (key == "method" || text == "$$key" || text == "$$value") // permissions depend on the method as it is written
+        return std::string(text);
+    if (key == "url" || key == "urlPath")
+        return interpolateRequestUrl(trimmed(text), scope);
+    if (isAnyOfKeys(key, {"value", "params", "headers", "text", "name"}))
+        return interpolate(text, scope);
+    const bool isJsonBody = (key == "data" || key == "body") && trimmed(text).find_first_of("{[") == 0;
+    return writeVariables(text, scope, isJsonBody ? "\"" : "", writePlainVariable);
+}
+
+} // namespace
+
+bool isAbsoluteUrl(std::string_view url)
+{
+    const std::size_t end = url.find_first_of(":/?#");
+    return end != std::string_view::npos && url.substr(end).starts_with("://");
+}
+
+Result<std::string> interpolateFormMember(std::string_view text, std::string_view key, const Scope &scope, QueryLanguage language)
+{
+    using enum QueryLanguage;
+    if (language == HttpRequest)
+        return inHttpRequest(text, key, scope);
+    if (language == LogsQl && isAnyOfKeys(key, {"expr", "query", "extraFilters", "extraStreamFilters"}))
+        return interpolateLogsQl(text, scope);
+    if ((language == AlertMatchers && isAnyOfKeys(key, {"filters", "receiver", "expr", "query", ""})) || key == "serviceMapQuery")
+        return interpolateQuery(text, scope, PromQl);
+    if ((language == TraceQl || language == SpanSearch) && isAnyOfKeys(key, {"query", "tags", "search"}))
+        return writeVariables(text, scope, language == TraceQl ? "\"`" : "\"", writeTraceVariable);
+    // The backends quote these, or only show them.
+    if (isAnyOfKeys(key, {"value", "service", "operation", "serviceName", "spanName"}))
+        return interpolate(text, scope, "pipe");
+    if (key == "values")
+        return interpolate(text, scope, "join:\n");
+    if (isAnyOfKeys(key, {"legendFormat", "alias"}) || (language == AwsMetrics && key == "label"))
+        return interpolate(text, scope);
+    return writeVariables(text, scope, "", writePlainVariable);
+}
+
+Result<std::string> interpolateDimensions(const JsonValue &dimensions, const Scope &scope)
+{
+    std::string out;
+    JsonWriter json(out);
+    json.beginObject();
+    for (const auto &[name, given] : dimensions.members()) {
+        const std::string key = TRY(interpolateChoice(name, scope));
+        json.key(key).beginArray();
+        for (const JsonValue &each : given.isArray() ? given.elements() : std::vector{given}) {
+            const std::string_view typed = typedName(each.string(), scope);
+            for (const QString &value :
+                 fromUtf8(each.isNumber() ? each.json() : interpolate(each.string(), scope, "join:\n")).split(u'\n')) {
+                if (value == u'*' && !typed.empty())
+                    return refuseTyped(typed);
+                json.value(value);
+            }
+        }
+        json.endArray();
+    }
+    json.endObject();
+    return out;
+}
+
+} // namespace mdash
