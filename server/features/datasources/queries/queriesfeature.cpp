@@ -1,6 +1,7 @@
 #include "features/datasources/queries/queriesfeature.h"
 
 #include "features/datasources/queries/alertmanager/alertmanagerbackend.h"
+#include "features/datasources/queries/alertpanels/alertpanels.h"
 #include "features/datasources/queries/builtinbackend.h"
 #include "features/datasources/queries/countedbackend.h"
 #include "features/datasources/queries/elastic/elasticbackend.h"
@@ -111,6 +112,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add("elasticsearch", forwarding.wrap(std::make_shared<ElasticBackend>(m_egress, executor)));
     add("alertmanager", forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
     const auto over = [&](SourceProtocol protocol) { return forwarding.wrap(backendFor(protocol, m_egress, executor)); };
+    add("camptocamp-prometheus-alertmanager-datasource", over(alertPanelsProtocol()));
     add("yesoreyeram-infinity-datasource", over(infinityProtocol()));
     add("marcusolsson-json-datasource", over(jsonApiProtocol()));
     add("jaeger", over(jaegerProtocol()));
