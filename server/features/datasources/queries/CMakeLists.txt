@@ -28,5 +28,6 @@ mdash_add_feature(
     SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
-        traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp
+        traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp
+        victorialogs/victorialogs.cpp
     ROUTES postingqueries.cpp datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

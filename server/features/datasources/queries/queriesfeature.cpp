@@ -16,6 +16,7 @@
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "features/datasources/queries/traces/jaeger/jaeger.h"
 #include "features/datasources/queries/traces/tempo/tempo.h"
+#include "features/datasources/queries/victorialogs/victorialogs.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "features/identity/people/peoplefeature.h"
 #include "panels/sourcetypes/sourcetype.h"
@@ -113,6 +114,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add("alertmanager", forwarding.wrap(std::make_shared<AlertmanagerBackend>(m_egress, executor)));
     const auto over = [&](SourceProtocol protocol) { return forwarding.wrap(backendFor(protocol, m_egress, executor)); };
     add("camptocamp-prometheus-alertmanager-datasource", over(alertPanelsProtocol()));
+    add("victoriametrics-logs-datasource", over(victoriaLogsProtocol()));
     add("yesoreyeram-infinity-datasource", over(infinityProtocol()));
     add("marcusolsson-json-datasource", over(jsonApiProtocol()));
     add("jaeger", over(jaegerProtocol()));

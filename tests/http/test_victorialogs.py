@@ -1,0 +1,84 @@
+"""VictoriaLogs, with the responses of the real server. The expected requests follow the source of its Grafana plugin."""
+import pytest
+from httpmock import HttpMock
+from largesources import VictoriaLogs
+from recordings import recorded, sent
+from sourceclient import BEGIN, END, MINUTE, SourceClient, ad_hoc_variable, custom_variable
+
+pytestmark = pytest.mark.only_on("sqlite")
+KIND = "victoriametrics-logs-datasource"
+LINES = [{"_time": f"2023-11-14T{time}Z", "_msg": text, "app": app, "ms": millis} for time, text, app, millis in [
+    ("20:00:00", "old error", "web", 100), ("22:15:10.25", "started", "web", 1), ("22:16:10", "error one", "web", 3),
+    ("22:16:20", "error two", "db", 7), ("22:18:00", 'say "hi"', "a b", 2)]]
+
+
+@pytest.fixture(scope="module")
+def server():
+    with recorded("victorialogs", lambda: VictoriaLogs(LINES)) as mock:
+        yield mock
+
+
+@pytest.fixture(scope="module")
+def source(node, server):
+    return SourceClient(node, KIND, server.url)
+
+
+def test_lines_have_their_other_fields_as_labels(source):
+    table = source.columns(expr="started")
+    assert (table["Time"], table["Line"], table["labels"][0]["ms"]) == ([BEGIN + 10_250], ["started"], "1")
+    view = source.view({"expr": "error", "queryType": "instant", "direction": "asc", "maxLines": 1}, kind="logs")
+    assert [line["text"] for line in view["logs"]["lines"]] == ["error one"] and "maxLines is 1" in view["notices"][0]["text"]
+
+
+@pytest.mark.parametrize("expr, values", [
+    ("error | stats count() n", {"n": [2]}), ("started OR error | count() n", {"n": [3]}), ("_time:1d error | count() n", {"n": [3]}),
+    ('options(concurrency=1) error !"_time:" | count() n', {"n": [2]}), ("_time:$__range | sum(ms) n", {"n": [13]}),
+    ("error | stats by (app) max(ms) n", {'n{app="web"}': [3], 'n{app="db"}': [7]}), ("nothing | max(ms) n", {"n": [None]})])
+def test_a_statistic_covers_only_the_time_range(source, expr, values):
+    columns = source.columns(expr=expr, queryType="stats")
+    assert {name: each for name, each in columns.items() if name != "Time"} == values
+
+
+def test_series_and_hits_have_a_point_per_step(source):
+    columns = source.columns(expr="app:web | stats by (app) sum(ms)", queryType="statsRange", step="1m", legendFormat="{{app}} ms")
+    assert columns == {"Time": [BEGIN, BEGIN + MINUTE], "web ms": [1, 3]}
+    assert sum(source.columns(expr="*", queryType="hits", step="1m", fields=["app"])['{"app":"web"}']) == 2
+
+
+@pytest.mark.parametrize("expr, written, count", [
+    ("app:$v", 'app:in("db","a b")', 2), ('app:="$v"', 'app:in("db","a b")', 2), ("app:!=$v", '!app:in("db","a b")', 2),
+    ("{app=$v}", '{app in("db","a b")}', 2), ("{app!=$v}", '{app not_in("db","a b")}', 2), ("app:~$v", 'app:~"(db|a b)"', 2),
+    ('{app=~"$v"}', '{app=~"(db|a b)"}', 2), ("app:in(${v})", 'app:in("db","a b")', 2), ("app:$all", "app:in(*)", 4),
+    ('app:~"$all"', 'app:~".*"', 4), ('"$text"', r'"say \"hi\""', 1)])
+def test_variables_are_written_for_their_place(source, server, expr, written, count):
+    everything = custom_variable("all", "x") | {"includeAll": True, "allValue": "*", "current": {"value": "$__all"}}
+    table = source.shown({"expr": expr, "requestId": expr}, custom_variable("v", "db", "a b"), everything,
+                         {"name": "text", "type": "textbox", "query": 'say "hi"'})
+    assert (sent(server)["query"], len(table["Line"])) == (written, count)
+
+
+def test_filters_variables_and_annotations(source):
+    assert source.shown({"expr": "*"}, ad_hoc_variable(("app", "!=", "db"), ("ms", ">", "2")))["Line"] == ["error one"]
+    streams = [{"label": "app", "operator": "not_in", "values": ["$v"]}]
+    assert source.shown({"expr": "*", "streamFilters": streams}, custom_variable("v", "web", "a b"))["Line"] == ["error two"]
+    assert set(source.options({"type": "fieldValue", "field": "app", "query": "error"})) == {"web", "db"}
+    assert "ms" in source.api("GET", source.path + "/options", params={"query": '{"type":"fieldName"}', **source.range}).json()
+    assert [event["text"] for event in source.events(target={"expr": "started"})] == ["started"]
+
+
+def test_a_rule_asks_for_a_complete_result(source, server):
+    assert str(source.alerts(now=END, expr="error | stats by (app) max(ms) n", queryType="stats")).count("Alerting") == 1
+    assert sent(server)["allow_partial_response"] == "0"
+
+
+def test_a_tenant_sees_only_its_own_lines(node, server):
+    other = SourceClient(node, KIND, server.url, jsonData={"httpMethod": "POST", "multitenancyHeaders": {"AccountID": 7}})
+    assert other.columns(expr="*")["Line"] == [] and "successfully" in other.health()
+
+
+def test_failures_are_never_results(node, source):
+    assert "cannot parse" in source.query(expr="* | stats by (")["error"]
+    assert "not a number" in source.query(expr="* | uniq_values(app)", queryType="stats")["error"]
+    assert "queryType" in source.query(expr="*", queryType="tail")["error"]
+    with HttpMock(lambda _: (200, '{"_msg":"a"}\nthe storage is gone')) as broken:
+        assert "the storage is gone" in SourceClient(node, KIND, broken.url).query(expr="*")["error"]
