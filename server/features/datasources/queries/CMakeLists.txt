@@ -25,7 +25,8 @@ mdash_add_library(mdash_queries HOT
     LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
     PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(
-    SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
+    SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp clickhouse/clickhouse.cpp clickhouse/clickhouseclient.cpp
+        clickhouse/clickhousesql.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp

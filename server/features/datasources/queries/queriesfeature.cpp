@@ -3,6 +3,7 @@
 #include "features/datasources/queries/alertmanager/alertmanagerbackend.h"
 #include "features/datasources/queries/alertpanels/alertpanels.h"
 #include "features/datasources/queries/builtinbackend.h"
+#include "features/datasources/queries/clickhouse/clickhouse.h"
 #include "features/datasources/queries/countedbackend.h"
 #include "features/datasources/queries/elastic/elasticbackend.h"
 #include "features/datasources/queries/graphite/graphitebackend.h"
@@ -115,6 +116,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     const auto over = [&](SourceProtocol protocol) { return forwarding.wrap(backendFor(protocol, m_egress, executor)); };
     add("camptocamp-prometheus-alertmanager-datasource", over(alertPanelsProtocol()));
     add("victoriametrics-logs-datasource", over(victoriaLogsProtocol()));
+    add("grafana-clickhouse-datasource", over(clickHouseProtocol()));
     add("yesoreyeram-infinity-datasource", over(infinityProtocol()));
     add("marcusolsson-json-datasource", over(jsonApiProtocol()));
     add("jaeger", over(jaegerProtocol()));
