@@ -26,7 +26,8 @@ mdash_add_library(mdash_queries HOT
     PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(
     SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp clickhouse/clickhouse.cpp clickhouse/clickhouseclient.cpp
-        clickhouse/clickhousesql.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
+        clickhouse/clickhousesql.cpp cloudwatch/cloudwatch.cpp cloudwatch/cloudwatchclient.cpp cloudwatch/cloudwatchlists.cpp
+        cloudwatch/metrictarget.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp

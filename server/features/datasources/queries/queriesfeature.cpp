@@ -4,6 +4,7 @@
 #include "features/datasources/queries/alertpanels/alertpanels.h"
 #include "features/datasources/queries/builtinbackend.h"
 #include "features/datasources/queries/clickhouse/clickhouse.h"
+#include "features/datasources/queries/cloudwatch/cloudwatch.h"
 #include "features/datasources/queries/countedbackend.h"
 #include "features/datasources/queries/elastic/elasticbackend.h"
 #include "features/datasources/queries/graphite/graphitebackend.h"
@@ -121,6 +122,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add("marcusolsson-json-datasource", over(jsonApiProtocol()));
     add("jaeger", over(jaegerProtocol()));
     add("tempo", over(tempoProtocol()));
+    add("cloudwatch", over(cloudWatchProtocol()));
     add("postgres", std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
     add("mysql", std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
     add("testdata", testData);

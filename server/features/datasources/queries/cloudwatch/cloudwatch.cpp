@@ -1,0 +1,125 @@
+#include "features/datasources/queries/cloudwatch/cloudwatch.h"
+
+#include "base/timeformat.h"
+#include "base/try.h"
+#include "base/utf8.h"
+#include "features/datasources/queries/cloudwatch/cloudwatchlists.h"
+#include "features/datasources/queries/cloudwatch/metrictarget.h"
+#include "features/datasources/queries/completeness.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sql/sqlrows.h"
+
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+Frame emptyAwsSeries(const std::string &label, const MetricTarget &target)
+{
+    const QStringList parts = fromUtf8(label).split(fromUtf8(awsLabelSeparator));
+    Frame frame = emptyTable({{"Time", FieldType::Time}, {"Value", FieldType::Number}});
+    Labels &labels = frame.fields.back().labels.emplace(Labels{{"Series", parts.front().toStdString()}});
+    for (qsizetype part = 0; const auto &[name, values] : target.dimensions)
+        labels[name] = isSingleAwsValue(values) ? values.front() : parts.value(++part).toStdString();
+    const bool isFixed = !target.label.empty() && target.label.find("${") == std::string::npos;
+    frame.name = frame.fields.back().config.displayNameFromDS = isFixed ? target.label : parts.front().toStdString();
+    return frame;
+}
+
+Result<void> appendAwsPoints(Frame &frame, const AwsElement &result)
+{
+    const std::vector<AwsElement> &times = result["Timestamps"].children, &values = result["Values"].children;
+    for (std::size_t row = 0; row < times.size(); ++row) {
+        const auto time = parseSqlTime(times[row].text);
+        if (!time || times.size() != values.size())
+            return upstreamFailure(u"CloudWatch"_s, 200);
+        appendRow(frame, *time, numberInText(values[row].text).value_or(NAN));
+    }
+    return {};
+}
+
+QString awsMessageText(const AwsElement &message)
+{
+    return fromUtf8(message["Code"].text + ": " + message["Value"].text).left(500);
+}
+
+/// A series with the status PartialData continues on the next page, under the same label.
+Result<QueryStep> awsMetricFrames(const MetricTarget &target, const AwsPages &pages)
+{
+    Frames frames;
+    std::multimap<std::string, std::size_t> unfinished;
+    std::vector<const AwsElement *> messages = awsMembers(pages, "Messages");
+    for (const AwsElement &page : pages) {
+        std::multimap<std::string, std::size_t> continuing;
+        for (const AwsElement &result : page["MetricDataResults"].children) {
+            const std::string &label = result["Label"].text, &status = result["StatusCode"].text;
+            if (result["Id"].text != target.id)
+                continue;
+            const AwsElement &message = result["Messages"]["member"];
+            if (message["Code"].text == "ArithmeticError" || status == "Forbidden" || status == "InternalError")
+                return upstreamFailure(u"CloudWatch"_s, status == "InternalError" ? 500 : 400,
+                                       message.name.empty() ? status : awsMessageText(message).toStdString());
+            if (!message.name.empty())
+                messages.push_back(&message);
+            const std::size_t index =
+                unfinished.contains(label) ? unfinished.extract(unfinished.lower_bound(label)).mapped() : frames.size();
+            TRY(appendAwsPoints(index < frames.size() ? frames[index] : frames.emplace_back(emptyAwsSeries(label, target)), result));
+            if (status == "PartialData")
+                continuing.emplace(label, index);
+        }
+        unfinished.merge(continuing);
+    }
+    if (!messages.empty() || !unfinished.empty())
+        addWarning(frames, missingDataNotice(messages.empty() ? u"PartialData"_s : awsMessageText(*messages.front())));
+    signFrames(frames, {}, target.expression);
+    return frames;
+}
+
+Result<QueryStep> cloudWatchQuery(const SourceQuery &asked)
+{
+    using enum MetricTarget::Kind;
+    const auto &[source, query, settings, model] = asked;
+    ModelReader reader(query.refId);
+    if (reader.choice("queryMode", model["queryMode"], {"Metrics", "Annotations"}) == "Annotations" || query.queryType == "annotations")
+        return cloudWatchAlarmHistory(asked);
+    MetricTarget target = readMetricTarget(model, query, reader);
+    while (std::ranges::count(textsIn(model["referencedQueries"].elements(), "id"), target.id) > 0)
+        target.id += '_'; // panels send each query as A
+    FormText form;
+    form.add("StartTime", formatIsoTime(query.range.from))
+        .add("EndTime", formatIsoTime(query.range.to))
+        .add("ScanBy", "TimestampAscending");
+    target.addTo(form.addIfSet("LabelOptions.Timezone", model["timezoneUTCOffset"].string()), 1);
+    const auto regionOf = [&asked](const JsonValue &owner) {
+        const std::string_view region = owner["region"].string();
+        return region.empty() || region == "default" ? asked.settings["defaultRegion"].string() : region;
+    };
+    for (int number = 1; const JsonValue &other : model["referencedQueries"].elements()) {
+        if (regionOf(other) == regionOf(model)) // AWS reports any other as unknown
+            readMetricTarget(other, query, reader).addTo(form, ++number);
+    }
+    TRY(reader.done());
+    if (target.kind == Math || target.kind == Insights ? target.expression.empty() : target.space.empty() || target.name.empty())
+        return Frames(); // as an editor leaves it
+    const CloudWatchClient client = TRY(CloudWatchClient::of(asked, model["region"].string()));
+    return client.call("GetMetricData", form, std::bind_front(awsMetricFrames, target));
+}
+
+Result<QueryStep> cloudWatchHealth(const SourceQuery &asked)
+{
+    const CloudWatchClient client = TRY(CloudWatchClient::of(asked, {}));
+    return client.call("ListMetrics", FormText().add("Namespace", "AWS/Billing"), [](const AwsPages &) { return Frames(); }, true);
+}
+
+} // namespace
+
+SourceProtocol cloudWatchProtocol()
+{
+    return {cloudWatchQuery, cloudWatchHealth, cloudWatchVariable};
+}
+
+} // namespace mdash

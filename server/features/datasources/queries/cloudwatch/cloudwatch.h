@@ -1,0 +1,10 @@
+#pragma once
+
+#include "features/datasources/queries/protocolbackend.h"
+
+namespace mdash {
+
+/// CloudWatch metrics, and the history of alarms as annotations.
+[[nodiscard]] SourceProtocol cloudWatchProtocol();
+
+} // namespace mdash
