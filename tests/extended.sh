@@ -20,6 +20,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
+  sources         VictoriaLogs, ClickHouse, Jaeger and moto themselves, instead of their recordings; needs Debian 12 and Go 1.26
   receivers       requests compared with those of Alertmanager 0.35, and SNS on moto; builds the first, so needs Go 1.26
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
@@ -56,6 +57,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   MDASH_STEPS       dashboards: number of steps; 2000
   MDASH_HOURS       dashboards: hours of refreshes, which run without pauses; 8
   MDASH_WEB_DIST    dashboards, tutorial: the built browser UI, as for the browser tests
+  MDASH_RECORD      sources: 1 rewrites the recordings in tests/vectors/sources
   MDASH_MIRROR      the Debian mirror of the minimal systems; debootstrap's default
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
@@ -191,10 +193,35 @@ build_alertmanager() (
         cd "$source" && touch ui/app/dist/index.html && go build -o "$MDASH_EXTENDED/alertmanager/" ./cmd/alertmanager
 )
 
+install_moto() {
+    [ -d "$MDASH_EXTENDED/moto" ] || /usr/bin/python3 -m pip install -q --target "$MDASH_EXTENDED/moto" 'moto[server]==5.2.5'
+}
+
+# go_program PACKAGE VERSION: builds it in the current directory. Its own module has replacements, which `go install` refuses.
+go_program() (
+    [ ! -x "${1##*/}" ] || exit 0
+    mkdir -p "module-${1##*/}" && cd "module-${1##*/}" && { [ -f go.mod ] || go mod init build; } &&
+        go get -tool "$1@$2" && go build -o ../ "$1"
+)
+
+part_sources() {
+    install_packages clickhouse-common python3-botocore python3-pip python3-pytest python3-requests
+    export MDASH_SOURCES="$MDASH_EXTENDED/sources"
+    (
+        mkdir -p "$MDASH_SOURCES" && cd "$MDASH_SOURCES" && install_moto &&
+            go_program github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs v1.52.2 &&
+            go_program github.com/jaegertracing/jaeger/cmd/jaeger v1.75.0 &&
+            { [ -d python ] || /usr/bin/python3 -m pip install -q --target python chdb==4.6.0 opentelemetry-proto==1.46.2; } &&
+            { [ -d usr ] || { apt-get download clickhouse-server && dpkg -x clickhouse-server_*.deb .; }; } # installing would start it
+    ) || return 1
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/test_victorialogs.py tests/http/test_clickhouse.py \
+        tests/http/test_traces.py tests/http/test_cloudwatch.py
+}
+
 part_receivers() {
     install_packages python3-aiosmtpd python3-pip python3-pytest python3-requests
     [ -x "$MDASH_EXTENDED/alertmanager/alertmanager" ] || build_alertmanager || return 1
-    [ -d "$MDASH_EXTENDED/moto" ] || /usr/bin/python3 -m pip install -q --target "$MDASH_EXTENDED/moto" 'moto[server]==5.2.5' || return 1
+    install_moto || return 1
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_receivers.py
 }
 

@@ -162,6 +162,16 @@ def sources(call, mock):
                     {"uid": uid, "name": f"Source-{uid}", "type": kind, "access": "proxy", "url": mock.url, **more})["id"]
 
     add("prom", "prometheus", isDefault=True)
+    add("api", "yesoreyeram-infinity-datasource")
+    query = {"refId": "A", "datasource": {"uid": "api"}, "type": "csv", "url_options": {"method": "POST"}}
+    rule = {"condition": "A", "data": [{"refId": "A", "datasourceUid": "api", "relativeTimeRange": {"from": 60}, "model": query}]}
+    condition = {"query": {"params": ["A", "5m", "now"]}, "reducer": {"type": "avg"}, "evaluator": {"type": "gt", "params": [1]}}
+    panel = {"id": 1, "datasource": {"uid": "api"}, "targets": [query], "alert": {"name": "a", "conditions": [condition]}}
+    for path, body in {"ds/query": {"queries": [query]}, "v1/eval": rule, "v1/rule/test/grafana": {"grafana_condition": rule},
+                       "alerting/preview": {"rule": rule}, "panels/preview": {"dashboard": {"panels": [panel]}},
+                       "alerts/test": {"dashboard": {"panels": [panel]}, "panelId": 1}}.items():
+        call("POST", f"/api/{path}", body)
+    call.read("POST", "/api/datasources/uid/api/span-links", {})
     for place in ("uid/short", "name/Source-short", None):
         number = add("short", "loki", isDefault=True)
         call("DELETE", f"/api/datasources/{place or number}")

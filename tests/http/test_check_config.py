@@ -88,13 +88,13 @@ def test_lost_functions_are_listed_and_logged_once(make_node):
     node = make_node()
     (node.folder / "provisioning/datasources").mkdir(parents=True)
     (node.folder / "provisioning/datasources/a.yaml").write_text(
-        "datasources: [{name: Traces, type: tempo}, {name: Metrics, type: prometheus, jsonData: {sigV4Auth: true}}]")
+        "datasources: [{name: Traces, type: zipkin}, {name: Metrics, type: prometheus, jsonData: {sigV4Auth: true}}]")
     node.environment = {"GF_INSTALL_PLUGINS": "grafana-piechart-panel 1.6.4, https://me:hunter2@host/p.zip;acme-panel",
                         "GF_PANELS_DISABLE_SANITIZE_HTML": "true", "GF_NO_SUCH_KEY": "hunter2", "GF_ANALYTICS_REPORTING_ENABLED": "true"}
     done = check(node, "[feature_toggles]\nenable = ngalert acmeToggle", "--strict", **node.environment)
     assert done.returncode == 0 and "valid" not in done.stdout
     for text in (done.stdout, node.start().process.text()):
-        lost = ("acme-panel", "always sanitised", "GF_NO_SUCH_KEY", "acmeToggle", "the type tempo", "sigV4Auth")
+        lost = ("acme-panel", "always sanitised", "GF_NO_SUCH_KEY", "acmeToggle", "the type zipkin", "sigV4Auth")
         assert [text.count(words) for words in lost] == [1] * len(lost), text
         assert not [words for words in ("ANALYTICS", "ngalert", "hunter2") if words in text]
         assert "grafana-piechart-panel: the panels of this plugin are converted" in text

@@ -369,7 +369,7 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     node, source = make_node().start(), source_at(tmp_path, True)
     source.user("operator", {1: "Admin"}, "their password", email="admin@localhost", is_admin=True)
     source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy", json_data={"keepCookies": ["a"]})
-    for name, kind in ("M", "mssql"), ("T", "tempo"):
+    for name, kind in ("M", "mssql"), ("T", "zipkin"):
         source.add("data_source", org_id=1, uid=kind, name=name, type=kind, access="proxy")
     source.add("secrets", org_id=1, namespace="P", type="datasource", value=source.encrypt("{}"))
     folder(source, "ops")
@@ -382,7 +382,7 @@ def test_release_13_is_imported_with_policy_trees_templates_and_a_renamed_admini
     source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
     report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
     assert reasons(report, "P") == "jsonData.keepCookies is not supported and has no effect"
-    assert "type mssql cannot be queried" in reasons(report, "M") and "type tempo cannot be queried" in reasons(report, "T")
+    assert "type mssql cannot be queried" in reasons(report, "M") and "type zipkin cannot be queried" in reasons(report, "T")
     assert "Alertmanager" in reasons(report, "theirs") and "without an e-mail address" in reasons(report, "operator")
     assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
     assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["notification_settings"] == {"policy": "payments"}

@@ -113,8 +113,8 @@ def test_opensearch_requests_are_signed_for_their_service(admin: Callable, aws: 
 
 
 @pytest.mark.parametrize("settings, words", [
-    ({"sigV4AuthType": "default"}, 'sigV4AuthType "default"'), ({"sigV4AuthType": "ec2_iam_role"}, 'sigV4AuthType "ec2_iam_role"'),
-    ({"sigV4AssumeRoleArn": "arn:made-up"}, "sigV4AssumeRoleArn"), ({"sigV4Region": ""}, "sigV4Region"), ({"sigV4Region": "a/b"}, '"a/b"'),
+    ({"sigV4AuthType": "default"}, "does not list self"), ({"sigV4AuthType": "ec2_iam_role"}, 'sigV4AuthType "ec2_iam_role"'),
+    ({"sigV4AssumeRoleArn": "arn:made-up"}, "list arn:made-up"), ({"sigV4Region": ""}, "sigV4Region"), ({"sigV4Region": "a/b"}, '"a/b"'),
     ({"secrets": {"sigV4SecretKey": ""}}, "secureJsonData.sigV4SecretKey")])
 def test_nothing_is_sent_without_static_keys_and_a_region(admin: Callable, aws: HttpMock, settings: dict, words: str) -> None:
     uid = signed_source(admin, aws.url, **settings)

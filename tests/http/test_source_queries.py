@@ -158,9 +158,9 @@ def test_a_failed_annotation_query_is_reported(node, upstream):
 
 @sqlite_only
 def test_an_annotation_query_that_cannot_be_sent_is_reported(node, upstream):
-    source = SourceClient(node, "cloudwatch", upstream.url)
+    source = SourceClient(node, "zipkin", upstream.url)
     [notice] = source.preview(source.dashboard(annotations=[{"name": "Alarms", "enable": True}]))["annotations"]["notices"]
-    assert "Alarms" in notice["text"] and "cannot query data sources of type cloudwatch" in notice["text"]
+    assert "Alarms" in notice["text"] and "cannot query data sources of type zipkin" in notice["text"]
 
 
 @sqlite_only

@@ -39,7 +39,7 @@ function beyondDashboard(...texts) {
   return [...files].filter((file) => !dashboard.has(file))
 }
 
-const catalogues = () => all.filter((file) => /\/(language|sentences|optionhelp)-[\w-]+\.js$/.test(file) && !dashboard.has(file))
+const catalogues = () => all.filter((file) => /\/(language|sentences|optionhelp|formlabels)-[\w-]+\.js$/.test(file) && !dashboard.has(file))
 const editor = () => beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')
 
 describe('budgets', () => {

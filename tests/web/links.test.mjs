@@ -29,7 +29,7 @@ const RESPONSES = {
 const DOCUMENTS = {
   responses: [{ hits: { hits: [{ _source: { '@timestamp': (END - 60) * 1000, message: 'paid', order: { id: 'o 1' } } }] } }],
 }
-const UNSUPPORTED = 'tempo: This version cannot query data sources of type tempo.'
+const UNSUPPORTED = 'zipkin: This version cannot query data sources of type zipkin.'
 const TYPES = ['timeseries', 'heatmap', 'logs', 'stat', 'gauge', 'bargauge', 'piechart', 'barchart', 'state-timeline']
 const links = ['One', 'Two'].map((title) => ({ title, url: `/d/links?${title}=\${__field.labels.host}` }))
 const panels = TYPES.map((type, index) => ({
@@ -82,7 +82,7 @@ before(async () => {
   const add = (type, jsonData) => post('datasources', { uid: type, name: type, type, access: 'proxy', url, jsonData })
   const trace = { url: '/traces/${__value.raw}', urlDisplayLabel: 'Open trace' }
   const derived = { name: 'TraceID', matcherRegex: 'traceID=(\\w+)', ...trace }
-  await add('tempo', {})
+  await add('zipkin', {})
   await add('elasticsearch', {
     index: 'shop',
     dataLinks: [{ field: 'order.id', datasourceUid: 'elasticsearch', url: 'order:"${__value.raw}"' }],
@@ -90,10 +90,10 @@ before(async () => {
   await add('prometheus', {
     exemplarTraceIdDestinations: [
       { name: 'trace_id', ...trace },
-      { name: 'trace_id', datasourceUid: 'tempo' },
+      { name: 'trace_id', datasourceUid: 'zipkin' },
     ],
   })
-  await add('loki', { derivedFields: [derived, { ...derived, urlDisplayLabel: '', datasourceUid: 'tempo' }] })
+  await add('loki', { derivedFields: [derived, { ...derived, urlDisplayLabel: '', datasourceUid: 'zipkin' }] })
   await post('datasources/uid/loki/correlations', {
     targetUID: 'prometheus',
     label: 'Load',
@@ -191,7 +191,7 @@ it('shows a query of the type Both as a graph and a table', async () => {
 })
 
 it('gives viewers no query text, and public dashboards and snapshots no links or exemplars', async () => {
-  const found = (body) => ['failed traceID', '/traces/', 'ex-b', 'node_load', 'tempo'].filter((part) => body.includes(part))
+  const found = (body) => ['failed traceID', '/traces/', 'ex-b', 'node_load', 'zipkin'].filter((part) => body.includes(part))
   assert.equal(found(await post('dashboards/uid/links/view', {})).length, 5)
   await post('admin/users', { login: 'viewer', password: 'viewer-password' })
   assert.deepEqual(found(await post('dashboards/uid/links/view', {}, 'viewer:viewer-password')), ['failed traceID', '/traces/', 'ex-b'])

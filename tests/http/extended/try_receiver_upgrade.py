@@ -1,4 +1,4 @@
-"""A receiver that schema release 4 only stored, and a named policy tree, through an upgrade and a rollback.
+"""A receiver and a data source that schema release 4 only stored, and a named policy tree, through an upgrade and a rollback.
 
 Run it with `sh tests/extended.sh upgrade`."""
 import os
@@ -8,6 +8,7 @@ from cluster import Cluster, own_database_server
 from node import BINARY
 from ports import wait_until
 from services import KEY, Services
+from sourceclient import SourceClient
 from test_alerting_resources import CHOICE
 from test_integrations import POINTS, request, set_firing, states
 from try_sign_in_upgrade import OLD, restart
@@ -24,14 +25,17 @@ def test_they_wait_for_the_last_old_node_and_survive_a_rollback():
         request(first, "PUT", "/api/v1/provisioning/policies", {"receiver": "dingding", **TIMINGS, "group_interval": "5s"})
         for uid in "alerts", "ops":
             request(first, "POST", "/api/folders", {"uid": uid, "title": uid})
+        source, inline = SourceClient(first, "yesoreyeram-infinity-datasource", ""), {"source": "inline", "data": "[7]"}
         set_firing(first, True)
         wait_until(lambda: states(first, "dingding"), 60, "the old release has tried", 0.5)
 
         restart(first, BINARY)
         trees = AlertingResources(first.api(), "RoutingTree")
         assert second.name in trees("POST", body=trees.draft("payments"), status=409)["message"] and not services.calls
+        assert second.name in source.query(**inline)["error"]
         restart(second, BINARY)
         wait_until(lambda: "sent" in states(first, "dingding"), 120, "the firing alert is notified", 0.5)
+        assert source.columns(**inline) == {"A": [7]}
         assert KEY not in str(cluster.sql("SELECT * FROM alert_config"))
         trees.create(name="payments", defaults={"receiver": "webhook", **TIMINGS})
         AlertingResources(first.api(), "AlertRule").create(notificationSettings=CHOICE, paused=True)

@@ -38,7 +38,7 @@ PanelView linkedView(const std::string &panel, Frames frames)
 {
     ViewContext context = PanelFixture::context();
     context.exploreTargets = [](const std::string &uid) {
-        return uid == "gone" ? std::nullopt : std::optional(ExploreTarget{uid, "My " + uid, uid, uid != "tempo"});
+        return uid == "gone" ? std::nullopt : std::optional(ExploreTarget{uid, "My " + uid, uid, uid != "zipkin"});
     };
     return PanelFixture(linkJson(panel)).view(std::move(frames), context);
 }
@@ -102,8 +102,8 @@ private Q_SLOTS:
                                               << "/t";
         QTest::newRow("query") << "{'name':'T','matcherRegex':'id=(...)','datasourceUid':'elasticsearch','url':'id:${__value.raw}'}"
                                << "id:a\\&b";
-        QTest::newRow("unsupported") << "{'name':'T','matcherRegex':'(.)','datasourceUid':'tempo'}"
-                                     << "This version cannot query data sources of type tempo.";
+        QTest::newRow("unsupported") << "{'name':'T','matcherRegex':'(.)','datasourceUid':'zipkin'}"
+                                     << "This version cannot query data sources of type zipkin.";
         QTest::newRow("deleted") << "{'name':'T','matcherRegex':'(.)','datasourceUid':'gone'}"
                                  << "The link's data source \"gone\" was not found.";
     }

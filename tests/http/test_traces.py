@@ -1,0 +1,172 @@
+"""Jaeger with the responses of the real server, and Tempo as its manual describes it, on the same spans."""
+import json
+import random
+from urllib.parse import parse_qs, urlsplit
+
+import pytest
+from httpmock import HttpMock
+from largesources import Jaeger, tempo
+from recordings import recorded, sent
+from sourceclient import BEGIN, SourceClient, custom_variable
+
+pytestmark = pytest.mark.only_on("sqlite")
+SLOW, FAST = "ab" * 16, "cd" * 16
+
+
+def attributes(**values):
+    kinds = {str: "stringValue", int: "intValue", float: "doubleValue", bool: "boolValue"}
+    return [{"key": key.replace("_", "."), "value": {kinds[type(value)]: value}} for key, value in values.items()]
+
+
+def span(number, parent, start, end, service="shop", trace=SLOW, **more):
+    """A batch with one span. Times are milliseconds after BEGIN."""
+    own = {"traceId": trace, "spanId": f"{number:016x}", "parentSpanId": f"{parent:016x}" if parent else "", "name": f"step {number}",
+           "startTimeUnixNano": str((BEGIN + start) * 10**6), "endTimeUnixNano": str((BEGIN + end) * 10**6), "kind": 2, **more}
+    return {"resource": {"attributes": attributes(service_name=service)}, "scopeSpans": [{"spans": [own]}]}
+
+
+TRACES = {SLOW: {"resourceSpans": [
+    span(1, 0, 10, 110), span(2, 1, 20, 50), span(3, 1, 30, 100, "pay/bank", status={"code": 2}, attributes=attributes(code=502, at=0.5),
+                                                  events=[{"name": "retry", "timeUnixNano": str((BEGIN + 40) * 10**6)}])]},
+    FAST: {"resourceSpans": [span(9, 0, 500, 502, trace=FAST)]}}
+
+
+@pytest.fixture(scope="module")
+def sources(node):
+    def without(mock, is_gone):
+        return HttpMock(lambda request: (404, "404 page not found") if is_gone(request.target) else mock.respond(request))
+
+    with (recorded("jaeger", lambda: Jaeger(TRACES.values())) as jaeger, without(jaeger, lambda path: "/v3/" not in path) as newer,
+          recorded("tempo", lambda: tempo(TRACES)) as current, without(current, lambda path: "/v2/" in path) as older):
+        mocks = {"jaeger": jaeger, "jaeger v3": newer, "tempo": current, "tempo v1": older}
+        yield {name: SourceClient(node, name.split()[0], mock.url) for name, mock in mocks.items()}
+
+
+@pytest.fixture
+def scripted(node):
+    """A Tempo that returns `body`."""
+    with HttpMock(lambda _: (200, mock.body)) as mock:
+        mock.body, mock.source = {}, SourceClient(node, "tempo", mock.url)
+        yield mock
+
+
+def pane_of(link):
+    return json.loads(parse_qs(urlsplit(link["url"]).query)["panes"][0])["a"]
+
+
+@pytest.mark.parametrize("name", ["jaeger", "jaeger v3", "tempo", "tempo v1"])
+def test_each_api_gives_the_same_trace(sources, name):
+    source = sources[name]
+    table = source.view({"query": SLOW}, kind="traces")["table"]
+    trace = table["trace"]
+    assert (trace["start"], trace["duration"], len(table["rows"])) == (BEGIN + 10, 100, 3)
+    assert [(trace["services"][each["service"]]["name"], each["depth"], each["start"], each.get("isError"), each.get("critical"))
+            for each in trace["spans"]] == [("shop", 0, 0, None, [90, 100, 0, 20]), ("shop", 1, 10, None, None),
+                                            ("pay/bank", 1, 20, True, [20, 90])]
+    columns = source.columns(query=SLOW)
+    row = columns["operationName"].index("step 3")
+    assert {tag["key"]: tag["value"] for tag in columns["tags"][row]}.items() >= {"code": 502, "at": 0.5}.items()
+    assert columns["logs"][row][0]["timestamp"] == BEGIN + 40
+    assert "was not found" in source.query(query="ef" * 16)["error"]
+
+
+@pytest.mark.parametrize("name", ["jaeger", "jaeger v3"])
+def test_jaeger_searches(sources, name):
+    source, search = sources[name], {"queryType": "search", "service": "shop"}
+    assert source.columns(**search) == {"traceID": [FAST, SLOW], "traceName": ["shop: step 9", "shop: step 1"],
+                                        "startTime": [BEGIN + 500, BEGIN + 10], "duration": [2000, 100_000]}
+    for more, found in [({"minDuration": "50ms"}, [SLOW]), ({"operation": "step 9"}, [FAST]), ({"service": "none"}, []),
+                        ({"service": "pay/bank", "tags": 'code="502"'}, [SLOW]), ({"tags": "code=200"}, [])]:
+        assert source.columns(**search | more)["traceID"] == found, more
+    assert pane_of(source.view(search)["table"]["rows"][0][0]["l"][0])["queries"][0]["query"] == FAST
+    assert (list(source.options("services()")), list(source.options("operations(pay/bank)"))) == (["pay/bank", "shop"], ["step 3"])
+    assert "tags" in source.query(**search, tags="error")["error"] and "trace ID" in source.query(query="../x")["error"]
+
+
+def test_jaegers_dependencies_are_a_graph(sources):
+    edges = sources["jaeger"].columns(queryType="dependencyGraph")
+    assert ("shop", "pay/bank", 1) in zip(edges["source"], edges["target"], edges["mainstat"])
+
+
+def test_a_broken_trace_says_what_is_wrong(scripted):
+    spans = [span(1, 0, 5, 9), span(2, 1, 0, 1), span(2, 1, 6, 7), span(3, 99, 7, 8), span(4, 5, 8, 9), span(5, 4, 9, 9)]
+    scripted.body = {"trace": {"resourceSpans": spans}, "status": "PARTIAL", "message": "too large"}
+    view = scripted.source.view({"query": SLOW}, kind="traces")
+    assert [each.get("defect") for each in view["table"]["trace"]["spans"]] == [
+        None, "beforeParent", "repeatedId", "missingParent", "cycle", None]
+    assert "too large" in view["notices"][0]["text"] and "3 roots" in view["notices"][-1]["text"]
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_every_span_appears_once_and_the_critical_path_has_the_length_of_its_root(scripted, seed):
+    pick = random.Random(seed).randint
+    scripted.body = {"trace": {"resourceSpans": [span(pick(1, 60), pick(0, 60), pick(0, 50), pick(0, 99), name=str(n)) for n in range(99)]}}
+    spans = scripted.source.view({"query": SLOW}, kind="traces")["table"]["trace"]["spans"]
+    assert sorted(int(each["name"]) for each in spans) == list(range(99))
+    times = [time for each in spans for time in each.get("critical", [])]
+    assert sum(times[1::2]) - sum(times[::2]) == max(each["duration"] for each in spans if each["depth"] == 0)
+
+
+@pytest.mark.parametrize("model, text", [
+    ({"query": '{name=~"$v"}'}, r'{name=~"a|b\""}'),
+    ({"queryType": "nativeSearch", "serviceName": "a", "minDuration": "1s", "search": "code=500"},
+     '{resource.service.name="a" && traceDuration>1s && .code=500}'),
+    ({"queryType": "traceqlSearch", "filters": [
+        {"tag": "status", "scope": "span", "operator": "=", "value": "error"}, {"id": "duration-type", "value": "trace"}, {"operator": "="},
+        {"tag": "duration", "operator": ">", "value": "1s"}, {"tag": "a", "scope": "span", "operator": "!=", "value": ["1", "x}"]},
+        {"tag": "b", "operator": "=~", "value": ["x.y", "z"], "valueType": "string"}]},
+     r'{status=error && traceDuration>1s && (span.a!=1 && span.a!="x}") && .b=~"x\\.y|z"}')])
+def test_each_kind_of_search_becomes_traceql(scripted, model, text):
+    scripted.source.shown(model, custom_variable("v", "a", 'b"'))
+    assert sent(scripted) == {"q": text, "start": "1700000100", "end": "1700000400", "limit": "20", "spss": "3"}
+
+
+def test_a_search_links_its_traces_and_spans(scripted):
+    found = {"spanID": "03", "startTimeUnixNano": str(BEGIN * 10**6), "durationNanos": "700", "attributes": attributes(code=502)}
+    scripted.body = {"traces": [{"traceID": "ab", "startTimeUnixNano": "1000000", "spanSets": [{"spans": [found]}]},
+                                {"traceID": "cd", "startTimeUnixNano": "2000000", "durationMs": 5}]}
+    table = scripted.source.columns(query="{}")
+    assert (table["Trace ID"], table["Duration"]) == (["cd", "ab"], [5, None])
+    assert table["nested"][1][0]["data"]["values"] == [["ab"], ["03"], [BEGIN], [""], [502], [700]]
+    [row] = scripted.source.view({"query": "{}", "tableType": "spans"})["table"]["rows"]
+    pane = pane_of(row[2]["l"][0])
+    assert (pane["queries"][0]["query"], pane["panelsState"]) == ("ab", {"trace": {"spanId": "03"}})
+
+
+def test_metrics_count_an_omitted_value_as_zero_and_rules_need_all_of_them(scripted):
+    samples = [{"timestampMs": "2000", "value": 7}, {"timestampMs": "1000"}]
+    scripted.body, model = {"series": [{"labels": attributes(name="pay"), "samples": samples}]}, {"query": "{} | rate() by (name)"}
+    assert scripted.source.columns(**model) == {"time": [1000, 2000], "pay": [0, 7]}
+    assert scripted.source.states(**model) == {'"pay"': "Alerting"}
+    scripted.body |= {"status": "PARTIAL", "message": "too many series"}
+    assert "too many series" in str(scripted.source.alerts(**model))
+
+
+def test_the_service_graph_comes_from_prometheus(node, scripted):
+    def respond(request):
+        value = "1" if "failed" in request.target else "2" if "seconds" in request.target else "4"
+        result = [{"metric": {"client": "a", "server": "b"}, "value": [1, value]}]
+        return 200, {"status": "success", "data": {"resultType": "vector", "result": result}}
+
+    assert "serviceMap" in scripted.source.query(queryType="serviceMap")["error"]
+    with HttpMock(respond) as metrics:
+        settings = {"serviceMap": {"datasourceUid": SourceClient(node, "prometheus", metrics.url).uid}}
+        graph = SourceClient(node, "tempo", scripted.url, jsonData=settings).columns(queryType="serviceMap", serviceMapQuery='{a="b"}')
+        assert (graph["mainstat"], graph["secondarystat"], graph["arc__failed"]) == ([500], [4], [0, 0.25])
+        assert sent(metrics)["query"] == 'sum by (client, server) (rate(traces_service_graph_request_server_seconds_sum{a="b"}[300s]))'
+
+
+@pytest.mark.parametrize("kind, settings, text", [
+    ("loki", {}, r'{pod="a\"}", service_name="shop"}'),
+    ("elasticsearch", {"filterBySpanID": True, "tags": [{"key": "pod", "value": "p"}]}, r'p:"a\"}" AND "03"'),
+    ("victoriametrics-logs-datasource", {"filterByTraceID": True}, r'pod:="a\"}" AND service.name:="shop" AND (trace_id:="ab" OR "ab")'),
+    ("loki", {"customQuery": True, "query": '{${__tags}} |= "${__trace.traceId}"', "tags": [{"key": "pod"}]}, r'{pod="a\"}"} |= "ab"'),
+    ("loki", {"customQuery": True, "query": "${__span.tags.pod}"}, "cannot be inserted safely"),
+    ("loki", {"customQuery": True, "query": '{a="${__span.tags.none}"}'}, "no value for tags.none")])
+def test_a_span_links_to_its_logs(node, scripted, kind, settings, text):
+    logs = {"datasourceUid": SourceClient(node, kind, scripted.url).uid, "spanStartTimeShift": "-1s", **settings}
+    source = SourceClient(node, "jaeger", scripted.url, jsonData={"tracesToLogsV2": logs})
+    body = {"traceId": "ab", "spanId": "03", "name": "x", "service": "shop", "start": BEGIN, "duration": 0.5, "tags": {"pod": 'a"}'}}
+    [link] = source.api("POST", source.path + "/span-links", json=body).json()
+    assert text in (link.get("problem") or pane_of(link)["queries"][0].values())
+    assert link.get("problem") or pane_of(link)["range"] == {"from": str(BEGIN - 1000), "to": str(BEGIN + 1000)}
