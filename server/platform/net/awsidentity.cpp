@@ -37,9 +37,9 @@ bool mayBeIntercepted(const EgressRequest &request)
 
 } // namespace
 
-AwsIdentity::AwsIdentity(const Settings &settings, QString prefix)
-    : m_prefix(std::move(prefix)), m_roles(settings.list(awsSection, m_prefix + u"roles"_s)),
-      m_orgIds(settings.list(awsSection, m_prefix + u"org_ids"_s)), m_endpoints(settings.list(awsSection, m_prefix + u"endpoints"_s)),
+AwsIdentity::AwsIdentity(const Settings &settings, ListKeys keys)
+    : m_listKeys(std::move(keys)), m_roles(settings.list(awsSection, m_listKeys.roles)),
+      m_orgIds(settings.list(awsSection, m_listKeys.orgIds)), m_endpoints(settings.list(awsSection, m_listKeys.endpoints)),
       m_stsEndpoint(settings.text(awsSection, u"sts_endpoint"_s).toStdString()),
       m_stsRegion(settings.text(awsSection, u"sts_region"_s).toStdString()), m_environment(settings.environment())
 {}
@@ -48,11 +48,11 @@ Result<void> AwsIdentity::checkAllowed(const EgressRequest &request) const
 {
     if (const QString role = request.aws->roleArn.empty() ? u"self"_s : fromUtf8(request.aws->roleArn);
         !m_roles.contains(role) || request.aws->roleArn == "self")
-        return notListedForAws(m_prefix + u"roles"_s, role.left(200));
+        return notListedForAws(m_listKeys.roles, role.left(200));
     if (const QString org = QString::number(request.aws->orgId); !m_orgIds.contains(org))
-        return notListedForAws(m_prefix + u"org_ids"_s, org);
+        return notListedForAws(m_listKeys.orgIds, org);
     if (std::ranges::none_of(m_endpoints, [&](const QString &base) { return isWithinUrls(request.url, {base.toStdString()}); }))
-        return notListedForAws(m_prefix + u"endpoints"_s, fromUtf8(originOfUrl(request.url)));
+        return notListedForAws(m_listKeys.endpoints, fromUtf8(originOfUrl(request.url)));
     if (mayBeIntercepted(request))
         return fail(ErrorCode::InvalidInput,
                     userText("aws.ownConnection",
@@ -161,12 +161,13 @@ void AwsIdentity::finishSession(const QByteArray &key, const std::string &action
 
 std::shared_ptr<AwsIdentity> awsIdentityForDataSources(const Settings &settings)
 {
-    return std::make_shared<AwsIdentity>(settings, u"datasource_"_s);
+    return std::make_shared<AwsIdentity>(settings,
+                                         AwsIdentity::ListKeys{u"datasource_roles"_s, u"datasource_org_ids"_s, u"datasource_endpoints"_s});
 }
 
 std::shared_ptr<AwsIdentity> awsIdentityForReceivers(const Settings &settings)
 {
-    return std::make_shared<AwsIdentity>(settings, u"sns_"_s);
+    return std::make_shared<AwsIdentity>(settings, AwsIdentity::ListKeys{u"sns_roles"_s, u"sns_org_ids"_s, u"sns_endpoints"_s});
 }
 
 } // namespace mdash

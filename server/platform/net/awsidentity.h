@@ -17,8 +17,12 @@ class AwsIdentity
 public:
     using OnKeys = std::function<void(const Result<AwsCredentials> &)>;
 
-    /// @p prefix starts the names of the settings for that purpose.
-    AwsIdentity(const Settings &settings, QString prefix);
+    /// The keys in `[aws_identity]` that list what is allowed.
+    struct ListKeys
+    {
+        QString roles, orgIds, endpoints;
+    };
+    AwsIdentity(const Settings &settings, ListKeys keys);
 
     /// Calls @p done with the keys for @p request, at once or on the thread of @p egress, through which STS is asked.
     void findKeys(Egress &egress, const EgressRequest &request, const OnKeys &done);
@@ -37,7 +41,7 @@ private:
     void askSts(Egress &egress, const std::string &action, EgressRequest request, const OnKeys &done);
     void finishSession(const QByteArray &key, const std::string &action, const Result<EgressResponse> &response);
 
-    const QString m_prefix;
+    const ListKeys m_listKeys;
     const QStringList m_roles, m_orgIds, m_endpoints;
     const std::string m_stsEndpoint, m_stsRegion;
     const QMap<QString, QString> m_environment;
