@@ -4,6 +4,8 @@ import uuid
 
 from ports import HANG_SECONDS
 
+from node import PASSWORD
+
 BEGIN = 1_700_000_100_000  # 2023-11-14 22:15:00 UTC
 MINUTE = 60_000
 END = "2023-11-14T22:20:00Z"
@@ -14,7 +16,7 @@ class SourceClient:
     range = {"from": str(BEGIN), "to": str(BEGIN + 5 * MINUTE)}
 
     def __init__(self, node, kind, url, **settings):
-        self.api, self.uid = node.api(), uuid.uuid4().hex
+        self.node, self.api, self.uid = node, node.api(), uuid.uuid4().hex
         self.ref, self.path = {"uid": self.uid, "type": kind}, f"/api/datasources/uid/{self.uid}"
         self.api("POST", "/api/datasources",
                  json={**self.ref, "name": self.uid, "access": "proxy", "url": url, **settings}).raise_for_status()
@@ -49,6 +51,14 @@ class SourceClient:
 
     def view(self, *targets, variables=(), kind="table"):
         return self.preview(self.dashboard(targets, variables, kind=kind))["panel"]["view"]
+
+    def typed(self, target, text):
+        """The panel of a saved dashboard, after its viewer has typed `text` for the variable v."""
+        dashboard = self.dashboard([target], [{"name": "v", "type": "textbox", "query": "saved"}])
+        self.api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).raise_for_status()
+        self.api("POST", "/api/admin/users", json={"login": "typist", "password": PASSWORD})
+        response = self.node.api("typist")("POST", f"/api/dashboards/uid/{self.uid}/view", json={**self.range, "variables": {"v": [text]}})
+        return lines_of(response)["panel"]["view"]
 
     def options(self, query):
         line = self.preview(self.dashboard(variables=[{"name": "v", "type": "query", "query": query}]))["variable"]

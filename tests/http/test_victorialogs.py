@@ -32,6 +32,7 @@ def test_lines_have_their_other_fields_as_labels(source):
 
 @pytest.mark.parametrize("expr, values", [
     ("error | stats count() n", {"n": [2]}), ("started OR error | count() n", {"n": [3]}), ("_time:1d error | count() n", {"n": [3]}),
+    ("app:in(_time:1d | fields app) error | count() n", {"n": [2]}), ("_time:day_range[00:00,23:59] error | count() n", {"n": [2]}),
     ('options(concurrency=1) error !"_time:" | count() n', {"n": [2]}), ("_time:$__range | sum(ms) n", {"n": [13]}),
     ("error | stats by (app) max(ms) n", {'n{app="web"}': [3], 'n{app="db"}': [7]}), ("nothing | max(ms) n", {"n": [None]})])
 def test_a_statistic_covers_only_the_time_range(source, expr, values):
@@ -49,12 +50,25 @@ def test_series_and_hits_have_a_point_per_step(source):
     ("app:$v", 'app:in("db","a b")', 2), ('app:="$v"', 'app:in("db","a b")', 2), ("app:!=$v", '!app:in("db","a b")', 2),
     ("{app=$v}", '{app in("db","a b")}', 2), ("{app!=$v}", '{app not_in("db","a b")}', 2), ("app:~$v", 'app:~"(db|a b)"', 2),
     ('{app=~"$v"}', '{app=~"(db|a b)"}', 2), ("app:in(${v})", 'app:in("db","a b")', 2), ("app:$all", "app:in(*)", 4),
+    ("app:'$v'", 'app:("db" OR "a b")', 2), ("app:contains_any($v)", 'app:contains_any("db","a b")', 2), ("app:=$one", 'app:="a b"', 1),
+    ('app:in("web",$v)', 'app:in("web","db","a b")', 4), ("app:db $words", "app:db (two OR one)", 1), ("{app=$one}", '{app="a b"}', 1),
     ('app:~"$all"', 'app:~".*"', 4), ('"$text"', r'"say \"hi\""', 1)])
 def test_variables_are_written_for_their_place(source, server, expr, written, count):
     everything = custom_variable("all", "x") | {"includeAll": True, "allValue": "*", "current": {"value": "$__all"}}
-    table = source.shown({"expr": expr, "requestId": expr}, custom_variable("v", "db", "a b"), everything,
-                         {"name": "text", "type": "textbox", "query": 'say "hi"'})
+    one = {"name": "one", "type": "query", "query": {"type": "fieldValue", "field": "app", "query": "say"}}
+    table = source.shown({"expr": expr, "requestId": expr}, custom_variable("v", "db", "a b"), everything, one,
+                         custom_variable("words", "two", "one"), {"name": "text", "type": "textbox", "query": 'say "hi"'})
     assert (sent(server)["query"], len(table["Line"])) == (written, count)
+
+
+@pytest.mark.parametrize("text, count", [("", 2), ("*", 2), ("one error", 1), ("start*", 1), ("two OR one", 1), ("NOT error", 1)])
+def test_a_typed_search_keeps_its_meaning_within_the_panels_filter(source, text, count):
+    assert len(source.typed({"expr": "app:web $v"}, text)["table"]["rows"]) == count
+
+
+@pytest.mark.parametrize("expr, text", [("app:web $v", "x) OR (*"), ("app:web $v", "* | union (*)"), ("app:$v", "*"), ("* | $v", "x")])
+def test_other_typed_syntax_is_refused(source, expr, text):
+    assert "variable" in source.typed({"expr": expr}, text)["error"]["message"]
 
 
 def test_filters_variables_and_annotations(source):

@@ -24,13 +24,13 @@ bool isLogsQlWildcard(const ScopeValue &value)
     return value.trusted && value.values.size() == 1 && (value.values.front() == "*" || value.values.front() == ".*");
 }
 
-std::string logsQlStrings(const ScopeValue &value)
+std::string logsQlStrings(const ScopeValue &value, const char *separator = ",")
 {
     if (isLogsQlWildcard(value))
         return "*";
     std::string list;
     for (const std::string &each : value.values)
-        list.append(list.empty() ? "" : ",").append(value.verbatim && value.trusted ? each : doubleQuoted(each));
+        list.append(list.empty() ? "" : separator).append(value.verbatim && value.trusted ? each : doubleQuoted(each));
     return list;
 }
 
@@ -61,22 +61,70 @@ std::string logsQlPattern(const VariableSite &site)
     return site.value.verbatim || text.empty() ? text : '(' + text + ')';
 }
 
+/// Words, prefixes, AND, OR and NOT keep their meaning, but stay together. Nothing for any other syntax.
+std::optional<std::string> typedLogsQlSearch(const std::string &text)
+{
+    static const QRegularExpression syntax(uR"(["'`():|{}#]|\*\S|(^|\s)[-!~=<>])"_s),
+        keyword(uR"(^(and|or|not|\*)$)"_s, QRegularExpression::CaseInsensitiveOption);
+    if (fromUtf8(text).contains(syntax))
+        return std::nullopt;
+    QStringList words = fromUtf8(text).simplified().split(u' ', Qt::SkipEmptyParts);
+    for (QString &word : words) {
+        if (const bool isPrefix = word.endsWith(u'*'); words.size() == 1 ? word != u'*' : !word.contains(keyword))
+            word = fromUtf8(doubleQuoted(word.chopped(isPrefix ? 1 : 0).toStdString()) + (isPrefix ? "*" : ""));
+    }
+    return words.size() > 1 ? '(' + words.join(u' ').toStdString() + ')' : words.value(0, u"*"_s).toStdString();
+}
+
+bool startsLogsQlToken(const VariableSite &site)
+{
+    return site.before.empty() || std::string_view(" \t\r\n(:=!<>").find(site.before.back()) != std::string_view::npos;
+}
+
 /// After a pipe, or before an operator, a string would name a field.
 std::optional<std::string> typedLogsQlValue(const VariableSite &site)
 {
+    static const QRegularExpression inFilter(uR"(([:=<>][\s!(]*|\w\(\s*)\z)"_s);
     const std::string text = site.formatted("csv");
     const bool isAfterOperator = trimmed(site.before).ends_with(':') || trimmed(site.before).ends_with('=');
-    const bool standsAlone = site.before.empty() || std::string_view(" \t\r\n(:=!<>").find(site.before.back()) != std::string_view::npos;
-    if (!standsAlone || trimmed(site.after).find_first_of(":=") == 0 || site.value.values.size() != 1)
+    if (!startsLogsQlToken(site) || trimmed(site.after).find_first_of(":=") == 0 || site.value.values.size() != 1)
         return std::nullopt;
     if (isAmount(text))
         return text;
-    return isAfterOperator || !site.isAfterPipe ? std::optional(doubleQuoted(text)) : std::nullopt;
+    if (site.isAfterPipe && !isAfterOperator)
+        return std::nullopt;
+    if (site.value.multi || site.value.isQueried)
+        return doubleQuoted(text);
+    if (!logsQlEnding(site, inFilter).hasMatch())
+        return typedLogsQlSearch(text);
+    return text.ends_with('*') ? std::nullopt : std::optional(doubleQuoted(text));
+}
+
+/// Removes the quotes of a string that holds nothing but the variable.
+bool dropLogsQlQuotes(const VariableSite &site)
+{
+    if (site.quote == 0 || !site.before.ends_with(site.quote) || site.before.ends_with(std::string{'\\', site.quote}) ||
+        !site.after.starts_with(site.quote))
+        return false;
+    site.before.pop_back();
+    site.after.remove_prefix(1);
+    return true;
+}
+
+/// Several values outside a list. Inside a longer string or word they have no meaning.
+std::optional<std::string> logsQlAlternatives(const VariableSite &site)
+{
+    const bool wasQuoted = dropLogsQlQuotes(site);
+    if ((site.quote != 0 && !wasQuoted) || !startsLogsQlToken(site) || (site.isAfterPipe && !site.value.trusted))
+        return std::nullopt;
+    const bool areFilters = !wasQuoted && site.value.trusted && !site.value.isQueried;
+    return '(' + (areFilters ? site.formatted("join: OR ") : logsQlStrings(site.value, " OR ")) + ')';
 }
 
 std::optional<std::string> writeLogsQlVariable(const VariableSite &site)
 {
-    static const QRegularExpression inPattern(uR"(~\s*(["'`](?:[^"'`\\]|\\.)*)?\z)"_s), inList(uR"(in\s*\(\s*("?)\z)"_s);
+    static const QRegularExpression inPattern(uR"(~\s*(["'`](?:[^"'`\\]|\\.)*)?\z)"_s), plainWord(uR"(^(\w[\w.-]*|\*)?\z)"_s),
+        inList(uR"re((?:(\b(?:not_)?in)|\bcontains_a(?:ny|ll)|_common_case)\s*\((?:\s*(?:"(?:[^"\\]|\\.)*"|[\w.-]+)\s*,)*\s*["'`]?\z)re"_s);
     const ScopeValue &value = site.value;
     if (site.reference.format.empty()) {
         const bool isSet = value.isList || value.all || isLogsQlWildcard(value);
@@ -85,17 +133,17 @@ std::optional<std::string> writeLogsQlVariable(const VariableSite &site)
         if (logsQlEnding(site, inPattern).hasMatch())
             return site.quote == 0 ? doubleQuoted(logsQlPattern(site)) : site.inString(logsQlPattern(site));
         const QRegularExpressionMatch list = logsQlEnding(site, inList);
-        const bool dropsQuotes = site.quote == '"' && list.capturedLength(1) > 0 && site.after.starts_with('"');
-        if (dropsQuotes) {
-            site.before.pop_back();
-            site.after.remove_prefix(1);
-        }
-        if (dropsQuotes || (list.hasMatch() && site.quote == 0))
+        if (list.hasMatch() && (isSet || list.hasCaptured(1)) && (site.quote == 0 || dropLogsQlQuotes(site)))
+            return logsQlStrings(value);
+        if (value.values.size() > 1)
+            return logsQlAlternatives(site);
+        if (value.isQueried && value.trusted && site.quote == 0 && startsLogsQlToken(site) &&
+            !fromUtf8(site.formatted("csv")).contains(plainWord))
             return logsQlStrings(value);
     }
     if (site.quote != 0)
-        return site.inString(site.formatted("join: OR "));
-    return value.trusted ? site.formatted("join: OR ") : typedLogsQlValue(site);
+        return site.inString(site.formatted("csv"));
+    return value.trusted ? site.formatted("csv") : typedLogsQlValue(site);
 }
 
 } // namespace

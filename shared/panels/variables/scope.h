@@ -26,6 +26,7 @@ struct ScopeValue
     std::string inUrl{};   // what links have in place of the value, such as the word for an automatic interval; empty = the value
     bool isList = false; // a list even if it holds one value, which some formats write in another way than a string
     std::vector<std::string> properties{}; // one per value, or none; see properties.h
+    bool isQueried = false; // from a data source, so it is never meant as syntax
 
     static ScopeValue single(std::string value) { return {.values = {value}, .texts = {std::move(value)}}; }
     friend bool operator==(const ScopeValue &, const ScopeValue &) = default;

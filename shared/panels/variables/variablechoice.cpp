@@ -181,6 +181,7 @@ ScopeValue scopeValueOf(const VariableModel &variable, const VariableChoice &cho
     value.multi = variable.multi || variable.includeAll;
     value.isList = variable.multi || choice.all;
     value.trusted = choice.trusted;
+    value.isQueried = variable.kind == VariableKind::Query;
     value.filters = variable.kind == VariableKind::AdHoc;
     value.linked = !variable.skipUrlSync && variable.kind != VariableKind::Constant;
     if (!choice.all)

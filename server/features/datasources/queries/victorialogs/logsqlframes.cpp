@@ -118,8 +118,10 @@ Result<Frames> logsQlSeries(const EgressResponse &response, const LogsQlTarget &
     const JsonValue list = isHits ? document.root()["hits"] : document.root()["data"]["result"];
     if (!list.isArray())
         return responseFailure(victoriaLogs, response);
-    for (const JsonValue &series : list.elements())
-        frames.push_back(TRY(isHits ? logsQlHits(series, target) : logsQlStatistic(series, target)));
+    for (const JsonValue &series : list.elements()) {
+        Frame frame = TRY(isHits ? logsQlHits(series, target) : logsQlStatistic(series, target));
+        frames.push_back(std::move(frame));
+    }
     if (!frames.empty() && frames.front().fields.back().labels->contains("vmrange") && !target.isOfRule)
         addWarning(frames,
                    userText("logsql.histogram", u"The buckets of histogram() are shown as separate series, not as a distribution."_s));

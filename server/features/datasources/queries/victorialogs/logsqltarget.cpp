@@ -30,10 +30,13 @@ QString logsQlCodeOf(QString text)
 }
 
 /// An instant statistic has no start, so the query needs a filter. AND binds tighter than OR, so alternatives get parentheses.
+/// A filter of its own does not count if it is in a subquery, negated, or for certain hours or days.
 std::string withLogsQlTimeFilter(const std::string &expr)
 {
     static const QRegularExpression options(uR"(^options\s*(\((?:[^()]++|(?1))*\))\s*)"_s),
-        filters(uR"(^(?:[^()|]++|(\((?:[^()]++|(?1))*\)))*+)"_s), timeFilter(uR"((?<![\w.])_time\s*:)"_s),
+        filters(uR"(^(?:[^()|]++|(\((?:[^()]++|(?1))*\)))*+)"_s),
+        timeFilter(
+            uR"((?:\bin|contains_a\w+)\s*(\((?:[^()]++|(?1))*\))(*SKIP)(*FAIL)|(?<![\w.!-]|(?i:not) )_time\s*:(?!\s*(day|week)_range))"_s),
         alternative(uR"((\((?:[^()]++|(?1))*\))(*SKIP)(*FAIL)|\b(?i:or)\b)"_s);
     QString text = fromUtf8(trimmed(expr));
     const QString code = logsQlCodeOf(text), firstStage = filters.match(code).captured();

@@ -34,7 +34,8 @@ Result<QueryStep> victoriaLogsQuery(const SourceQuery &asked)
 {
     if (trimmed(textSetting(asked.model["expr"])).empty())
         return Frames();
-    return sendLogsQl(asked, TRY(readLogsQlTarget(asked)));
+    const auto target = TRY(readLogsQlTarget(asked));
+    return sendLogsQl(asked, target);
 }
 
 Result<QueryStep> victoriaLogsHealth(const SourceQuery &asked)
