@@ -88,6 +88,18 @@ def test_jaegers_dependencies_are_a_graph(sources):
     assert ("shop", "pay/bank", 1) in zip(edges["source"], edges["target"], edges["mainstat"])
 
 
+def test_a_span_that_follows_from_another_is_its_child(node, scripted):
+    first = {"traceID": "ab", "spanID": "01", "startTime": 1, "duration": 1, "tags": []}
+    second = first | {"spanID": "02", "references": [{"refType": "FOLLOWS_FROM", "traceID": "ab", "spanID": "01"}]}
+    scripted.body = {"data": [{"traceID": "ab", "spans": [first, second]}]}
+    assert SourceClient(node, "jaeger", scripted.url).columns(query="ab")["parentSpanID"] == [None, "01"]
+
+
+def test_a_gateways_error_is_no_result(scripted):
+    scripted.body = {"error": "login needed"}
+    assert "error" in scripted.source.query(query="{} | rate()") and "success" not in scripted.source.health()
+
+
 def test_a_broken_trace_says_what_is_wrong(scripted):
     spans = [span(1, 0, 5, 9), span(2, 1, 0, 1), span(2, 1, 6, 7), span(3, 99, 7, 8), span(4, 5, 8, 9), span(5, 4, 9, 9)]
     scripted.body = {"trace": {"resourceSpans": spans}, "status": "PARTIAL", "message": "too large"}
@@ -109,13 +121,18 @@ def test_every_span_appears_once_and_the_critical_path_has_the_length_of_its_roo
 
 @pytest.mark.parametrize("model, text", [
     ({"query": '{name=~"$v"}'}, r'{name=~"a|b\""}'),
+    ({"queryType": "traceqlSearch", "filters": [{"tag": "a", "operator": "=", "value": ["$v"]}]}, r'{(.a="a" || .a="b\"")}'),
+    ({"queryType": "traceqlSearch", "filters": [{"tag": "a", "operator": "=~", "value": ["$v", "c"]}]}, r'{.a=~"a|b\"|c"}'),
+    ({"queryType": "traceqlSearch", "filters": [{"tag": tag, "operator": "=", "value": value, "valueType": kind} for tag, value, kind in [
+        ("a", "1.2.3", ""), ("b", "server", ""), ("c", "2", "int"), ("status", "error", "string")]]},
+     '{.a="1.2.3" && .b="server" && .c=2 && status=error}'),
     ({"queryType": "nativeSearch", "serviceName": "a", "minDuration": "1s", "search": "code=500"},
      '{resource.service.name="a" && traceDuration>1s && .code=500}'),
     ({"queryType": "traceqlSearch", "filters": [
         {"tag": "status", "scope": "span", "operator": "=", "value": "error"}, {"id": "duration-type", "value": "trace"}, {"operator": "="},
         {"tag": "duration", "operator": ">", "value": "1s"}, {"tag": "a", "scope": "span", "operator": "!=", "value": ["1", "x}"]},
         {"tag": "b", "operator": "=~", "value": ["x.y", "z"], "valueType": "string"}]},
-     r'{status=error && traceDuration>1s && (span.a!=1 && span.a!="x}") && .b=~"x\\.y|z"}')])
+     r'{status=error && traceDuration>1s && ((span.a!=1 || span.a!="1") && span.a!="x}") && .b=~"x\\.y|z"}')])
 def test_each_kind_of_search_becomes_traceql(scripted, model, text):
     scripted.source.shown(model, custom_variable("v", "a", 'b"'))
     assert sent(scripted) == {"q": text, "start": "1700000100", "end": "1700000400", "limit": "20", "spss": "3"}

@@ -69,8 +69,23 @@ Result<std::string> inHttpRequest(std::string_view text, std::string_view key, c
         return interpolateRequestUrl(trimmed(text), scope);
     if (isAnyOfKeys(key, {"value", "params", "headers", "text", "name"}))
         return interpolate(text, scope);
+    if (key == "pagination_param_list_value")
+        return interpolate(text, scope, "csv");
     const bool isJsonBody = (key == "data" || key == "body") && trimmed(text).find_first_of("{[") == 0;
     return writeVariables(text, scope, isJsonBody ? "\"" : "", writePlainVariable);
+}
+
+/// The older form of a variable's query may end with filters in JSON, whose values can be lists.
+Result<std::string> inDimensionValuesCall(std::string_view text, const Scope &scope)
+{
+    std::size_t begin = text.find('{');
+    while (begin != std::string_view::npos && text[begin - 1] == '$')
+        begin = text.find('{', begin + 1);
+    const auto filters = JsonDocument::parse(begin == std::string_view::npos ? "" : trimmed(text.substr(begin), ") \r\n"));
+    if (!filters)
+        return writeVariables(text, scope, "", writePlainVariable);
+    const std::string start = TRY(writeVariables(text.substr(0, begin), scope, "", writePlainVariable));
+    return interpolateDimensions(filters->root(), scope).map([&start](const std::string &json) { return start + json + ')'; });
 }
 
 } // namespace
@@ -92,11 +107,13 @@ Result<std::string> interpolateFormMember(std::string_view text, std::string_vie
         return interpolateQuery(text, scope, PromQl);
     if ((language == TraceQl || language == SpanSearch) && isAnyOfKeys(key, {"query", "tags", "search"}))
         return writeVariables(text, scope, language == TraceQl ? "\"`" : "\"", writeTraceVariable);
+    if (language == AwsMetrics && trimmed(text).starts_with("dimension_values"))
+        return inDimensionValuesCall(text, scope);
     // The backends quote these, or only show them.
-    if (isAnyOfKeys(key, {"value", "service", "operation", "serviceName", "spanName"}))
+    if (isAnyOfKeys(key, {"service", "operation", "serviceName", "spanName"}))
         return interpolate(text, scope, "pipe");
-    if (key == "values")
-        return interpolate(text, scope, "join:\n");
+    if (key == "values" || key == "value")
+        return interpolate(text, scope, key == "values" || language == TraceQl ? "join:\n" : "pipe");
     if (isAnyOfKeys(key, {"legendFormat", "alias"}) || (language == AwsMetrics && key == "label"))
         return interpolate(text, scope);
     return writeVariables(text, scope, "", writePlainVariable);

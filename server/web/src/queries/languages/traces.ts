@@ -8,6 +8,10 @@ import type { QueryLanguage } from './language'
 const SEARCH = msg('query.search')
 const GRAPH = msg('query.serviceGraph')
 const TRACE_ID = msg('query.traceId')
+const DURATIONS = [
+  text('minDuration', msg('query.minDuration'), { example: '100ms' }),
+  text('maxDuration', msg('query.maxDuration'), { example: '2s' }),
+]
 
 export const SPAN_SEARCH: QueryLanguage = {
   initial: () => ({ queryType: 'search', limit: 20 }),
@@ -24,8 +28,7 @@ export const SPAN_SEARCH: QueryLanguage = {
         text('service', msg('query.service'), { topic: 'values' }),
         text('operation', msg('query.operation'), { topic: 'operations' }),
         text('tags', msg('edit.tags'), { example: 'error=true' }),
-        text('minDuration', msg('query.minDuration'), { example: '100ms' }),
-        text('maxDuration', msg('query.maxDuration'), { example: '2s' }),
+        ...DURATIONS,
         numeric('limit', msg('query.limit'), { defaultValue: 100, bounds: [1, 10_000] }),
       ],
     ),
@@ -73,8 +76,13 @@ export const TRACEQL: QueryLanguage = {
         text('tag', msg('query.tag'), { topic: 'tags' }),
         choice('operator', msg('query.operator'), verbatim('= != > >= < <= =~ !~')),
         multiSelect('value', msg('query.values'), { topic: 'values', shape: AS_LIST }),
+        text('valueType', msg('query.type'), { example: 'string' }),
       ],
       { when: ['queryType', 'traceqlSearch'], add: [msg('query.addFilter'), (filters) => ({ id: String(filters.length), operator: '=' })] },
+    ),
+    ...onlyWhen(
+      ['queryType', 'nativeSearch'],
+      [text('serviceName', msg('query.service')), text('spanName', msg('query.operation')), text('search', msg('edit.tags')), ...DURATIONS],
     ),
     ...onlyWhen(
       ['queryType', 'traceql', 'traceqlSearch', 'nativeSearch'],

@@ -35,6 +35,10 @@ void readJaegerSpan(SpanRecord &record, const JsonValue &span)
             references.raw(reference.json());
     }
     references.endArray();
+    for (const JsonValue &reference : span["references"].elements()) { // as in Jaeger's UI, FOLLOWS_FROM stands in for a parent
+        if (record.parentId.empty() && reference["traceID"].string() == span["traceID"].string())
+            record.parentId = reference["spanID"].string();
+    }
 }
 
 bool spanHasTags(const SpanRecord &span, const Labels &wanted)

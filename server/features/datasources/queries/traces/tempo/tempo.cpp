@@ -45,6 +45,8 @@ Result<QueryStep> askTempo(const DataSourceSettings &source, const std::string &
     request.headers.emplace_back("Accept", "application/json");
     return QueryStep(std::move(request), [read = std::move(read)](const EgressResponse &response) -> Result<Frames> {
         const JsonDocument body = TRY(jsonOfResponse(tempoName, response));
+        if (!body.root().isObject() || body.root()["error"].exists()) // from a gateway
+            return responseFailure(tempoName, response);
         Frames frames = read(body.root());
         notePartialTempoResult(frames, body.root());
         return frames;
@@ -157,7 +159,8 @@ Result<QueryStep> tempoHealth(const SourceQuery &asked)
 {
     EgressRequest request = TRY(requestTo(asked.source, "api/echo"));
     return QueryStep(std::move(request), [](const EgressResponse &response) {
-        return response.status == 200 && !trimmed(response.body).starts_with('<') ? Result<Frames>() : responseFailure(tempoName, response);
+        return response.status == 200 && trimmed(response.body).find_first_of("<{") != 0 ? Result<Frames>()
+                                                                                         : responseFailure(tempoName, response);
     });
 }
 

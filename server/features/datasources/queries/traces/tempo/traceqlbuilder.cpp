@@ -13,13 +13,19 @@ namespace mdash {
 
 namespace {
 
-/// A value that is not declared as a string stays as it is, so it must be one token.
-std::string traceQlValue(const JsonValue &value, bool isString, ModelReader &reader)
+/// Tempo matches only values of the same type. If @p type does not say which an attribute has, both are asked for.
+std::string traceQlComparison(const std::string &tag, const std::string &operation, const std::string &value, std::string_view type)
 {
-    static const QRegularExpression token(
-        uR"(^(-?\d[\w.µ]*|true|false|nil|ok|error|unset|unspecified|internal|server|client|producer|consumer|"([^"\\]|\\.)*+")\z)"_s);
-    const std::string text = reader.text("filters.value", value);
-    return !isString && fromUtf8(text).contains(token) ? text : doubleQuoted(text);
+    static const QRegularExpression typedTag(uR"(^(\w+:)?(status|kind|duration|traceDuration|timeSinceStart|childCount)$)"_s),
+        textTag(uR"(^[^.]*$|\.service\.name$)"_s), word(uR"(^[\w.µ]+\z)"_s), written(uR"(^(nil|"([^"\\]|\\.)*+")\z)"_s),
+        literal(uR"(^(-?\d+(\.\d+)?([nuµm]?s|m|h)?|true|false)\z)"_s);
+    const QString name = fromUtf8(tag), text = fromUtf8(value);
+    const std::string asWritten = tag + operation + value, asString = tag + operation + doubleQuoted(value);
+    if (name.contains(typedTag) ? text.contains(word) : type != "string" && text.contains(written))
+        return asWritten;
+    if (type == "string" || operation.ends_with('~') || name.contains(textTag) || !text.contains(literal))
+        return asString;
+    return type.empty() && (operation == "=" || operation == "!=") ? '(' + asWritten + " || " + asString + ')' : asWritten;
 }
 
 std::string traceQlCondition(const JsonValue &filter, bool isOfTraceDuration, ModelReader &reader)
@@ -29,16 +35,19 @@ std::string traceQlCondition(const JsonValue &filter, bool isOfTraceDuration, Mo
     const std::string operation(reader.choice("filters.operator", filter["operator"], {"=", "!=", ">", ">=", "<", "<=", "=~", "!~"}));
     if (tag.empty() || operation.empty() || values.empty() || textSetting(filter["value"]).empty())
         return {}; // as the editor leaves an unused one
-    const std::string start =
-        scopedTraceQlTag(filter["scope"].string(), tag == "duration" && isOfTraceDuration ? "traceDuration" : tag) + operation;
-    const bool isPattern = operation.ends_with('~') && values.size() > 1;
+    const std::string scoped = scopedTraceQlTag(filter["scope"].string(), tag == "duration" && isOfTraceDuration ? "traceDuration" : tag);
+    QStringList texts; // a variable with several values leaves one per line
+    for (const JsonValue &value : values)
+        texts += fromUtf8(reader.text("filters.value", value)).split(u'\n');
+    const bool isPattern = operation.ends_with('~') && texts.size() > 1;
+    const bool areLiterals = values.size() > 1 && !filter["isCustomValue"].boolean();
     std::string text;
-    for (const JsonValue &value : values) {
+    for (const QString &value : texts) {
         text += text.empty() ? "" : isPattern ? "|" : operation == "!=" ? " && " : " || ";
-        text += isPattern ? escaped(textSetting(value), filter["isCustomValue"].boolean() ? "" : "\\^$*+?.()|[]{}", "\\")
-                          : start + traceQlValue(value, filter["valueType"].string() == "string", reader);
+        text += isPattern ? escaped(value.toStdString(), areLiterals ? "\\^$*+?.()|[]{}" : "", "\\")
+                          : traceQlComparison(scoped, operation, value.toStdString(), filter["valueType"].string());
     }
-    return isPattern ? start + doubleQuoted(text) : values.size() > 1 ? '(' + text + ')' : text;
+    return isPattern ? scoped + operation + doubleQuoted(text) : texts.size() > 1 ? '(' + text + ')' : text;
 }
 
 std::string traceQlSelector(QStringList conditions)
@@ -73,14 +82,14 @@ std::string traceQlOfFilters(const JsonValue &filters, ModelReader &reader)
 std::string traceQlOfNativeSearch(const JsonValue &model, ModelReader &reader)
 {
     static const QRegularExpression pair(uR"((?:"(?:[^"\\]|\\.)*+"|\S)++)"_s);
-    constexpr std::pair<std::string_view, const char *> members[] = {{"spanName", "name="},
-                                                                     {"serviceName", "resource.service.name="},
-                                                                     {"minDuration", "traceDuration>"},
-                                                                     {"maxDuration", "traceDuration<"}};
+    constexpr const char *members[][3] = {{"spanName", "name", "="},
+                                          {"serviceName", "resource.service.name", "="},
+                                          {"minDuration", "traceDuration", ">"},
+                                          {"maxDuration", "traceDuration", "<"}};
     QStringList conditions;
-    for (const auto &[name, start] : members) {
+    for (const auto &[name, tag, operation] : members) {
         if (!textSetting(model[name]).empty())
-            conditions.append(fromUtf8(start + traceQlValue(model[name], name.ends_with("Name"), reader)));
+            conditions.append(fromUtf8(traceQlComparison(tag, operation, reader.text(name, model[name]), "string")));
     }
     const QString search = fromUtf8(reader.text("search", model["search"]));
     for (const QRegularExpressionMatch &match : pair.globalMatch(search))
