@@ -46,7 +46,7 @@ def source(node, server):
     ({"data": '{"n": [1, 2]}', "parser": "simple", "json_options": {"columnar": True}}, {"n": [1, 2]}),
     ({"type": "csv", "data": 'a.b,c\r\n"1,200",1700000100\r\n', "columns": columns("a.b:number", "c:timestamp_epoch_s")},
      {"a.b": [1200], "c": [BEGIN]}),
-    ({"type": "tsv", "data": "b\ta\n1\t2"}, {"a": ["2"], "b": ["1"]}),
+    ({"type": "tsv", "data": "\ufeffb\ta\n1\t2"}, {"a": ["2"], "b": ["1"]}),
     ({"type": "csv", "data": "#\n14/11/23 22:15|x", "csv_options": {"delimiter": "|", "columns": "-", "comment": "#"}, "parser": "backend",
       "columns": [{"selector": "1", "type": "timestamp", "timestampFormat": "02/01/06 15:04"}]}, {"1": [BEGIN]})])
 def test_each_parser_makes_its_table(source, model, table):
@@ -63,7 +63,7 @@ def test_series_rules_variables_and_annotations(source, server):
 
 
 @pytest.mark.parametrize("model", [
-    {"type": "xml"}, {"parser": "uql"}, {"source": "reference"}, {"filterExpression": "n > 3"}, {"pagination_mode": "page"},
+    {"type": "xml"}, {"parser": "uql"}, {"source": "reference"}, {"filterExpression": "n > 3"}, {"pagination_mode": "link"},
     {"computed_columns": [{}]}, {"root_selector": "items[n>3]"}, {"root_selector": "$count(items)"}, {"root_selector": "$..n"},
     {"method": "DELETE"}, {"columns": columns("items.#:number")}])
 def test_what_is_not_implemented_is_refused_by_name(source, server, model):
@@ -74,6 +74,57 @@ def test_what_is_not_implemented_is_refused_by_name(source, server, model):
 def test_a_column_without_values_warns_in_panels_and_fails_rules(source, column, words):
     assert words in source.view({"columns": columns(column)})["notices"][0]["text"]
     assert words in str(source.alerts(columns=columns(column)))
+
+
+def test_a_wrong_path_is_an_error_but_an_empty_list_is_not(source):
+    for path in "$.itemz[*]", "$.items[*].typo":
+        assert "matches nothing" in source.query(root_selector=path)["error"]
+    assert source.columns(source="inline", data='{"items": []}', root_selector="$.items[*].n") == {}
+
+
+@pytest.mark.parametrize("mode, requests", [
+    ("offset", ["limit=2&offset=0", "limit=2&offset=2", "limit=2&offset=4"]), ("cursor", ["", "cursor=x", "cursor=y"]),
+    ("page", ["limit=2&page=1", "limit=2&page=2", "limit=2&page=3"]), ("list", ["id=a", "id=b", "id=c"])])
+def test_pages_are_followed_and_a_rule_needs_all_of_them(source, server, mode, requests):
+    pages = dict(zip(requests, [{"n": [1, 2], "next": "x"}, {"n": [3, 4], "next": "y"}, {"n": [], "next": None}], strict=True))
+    server.respond = lambda request: (200, pages[request.target.partition("?")[2]])
+    model = {"parser": "backend", "root_selector": "n", "pagination_mode": mode, "pagination_param_size_value": 2,
+             "pagination_param_cursor_extraction_path": "next", "pagination_param_list_field_name": "id",
+             "pagination_param_list_value": "a, b,c"}
+    [frame] = source.query(**model, pagination_max_pages=5)["frames"]
+    assert (frame["data"]["values"], len(server.requests)) == ([[1, 2, 3, 4]], 3) and "notices" not in frame["schema"]["meta"]
+    assert "Partial response: there may be more pages" in str(source.alerts(**model, pagination_max_pages=1))
+
+
+@pytest.mark.parametrize("mode, pages, rows, words", [("offset", 5, [0, 1, 5], "rows were skipped"), ("page", 1, [0, 1], "more pages"),
+                                                      ("page", 3, [0, 1, 2, 3, 4, 5], None)])
+def test_a_server_with_smaller_pages_loses_no_rows_silently(source, server, mode, pages, rows, words):
+    def two_rows(request):
+        position = int(request.target.rpartition("=")[2])
+        found = list(range(6))[position if mode == "offset" else 2 * position - 2:][:2]
+        return 200 if found else 404, {"n": found}
+
+    server.respond = two_rows
+    [frame] = source.query(parser="backend", root_selector="n", pagination_mode=mode, pagination_param_size_value=5,
+                           pagination_max_pages=pages)["frames"]
+    assert frame["data"]["values"] == [rows]
+    assert [words in each["text"] for each in frame["schema"]["meta"].get("notices", [])] == ([True] if words else [])
+
+
+@pytest.mark.parametrize("text, kind", [("03/04/2023 10:00", "timestamp"), ("0,125", "number"), ("1 200", "number")])
+def test_a_value_is_not_guessed(source, text, kind):
+    column = {"selector": "a", "type": kind, "timestampFormat": "02/01/2006"}
+    assert "not of type" in str(source.query(source="inline", type="tsv", data="a\n" + text, columns=[column]))
+
+
+def test_the_proxy_has_the_same_limits(source, server):
+    statuses = [source.api("GET", f"/api/datasources/proxy/uid/{source.uid}/{path}").status_code for path in ("..;/x", "x?_method=DELETE")]
+    assert statuses == [400, 403] and not server.requests
+
+
+def test_a_typed_value_stays_in_its_place(source, server):
+    source.typed(POST | {"url": "/orders/$v"}, 'a/"?')
+    assert [(each.target, each.body) for each in server.requests] == [("/api/orders/a%2F%22%3F", r'{"name": "a/\"?"}')]
 
 
 def test_requests_and_redirects_stay_within_the_allowed_urls(node, source, server):

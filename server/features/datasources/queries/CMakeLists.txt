@@ -31,5 +31,5 @@ mdash_add_feature(
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp
-        victorialogs/victorialogs.cpp
+        victorialogs/victorialogs.cpp infinity/pagination.cpp
     ROUTES postingqueries.cpp datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/datasourceproxyroutes.h"
 
+#include "base/utf8.h"
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/elastic/elasticoptions.h"
@@ -10,9 +11,11 @@
 #include "panels/queries/datasourcelist.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/http/httpmetrics.h"
+#include "platform/net/awssignature.h"
 #include "platform/work/bodystream.h"
 #include "platform/work/continuation.h"
 
+#include <QUrlQuery>
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -134,9 +137,16 @@ QFuture<Result<Response>> sendProxied(Egress &egress, const Executor &executor, 
     stream->onDrained([&egress] { egress.resume(); });
     outgoing->sink = std::make_shared<ClientSink>(stream);
     outgoing->isUnwanted = request.isUnwanted;
-    return thenOn(
-        executor, egress.send(std::move(*outgoing)),
-        [stream, isPrivate = source.forwardsOAuth](const Result<EgressResponse> &answer) { return toAnswer(answer, stream, isPrivate); });
+    const bool hasNodeToken = outgoing->aws && outgoing->aws->needsIdentity();
+    return thenOn(executor, egress.send(std::move(*outgoing)),
+                  [stream, hasNodeToken, isPrivate = source.forwardsOAuth](const Result<EgressResponse> &answer) -> Result<Response> {
+                      if (hasNodeToken && answer && answer->status == 403) { // AWS quotes the signed headers, with the session token
+                          stream->cancel();
+                          return fail(ErrorCode::Forbidden,
+                                      userText("infinity.status", u"The server returned HTTP status %1"_s, answer->status));
+                      }
+                      return toAnswer(answer, stream, isPrivate);
+                  });
 }
 
 } // namespace
@@ -256,6 +266,10 @@ Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &ca
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)
         return Result<Response>(tl::unexpected(allowed.error()));
+    if (queryLanguageOf(source.type) == QueryLanguage::HttpRequest && QUrlQuery(fromUtf8(request.rawQuery)).hasQueryItem(u"_method"_s))
+        return Result<Response>(
+            fail(ErrorCode::Forbidden,
+                 userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, u"_method"_s)));
     if (!source.session.isSet()) // saves the copy of the request
         return sendProxied(m_egress, m_executor, request, source, path);
     return m_forwarding.run(source, [&egress = m_egress, executor = m_executor, request, rest = std::string(path)](

@@ -1,7 +1,5 @@
 #include "features/datasources/queries/postingqueries.h"
 
-#include "base/asciitext.h"
-#include "base/utf8.h"
 #include "features/datasources/queries/infinity/chosenrequest.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,21 +18,6 @@ bool onlyHasReadingQueries(const Request &request, const Principal &)
 }
 
 } // namespace
-
-bool hasPostingQuery(const JsonValue &json)
-{
-    return lowered(trimmed(httpMethodOf(json).string())) == "post" || std::ranges::any_of(json.elements(), hasPostingQuery) ||
-           std::ranges::any_of(json.members(), hasPostingQuery, &JsonMember::value);
-}
-
-tl::unexpected<Error> refusePostingQuery()
-{
-    return fail(
-        ErrorCode::Forbidden,
-        userText(
-            "queries.postNeedsEditor",
-            u"A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query"_s));
-}
 
 Route routeForQueries(std::string path, Access access, std::size_t maxBody, Handler serve)
 {

@@ -42,7 +42,7 @@ bool leavesBase(std::string_view path)
             part += path[i];
             continue;
         }
-        if (part == ".." || part == ".")
+        if (part == ".." || part == "." || part.starts_with("..;")) // Java servers drop what follows a semicolon
             return true;
         part.clear();
     }

@@ -5,6 +5,7 @@
 #include "base/usertextjson.h"
 #include "base/utf8.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
 #include "model/failurereason.h"

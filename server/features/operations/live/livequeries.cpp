@@ -1,6 +1,6 @@
 #include "features/operations/live/livequeries.h"
 
-#include "features/datasources/queries/postingqueries.h"
+#include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/queryjson.h"
 #include "model/accessdenied.h"
 

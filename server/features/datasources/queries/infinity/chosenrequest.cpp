@@ -23,8 +23,6 @@ namespace mdash {
 
 namespace {
 
-using RequestPairs = std::vector<std::pair<std::string, std::string>>;
-
 /// The plugin stores a placeholder for no URL.
 std::string baseUrlOf(const DataSourceSettings &source)
 {
@@ -32,13 +30,15 @@ std::string baseUrlOf(const DataSourceSettings &source)
     return url.empty() || isAbsoluteUrl(url) ? url : "https://" + url;
 }
 
-RequestPairs requestPairsIn(const JsonValue &list)
+RequestPairs requestPairsIn(const JsonValue &list, RequestPairs pairs)
 {
-    RequestPairs pairs;
+    const auto isOfPage = [ofPage = pairs](std::string_view name) {
+        return std::ranges::count(ofPage, name, &RequestPairs::value_type::first) > 0;
+    };
     for (const JsonValue &entry : list.elements()) {
         std::vector<JsonValue> pair = entry.isArray() ? entry.elements() : std::vector{entry["key"], entry["value"]};
         pair.resize(2);
-        if (!pair[0].string().empty())
+        if (!pair[0].string().empty() && !isOfPage(pair[0].string()))
             pairs.emplace_back(pair[0].string(), textSetting(pair[1]));
     }
     return pairs;
@@ -104,7 +104,7 @@ Result<void> addChosenHeaders(EgressRequest &request, const ChosenRequest &chose
     static const QRegularExpression reserved(
         uR"([^\w.-]|^(host|connection|upgrade|expect|content-length|transfer-encoding|forwarded|proxy-.*|x-forwarded-.*|x-(original|rewrite)-ur[il]|x-(http-)?method(-override)?)$)"_s,
         QRegularExpression::CaseInsensitiveOption);
-    RequestPairs headers = requestPairsIn(chosen.headers);
+    RequestPairs headers = requestPairsIn(chosen.headers, chosen.pageHeaders);
     headers.insert(headers.end(), {{"Accept", chosen.accept}, {"Content-Type", chosen.isPost ? chosen.contentType : ""}});
     for (const auto &[name, value] : headers) {
         if (fromUtf8(name).replace(u'_', u'-').contains(reserved))
@@ -123,7 +123,7 @@ Result<std::string> withChosenParameters(const std::string &url, const ChosenReq
     const std::size_t query = std::min(url.find('?'), url.size());
     FormText form;
     form.addEncoded(url.substr(query));
-    for (const auto &[name, value] : requestPairsIn(chosen.parameters))
+    for (const auto &[name, value] : requestPairsIn(chosen.parameters, chosen.pageParameters))
         form.add(name, value);
     const QUrlQuery own(fromUtf8(form.text()));
     FormText added;
@@ -194,7 +194,7 @@ Result<std::string> textOfResponse(const EgressResponse &response)
         return fail(
             ErrorCode::Forbidden,
             userText("infinity.redirect", u"The server redirects too often, or outside the data source's URL and jsonData.allowedHosts"_s));
-    if (response.status / 100 != 2)
+    if (response.status / 100 != 2 || response.status == 206) // only a part
         return fail(response.status >= 500 ? ErrorCode::BadGateway : ErrorCode::InvalidInput,
                     userText("infinity.status", u"The server returned HTTP status %1"_s, response.status));
     const bool isLatin1 = std::ranges::any_of(response.headers, [](const auto &header) {
@@ -241,7 +241,23 @@ Result<JsonDocument> withTimeMacros(const JsonValue &model, const DataQuery &que
     }
     scope.set("__interval", ScopeValue::single(formatInterval(query.interval)));
     scope.set("__interval_ms", ScopeValue::single(std::to_string(query.interval.count())));
-    return JsonDocument::parse(TRY(interpolateJson(text.toStdString(), scope, QueryLanguage::HttpRequest)));
+    const std::string replaced = TRY(interpolateJson(text.toStdString(), scope, QueryLanguage::HttpRequest));
+    return JsonDocument::parse(replaced);
+}
+
+bool hasPostingQuery(const JsonValue &json)
+{
+    return lowered(trimmed(httpMethodOf(json).string())) == "post" || std::ranges::any_of(json.elements(), hasPostingQuery) ||
+           std::ranges::any_of(json.members(), hasPostingQuery, &JsonMember::value);
+}
+
+tl::unexpected<Error> refusePostingQuery()
+{
+    return fail(
+        ErrorCode::Forbidden,
+        userText(
+            "queries.postNeedsEditor",
+            u"A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query"_s));
 }
 
 } // namespace mdash

@@ -5,6 +5,8 @@
 
 namespace mdash {
 
+using RequestPairs = std::vector<std::pair<std::string, std::string>>;
+
 /// An HTTP request as a query describes it.
 struct ChosenRequest
 {
@@ -12,11 +14,18 @@ struct ChosenRequest
     JsonValue parameters{}, headers{}; // lists of pairs, or of objects with `key` and `value`
     bool isPost = false;
     std::string body{}, contentType{}, accept{};
+    RequestPairs pageParameters{}, pageHeaders{};
 };
 
 /// The member of a query's @p model that has its HTTP method. It does not exist in other objects.
 [[nodiscard]] JsonValue httpMethodOf(const JsonValue &model);
 [[nodiscard]] bool readIsPost(const JsonValue &model, ModelReader &reader);
+
+/// Whether any query within @p json chooses the HTTP method POST, and so may change something on its server.
+[[nodiscard]] bool hasPostingQuery(const JsonValue &json);
+
+/// Forbidden, for such a query where it must not run.
+[[nodiscard]] tl::unexpected<Error> refusePostingQuery();
 
 /// The data source's URL, if it has one, and its `allowedHosts`. Fails if there is none.
 [[nodiscard]] Result<std::vector<std::string>> allowedUrlsOf(const SourceQuery &asked);

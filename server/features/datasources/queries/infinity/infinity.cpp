@@ -1,11 +1,14 @@
 #include "features/datasources/queries/infinity/infinity.h"
 
+#include "base/textfile.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/infinity/csvrows.h"
 #include "features/datasources/queries/infinity/infinityframes.h"
+#include "features/datasources/queries/infinity/pagination.h"
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
@@ -45,7 +48,7 @@ InfinityShape readInfinityShape(const JsonValue &model, bool isJson, bool isOfPa
     if (shape.isSimple)
         reader.refuseIfSet(model, {"filters"});
     else
-        reader.refuseIfSet(model, {"computed_columns", "filterExpression", "summarizeExpression", "pagination_mode"});
+        reader.refuseIfSet(model, {"computed_columns", "filterExpression", "summarizeExpression"});
     if (isJson)
         shape.root = readPlainPath(reader, "root_selector", model["root_selector"]);
     shape.format = reader.choice("format", model["format"],
@@ -85,6 +88,65 @@ ChosenRequest readInfinityRequest(const JsonValue &model, std::string_view type,
     return chosen;
 }
 
+/// Owns all that the request for a later page needs.
+struct InfinityRun
+{
+    DataSourceSettings source;
+    DataQuery query;
+    JsonDocument settings, model;
+    std::function<Frames(Frames)> finish;
+    char separator = 0; // 0 for JSON
+    InfinityShape shape{};
+    ChosenRequest request{};
+    Pagination pagination{};
+    std::string executed{};
+    std::vector<JsonDocument> pages{};
+};
+
+Result<QueryStep> requestInfinityPage(const std::shared_ptr<InfinityRun> &run);
+
+Result<QueryStep> finishInfinityRun(const InfinityRun &run, bool hasMore)
+{
+    Frames frames = TRY(infinityFrames(run.pages, run.shape, run.query));
+    if (hasMore)
+        addWarning(frames,
+                   missingDataNotice(userText("infinity.morePages", u"there may be more pages than pagination_max_pages allows"_s)));
+    if (run.pagination.hasGaps())
+        addWarning(frames,
+                   missingDataNotice(userText("infinity.shortPages",
+                                              u"the server's pages are smaller than pagination_param_size_value, so rows were skipped"_s)));
+    signFrames(frames, run.query.refId, run.executed);
+    return QueryStep(run.finish(std::move(frames)));
+}
+
+Result<QueryStep> readInfinityPage(const std::shared_ptr<InfinityRun> &run, const std::string &text)
+{
+    const JsonDocument page =
+        TRY(run->separator == 0 ? jsonOfText(text) : csvAsJson(text, run->model.root()["csv_options"], run->separator, run->query.memory));
+    run->pages.push_back(page);
+    const std::size_t rows = TRY(infinityRowCount(page.root(), run->shape));
+    const bool hasMore = run->pagination.advance(page.root(), rows);
+    if (hasMore && !run->pagination.isAtLimit()) {
+        TRY(run->query.memory.add(3 * text.size())); // about the size of the parsed page, which outlives its response
+        return requestInfinityPage(run);
+    }
+    if (hasMore && run->pagination.isNumbered())
+        run->pages.pop_back();
+    return finishInfinityRun(*run, hasMore);
+}
+
+Result<QueryStep> requestInfinityPage(const std::shared_ptr<InfinityRun> &run)
+{
+    EgressRequest request =
+        TRY(checkedRequest({.source = run->source, .query = run->query, .settings = run->settings.root(), .model = run->model.root()},
+                           run->pagination.applyTo(run->request)));
+    return QueryStep(std::move(request), [run](const EgressResponse &response) {
+        if (response.status == 404 && !run->pages.empty() && run->pagination.isNumbered())
+            return finishInfinityRun(*run, false);
+        return textOfResponse(response).and_then([&run](const std::string &text) { return readInfinityPage(run, text); });
+    });
+}
+
 Result<QueryStep> runInfinity(const SourceQuery &asked, const JsonValue &written, bool isOfPanel,
                               const std::function<Frames(Frames)> &finish)
 {
@@ -93,20 +155,21 @@ Result<QueryStep> runInfinity(const SourceQuery &asked, const JsonValue &written
     ModelReader reader(asked.query.refId);
     const std::string_view type = reader.choice("type", model["type"], {"json", "csv", "tsv"});
     const bool isJson = type.empty() || type == "json", isInline = reader.choice("source", model["source"], {"url", "inline"}) == "inline";
-    const InfinityShape shape = readInfinityShape(model, isJson, isOfPanel, reader);
-    const ChosenRequest chosen = isInline ? ChosenRequest() : readInfinityRequest(model, type, reader);
+    const auto run =
+        std::make_shared<InfinityRun>(InfinityRun{asked.source, asked.query, jsonOrEmpty(asked.settings.json()), document, finish});
+    run->separator = isJson ? '\0' : type == "tsv" ? '\t' : ',';
+    run->shape = readInfinityShape(model, isJson, isOfPanel, reader);
+    if (isInline) {
+        TRY(reader.done());
+        const std::string text = TRY(decodeText(textSetting(model["data"])));
+        return readInfinityPage(run, isJson && text.empty() ? "[]" : text);
+    }
+    run->request = readInfinityRequest(model, type, reader);
+    run->executed = (run->request.isPost ? "POST " : "GET ") + run->request.url;
+    if (isJson && !run->shape.isSimple)
+        run->pagination = Pagination(model, reader);
     TRY(reader.done());
-    const auto read = [=, query = asked.query](const std::string &text) -> Result<Frames> {
-        const JsonDocument data =
-            TRY(isJson ? jsonOfText(text) : csvAsJson(text, document.root()["csv_options"], type == "tsv" ? '\t' : ',', query.memory));
-        Frames frames = TRY(infinityFrames(data.root(), shape, query));
-        signFrames(frames, query.refId, isInline ? "" : (chosen.isPost ? "POST " : "GET ") + chosen.url);
-        return finish(std::move(frames));
-    };
-    if (isInline)
-        return QueryStep::from(read(isJson && textSetting(model["data"]).empty() ? "[]" : textSetting(model["data"])));
-    EgressRequest request = TRY(checkedRequest(asked, chosen));
-    return QueryStep(std::move(request), [read](const EgressResponse &response) { return textOfResponse(response).and_then(read); });
+    return requestInfinityPage(run);
 }
 
 Result<QueryStep> infinityQuery(const SourceQuery &asked)

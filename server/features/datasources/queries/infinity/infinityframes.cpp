@@ -25,7 +25,7 @@ using JsonRows = std::vector<JsonMember>; // the key is that in an object of row
 Result<JsonRows> infinityRows(const JsonValue &document, const InfinityShape &shape)
 {
     std::vector<JsonValue> roots = shape.root.select(document, !shape.isSimple);
-    if (roots.empty() && !shape.root.hasWildcard())
+    if (roots.empty() && shape.root.isMissingIn(document, !shape.isSimple))
         return fail(ErrorCode::InvalidInput,
                     u"root_selector: "_s +
                         userText("infinity.noMatch", u"The selector \"%1\" matches nothing in the response."_s, shape.rootSelector));
@@ -132,9 +132,18 @@ Frames namedInfinitySeries(const Frame &table, const DataQuery &query)
 
 } // namespace
 
-Result<Frames> infinityFrames(const JsonValue &document, const InfinityShape &shape, const DataQuery &query)
+Result<std::size_t> infinityRowCount(const JsonValue &page, const InfinityShape &shape)
 {
-    const JsonRows rows = TRY(infinityRows(document, shape));
+    return infinityRows(page, shape).map([](const JsonRows &rows) { return rows.size(); });
+}
+
+Result<Frames> infinityFrames(const std::vector<JsonDocument> &pages, const InfinityShape &shape, const DataQuery &query)
+{
+    JsonRows rows;
+    for (const JsonDocument &page : pages) {
+        const JsonRows more = TRY(infinityRows(page.root(), shape));
+        rows.insert(rows.end(), more.begin(), more.end());
+    }
     Frame table = TRY(infinityTable(rows, shape, query));
     if (needsCompleteResponse(query) && !table.meta.notices.empty())
         table.meta.notices.front().text = missingDataNotice(table.meta.notices.front().text);

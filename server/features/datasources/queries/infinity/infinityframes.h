@@ -16,6 +16,7 @@ struct InfinityShape
     bool hasRowsInObject = false, isColumnar = false;
 };
 
-[[nodiscard]] Result<Frames> infinityFrames(const JsonValue &document, const InfinityShape &shape, const DataQuery &query);
+[[nodiscard]] Result<std::size_t> infinityRowCount(const JsonValue &page, const InfinityShape &shape);
+[[nodiscard]] Result<Frames> infinityFrames(const std::vector<JsonDocument> &pages, const InfinityShape &shape, const DataQuery &query);
 
 } // namespace mdash

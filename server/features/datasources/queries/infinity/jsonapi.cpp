@@ -42,7 +42,7 @@ Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColu
         std::vector<JsonValue> cells;
         for (const JsonValue &match : matches)
             std::ranges::copy(column.isJsonata && match.isArray() ? match.elements() : std::vector{match}, std::back_inserter(cells));
-        if (matches.empty() && !column.path.hasWildcard())
+        if (matches.empty() && column.path.isMissingIn(document, column.isJsonata))
             return fail(ErrorCode::InvalidInput,
                         userText("infinity.noMatch", u"The selector \"%1\" matches nothing in the response."_s, column.selector));
         if (!frame.fields.empty() && cells.size() != frame.rows())
@@ -132,7 +132,8 @@ Result<QueryStep> runJsonApi(const SourceQuery &asked)
     EgressRequest request = TRY(checkedRequest(asked, chosen));
     return QueryStep(std::move(request), [document, columns, query = asked.query](const EgressResponse &response) -> Result<Frames> {
         const JsonDocument data = TRY(textOfResponse(response).and_then(jsonOfText));
-        return finish(TRY(jsonApiTable(data.root(), columns, query)), document.root());
+        Frame table = TRY(jsonApiTable(data.root(), columns, query));
+        return finish(std::move(table), document.root());
     });
 }
 

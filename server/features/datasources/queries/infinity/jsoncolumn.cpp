@@ -23,9 +23,9 @@ std::optional<double> numberOfJsonCell(const JsonValue &cell, bool isLenient)
     std::string text(trimmed(cell.string()));
     if (!isLenient)
         return numberInText(trimmed(text, "+"));
-    // A comma that does not separate thousands is a decimal comma, which would change the number.
-    static const QRegularExpression decimalComma(uR"(\d,(?!\d{3}(\D|$))\d)"_s);
-    if (text.find(',') != std::string::npos && fromUtf8(text).contains(decimalComma))
+    // A comma that does not separate thousands is a decimal comma, which would change the number. So would other separators.
+    static const QRegularExpression decimalComma(uR"(\d,(?!\d{3}(\D|$))\d|^-?0,\d|\d[\h\x27]\d{3})"_s);
+    if (fromUtf8(text).contains(decimalComma))
         return std::nullopt;
     std::erase(text, ',');
     const double number = leadingNumber(text);
@@ -38,9 +38,12 @@ std::optional<std::int64_t> timeOfJsonText(const std::string &text, const std::s
         return time->millis;
     if (const auto time = text.size() >= 8 && text[4] == '-' ? parseSqlTime(text) : std::nullopt)
         return time;
+    const bool isMonthFirst = layout.starts_with('M') || layout.starts_with("01") || layout.starts_with('1');
     for (const std::string date : {"2006-1-2", "2006/1/2", "1/2/2006", "2.1.2006", "Mon, 2 Jan 2006", "2006-01", "2006/01", "2006"}) {
-        for (const char *clock :
-             {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC", " 15:04:05 GMT"}) {
+        if (!layout.empty() && layout != "auto" && date == (isMonthFirst ? "2.1.2006" : "1/2/2006"))
+            continue; // it would swap the layout's day and month
+        for (const char *clock : {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC",
+                                  " 15:04:05 GMT", " 3:04:05 PM"}) {
             if (const auto time = tmpl::parseTime(text, date + clock))
                 return time->millis;
         }

@@ -71,4 +71,14 @@ std::vector<JsonValue> PlainPath::select(const JsonValue &root, bool entersLists
     return matches;
 }
 
+bool PlainPath::isMissingIn(const JsonValue &root, bool entersLists) const
+{
+    PlainPath start = *this;
+    bool lacksName = false;
+    for (; start.select(root, entersLists).empty(); start.m_steps.pop_back())
+        lacksName = start.m_steps.back().has_value();
+    return lacksName && !std::ranges::all_of(start.select(root, entersLists),
+                                             [](const JsonValue &value) { return value.isArray() && value.size() == 0; });
+}
+
 } // namespace mdash

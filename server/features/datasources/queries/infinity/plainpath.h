@@ -16,6 +16,8 @@ public:
 
     /// All matches. With @p entersLists, a name applies to each element of a list, as in JSONata.
     [[nodiscard]] std::vector<JsonValue> select(const JsonValue &root, bool entersLists = false) const;
+    /// Whether a name matches nothing for another reason than an empty list before it.
+    [[nodiscard]] bool isMissingIn(const JsonValue &root, bool entersLists) const;
     [[nodiscard]] std::string lastName() const { return m_steps.empty() ? "$" : m_steps.back().value_or("*"); }
     [[nodiscard]] bool hasWildcard() const;
 
