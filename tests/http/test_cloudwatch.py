@@ -80,6 +80,23 @@ def test_metric_math_takes_along_the_hidden_queries_that_it_needs(node, mock):
     assert (sent(mock)[SECOND + "Id"], sent(mock)[SECOND + "ReturnData"]) == ("queryA", "false") and sent(mock)[FIRST + "Id"] != "queryA"
 
 
+def test_the_older_form_of_a_variable_takes_a_list_as_a_filter(node, moto):
+    source, query = client(node, moto), 'dimension_values(default, Shop, Orders, Site, {"Site": "${sites}"})'
+    line = source.preview(source.dashboard(variables=[custom_variable("sites", "b", "c"), {"name": "v", "type": "query", "query": query}]))
+    assert [option["value"] for option in line["variable"]["options"]] == ["b"]
+
+
+def test_an_unfinished_filter_is_not_sent(node, mock):
+    client(node, mock).columns(**METRIC | {"dimensions": {"": "*"}})
+    assert "SEARCH" not in mock.requests[0].body
+
+
+def test_all_metrics_are_those_of_the_region_however_it_is_named(node, mock):
+    hidden = [METRIC | {"refId": name, "hide": True, "region": region} for name, region in [("A", "default"), ("B", REGION), ("C", "x-1")]]
+    client(node, mock).view(*hidden, {"refId": "D", "region": "default", "expression": "SUM(METRICS())"})
+    assert [name for name in "ABC" if f"query{name}" in sent(mock).values()] == ["A", "B"]
+
+
 def test_pages_are_followed_and_missing_data_fails_a_rule(node, mock):
     source, search = client(node, mock), METRIC | {"dimensions": {"Site": "*"}}
     mock.respond = lambda request: page(16) if "NextToken=x" in request.body else page(15, "PartialData", "<NextToken>x</NextToken>")
@@ -130,11 +147,15 @@ def test_the_nodes_identity_goes_only_where_the_operator_allows(module_node, mot
         assert "sns_roles" in sns(ROLE) and not sts.requests + mock.requests
         client(node, mock, **good).columns(**METRIC)
         signed = {"sigV4Auth": True, "sigV4AuthType": "default", "sigV4Region": REGION, "sigV4AssumeRoleArn": ROLE}
-        SourceClient(node, "prometheus", mock.url + "/cw", jsonData=signed).health()
+        prometheus = SourceClient(node, "prometheus", mock.url + "/cw", jsonData=signed)
+        prometheus.health()
         assert [re.search(r"Action=(\w+)", each.body)[1] for each in sts.requests] == ["AssumeRoleWithWebIdentity", "AssumeRole"]
         sns("")
         of_pod, of_query, of_prometheus, of_sns = (each.headers["X-Amz-Security-Token"] for each in (sts.requests[1], *mock.requests))
         assert of_pod != of_query == of_prometheus != of_sns and "/sns/" in mock.requests[-1].headers["Authorization"]
+        mock.respond = lambda request: (403, request.headers["X-Amz-Security-Token"])
+        refused = node.api()("GET", f"/api/datasources/proxy/uid/{prometheus.uid}/api/v1/labels")
+        assert refused.status_code == 403 and of_prometheus not in refused.text
         other = node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"]
         node.api()("POST", f"/api/user/using/{other}").raise_for_status()
         assert "datasource_org_ids" in client(node, mock, **good).health()

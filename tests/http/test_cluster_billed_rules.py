@@ -25,5 +25,6 @@ def test_one_node_evaluates_also_during_an_outage(make_outage):
         stage.wait_for_copies()
         stage.begin_outage()
         mock.requests.clear()
-        wait_until(lambda: [ticks().count(tick) for tick in sorted(set(ticks()))][-3:-1] == [1, 1], 120, "the nodes share the rule", 0.2)
+        # The ordinary evaluation continues, and one of the two nodes evaluates the rule on its copy.
+        wait_until(lambda: [ticks().count(tick) for tick in sorted(set(ticks()))][-3:-1] == [2, 2], 120, "the nodes share the rule", 0.2)
         assert stage.statuses("orders") == ["firing"]

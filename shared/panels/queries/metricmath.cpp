@@ -50,7 +50,7 @@ std::optional<std::string> withReferencedMetrics(const std::string &model,
     const auto takeIfReferenced = [&](const auto &candidate) {
         const JsonValue other = candidate.second.root();
         const bool isAmongAllMetrics = words.contains(u"METRICS"_s) && wordsOfMetricMath(other).isEmpty() &&
-                                       other["metricName"].isString() && other["region"].string() == own->root()["region"].string();
+                                       other["metricName"].isString(); // the backend compares regions
         if (!words.contains(fromUtf8(candidate.first)) && !isAmongAllMetrics)
             return false;
         words += wordsOfMetricMath(other);

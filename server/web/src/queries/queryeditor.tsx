@@ -169,7 +169,7 @@ export function QueryEditor({ datasource, query, onChange, onRun, inputs = [], s
   const props: LanguageProps = {
     language,
     source,
-    value: query,
+    value: language.upgraded?.(query) ?? query,
     onValue: (next, typedAt) => onChange(withValue(next, 'targetFull', undefined), typedAt),
   }
   return (

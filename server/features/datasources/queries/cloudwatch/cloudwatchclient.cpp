@@ -62,8 +62,9 @@ AwsDimensions readAwsDimensions(const JsonValue &dimensions)
 {
     AwsDimensions read;
     for (const auto &[name, values] : dimensions.members())
-        std::ranges::transform(values.size() > 0 ? values.elements() : std::vector{values}, std::back_inserter(read[std::string(name)]),
-                               textSetting);
+        std::ranges::transform(values.size() > 0 ? values.elements() : std::vector{values.isArray() ? JsonValue() : values},
+                               std::back_inserter(read[std::string(name)]), textSetting);
+    read.erase(""); // as an editor leaves a new filter
     return read;
 }
 

@@ -116,6 +116,8 @@ Result<QueryStep> cloudWatchVariable(const SourceQuery &asked)
     form.addIfSet("Namespace", type == "namespaces" ? "" : model["namespace"].string());
     AwsDimensions filters;
     if (type == "dimensionValues") {
+        if (key.empty())
+            return Frames(); // as an editor leaves it
         filters = readAwsDimensions(model["dimensionFilters"]);
         filters.try_emplace(key, std::vector<std::string>{"*"});
         addAwsDimensions(form.addIfSet("MetricName", model["metricName"].string()), "Dimensions", filters);

@@ -37,6 +37,11 @@ export const AWS_METRICS: QueryLanguage = {
     statistic: 'Average',
     matchExact: true,
   }),
+  upgraded: (query) => ({
+    metricEditorMode: textAt(query, 'expression') ? 1 : 0,
+    ...(listAt(query, 'statistics').length === 1 && { statistic: textAt(listAt(query, 'statistics')[0]) }),
+    ...query,
+  }),
   settings: [
     REGION,
     choice('metricQueryType', msg('query.type'), [

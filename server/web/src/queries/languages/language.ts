@@ -6,6 +6,8 @@ import type { Source } from '../sources'
 /** Describes how the queries of one data source type are edited. */
 export type QueryLanguage = {
   initial: () => JsonObject
+  /** A stored query with the members that the form needs to show what runs. */
+  upgraded?: (query: JsonObject) => JsonObject
   /** The query as text. */
   text?: Setting
   /** The settings shared by the text editor and the builder. */
