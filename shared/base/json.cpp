@@ -142,7 +142,9 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
     auto error = parser->parse(text.empty() ? "" : text.data(), text.size()).get(root); // it copies with memcpy(), which takes no null
     if (mayBeWideInteger(error)) {
         const std::string repaired = withWideIntegersAsDoubles(text);
-        error = makeRoom(*parser, repaired.size(), limits);
+        const JsonLimits wider{std::max(limits.bytes, repaired.size()), limits.depth}; // the limit is on the text as it came
+        parser = takeParser(repaired.size(), wider);
+        error = makeRoom(*parser, repaired.size(), wider);
         if (!error)
             error = parser->parse(repaired.data(), repaired.size()).get(root);
     }

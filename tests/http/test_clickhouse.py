@@ -32,7 +32,7 @@ def source(node, server):
     ("count() FROM hits WHERE $__dt(toDate(at, 'UTC'), at) -- $__unknown", 3), ("$__toTime_ms", BEGIN + 5 * MINUTE), ("$__interval_s", 60),
     ("max($__timeGroup(at, '1m')) FROM hits", BEGIN + MINUTE), ("toDecimal64(1.25, 2);", 1.25), ("true", True), ("toInt128(-5)", -5),
     ("toDate('2023-11-14')", 1_699_920_000_000), ("map('a', [1])", '{"a":[1]}'), ("CAST(NULL AS Nullable(Int8))", None),
-    ("'$__fromTime; INSERT INTO'", "$__fromTime; INSERT INTO")])
+    ("'$__fromTime; INSERT INTO'", "$__fromTime; INSERT INTO"), ("2e19", 2e19), ("-1e19", -1e19)])
 def test_macros_and_types(source, selected, value):
     assert list(source.columns(rawSql="SELECT " + selected, format=1, intervalMs=MINUTE).values()) == [[value]]
 

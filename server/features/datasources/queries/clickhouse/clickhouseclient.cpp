@@ -88,7 +88,7 @@ struct ClickHouseColumn
     [[nodiscard]] std::string cell(const JsonValue &value) const
     {
         if (type == FieldType::Boolean)
-            return value.boolean() ? "t" : "f";
+            return isSettingOn(value) ? "t" : "f";
         const auto wallClock = zone && !value.string().ends_with('Z') ? parseSqlTime(value.string()) : std::nullopt;
         if (!wallClock)
             return textSetting(value);
@@ -137,7 +137,8 @@ Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, co
     SqlRows rows(maxRows, keepsText);
     std::vector<ClickHouseColumn> columns;
     for (const JsonValue &column : result.root()["meta"].elements()) {
-        columns.push_back(TRY(clickHouseColumn(column["type"].text(), serverZone)));
+        const ClickHouseColumn read = TRY(clickHouseColumn(column["type"].text(), serverZone));
+        columns.push_back(read);
         rows.addColumn(column["name"].string(), columns.back().type);
     }
     for (const JsonValue &row : result.root()["data"].elements()) {

@@ -70,7 +70,7 @@ Result<void> checkClickHouseReads(const std::string &sql)
 {
     // The server also takes typographic quotes and `$tag$` for strings. A query with those in its code could hide a keyword from us.
     static const QRegularExpression writes(
-        uR"(^[\s(]*+(?!(select|with|from|show|desc|describe|explain|exists)\b)\S+|\binsert\W+into\b|\bparallel\W+with\b|;\s*+[^\s;]+|[\x{2018}\x{201c}])"_s,
+        uR"(^[\s(]*+(?!(select|with|from|show|desc|describe|explain|exists)\b)\S+|\binsert\W+into\b|\binto\W+outfile\b|\bparallel\W+with\b|;\s*+[^\s;]+|[\x{2018}\x{201c}])"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression insertWithDollars(uR"(^(?=.*\$\w*\$).*?\K\b(insert|parallel)\b)"_s,
                                                       QRegularExpression::CaseInsensitiveOption |
@@ -82,6 +82,10 @@ Result<void> checkClickHouseReads(const std::string &sql)
                                  u"This data source is read-only: expected one statement such as SELECT, got \"%1\""_s,
                                  match.captured().simplified().left(40)));
     }
+    if (constexpr std::string_view setting = "date_time_output_format";
+        sqlCodeOf(sql, SqlDialect::ClickHouse).find(setting) != std::string::npos)
+        return fail(ErrorCode::InvalidInput,
+                    userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, setting));
     return {};
 }
 
