@@ -117,7 +117,7 @@ export function SpanDetails({ trace, span, onClose }: SpanProps & { onClose: () 
       ))}
       {Object.keys(ofService).length > 0 && <Section title={t('trace.resource')} tags={ofService} />}
       {objectsAt(references).map(({ traceID, spanID }, index) => (
-        <a key={index} class="data-link" href={trace.sourceUid && addressOfSpan(trace, plain(traceID), plain(spanID))}>
+        <a key={index} class="data-link" {...(trace.sourceUid ? { href: addressOfSpan(trace, plain(traceID), plain(spanID)) } : {})}>
           {t('trace.linkedSpan', plain(spanID))}
         </a>
       ))}

@@ -56,7 +56,7 @@ export function TracePanel({ body: trace }: { body: Trace }): JSX.Element {
         </span>
         <Button
           small
-          label={t(collapsed.size > 0 ? 'query.expandAll' : 'query.collapseAll')}
+          label={collapsed.size > 0 ? t('query.expandAll') : t('query.collapseAll')}
           onClick={() => collapseAll(collapsed.size === 0)}
         />
       </div>
