@@ -2,6 +2,7 @@
 import concurrent.futures
 import time
 
+import pytest
 import requests
 
 from metrics import metric
@@ -154,3 +155,14 @@ def test_a_code_of_the_program_signs_in_once(node):
     assert browser.get(node.url + "/api/user", timeout=20).json()["login"] == "admin"
     unknown = node.run("admin", "sign-in-code", "--user", "nobody")
     assert unknown.returncode == 1 and "not found" in unknown.stderr.lower()
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_password_in_use_cannot_be_guessed_from_another_network(make_node):
+    node = make_node(**{"server.trusted_proxies": "127.0.0.1"}).start()
+
+    def status(address, password):
+        return node.api("admin", password)("GET", "/api/user", headers={"X-Forwarded-For": address}).status_code
+
+    assert status("192.0.2.1", PASSWORD) == 200
+    assert {status("198.51.100.1", guess) for guess in (*"abcde", PASSWORD)} == {401}

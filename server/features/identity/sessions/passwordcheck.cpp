@@ -24,7 +24,8 @@ Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const 
     const std::optional<PasswordDirectory> directory = m_directory ? m_directory() : std::nullopt;
     const QByteArray scope =
         directory ? QByteArray::number(directory->version).append(signInStart ? " form " : " basic ").append(login.toUtf8()) : QByteArray();
-    const QByteArray key = m_passwords.keyFor(login, phc, password, scope);
+    // A remembered verdict skips the throttle, so other networks must not be able to guess against it.
+    const QByteArray key = m_passwords.keyFor(login, phc, password, networkOf(address).toHex().append(' ').append(scope));
     // A server administrator with a local password must not wait for a directory that hangs.
     const bool isLocalFirst = phc && stored->identity.isServerAdmin;
     const auto verdict = directory && signInStart ? m_passwords.take(key, *signInStart) : m_passwords.take(key);
