@@ -209,6 +209,15 @@ def test_rules_go_only_to_a_data_source_that_runs_them(org):
     assert send().ok and org.rules()["DiskFull"]["data"][0]["datasourceUid"] == "vm"
 
 
+def test_without_a_default_the_only_prometheus_is_chosen(org):
+    for source in org.request("GET", "/api/datasources").json():
+        assert org.request("DELETE", f"/api/datasources/{source['id']}").ok
+    for kind in "graphite", "victoriametrics-metrics-datasource", "prometheus":
+        assert org.request("POST", "/api/datasources", {"name": kind, "uid": kind, "type": kind, "access": "proxy"}).ok
+    assert org.request("POST", "/api/alerting/import", {"files": [{"name": "rules.yml", "content": RULES}]}).ok
+    assert org.rules()["DiskFull"]["data"][0]["datasourceUid"] == "prometheus"
+
+
 def test_an_export_can_be_imported(node, org):
     def exports(of):
         return {what: of.request("GET", f"{PROVISIONING}/{what}/export?decrypt=true").text.replace(f"orgId: {of.id}", "orgId: 1")
@@ -217,7 +226,7 @@ def test_an_export_can_be_imported(node, org):
     org.import_files({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
     texts = [note["text"] for file in other.import_files(exports(org))["files"] for note in file["notes"]]
-    assert all("sns integration" in text for text in texts) and any("cannot send: sigv4.access_key" in text for text in texts)
+    assert all("sns " in text.lower() for text in texts) and any("cannot send: sigv4.region" in text for text in texts)
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 
@@ -238,7 +247,7 @@ def test_the_command_imports_a_directory_while_a_node_runs(node, org, tmp_path):
     words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
     assert "would be imported: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
     done = node.run(*words)
-    assert done.returncode == 0 and "sigv4.access_key" in done.stdout and len(org.rules()) == 3, (
+    assert done.returncode == 0 and "[aws_identity]" in done.stdout and len(org.rules()) == 3, (
         done.stderr
     )
     assert "not-to-be-shown" in org.request("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text

@@ -115,17 +115,21 @@ std::string importedAlertName(const AlertRule &rule)
 Result<void> RulesMerge::chooseSource()
 {
     const QString &wanted = m_request.datasourceUid;
-    QStringList fitting;
+    QStringList fitting, ofPrometheus;
     for (const DataSource &each : m_sources) {
         const SourceType &type = sourceTypeOf(each.type.toStdString());
         const bool fits = type.language == QueryLanguage::PromQl && type.has(SourceCapability::Rules);
         if (fits)
             fitting.append(each.uid);
+        if (fits && type.id == type.family)
+            ofPrometheus.append(each.uid);
         if (wanted.isEmpty() ? fits && each.isDefault : each.uid == wanted || (each.name == wanted && m_sourceUid.isEmpty()))
             m_sourceUid = each.uid;
     }
     if (wanted.isEmpty() && fitting.size() == 1)
         m_sourceUid = fitting.front();
+    else if (wanted.isEmpty() && m_sourceUid.isEmpty() && ofPrometheus.size() == 1) // version 0.2.0 knew no other type
+        m_sourceUid = ofPrometheus.front();
     const bool isNeeded = std::ranges::any_of(m_all.groups, [](const auto &group) { return group.value.isOfPrometheus; });
     if (const auto chosen = std::ranges::find(m_sources, m_sourceUid, &DataSource::uid); isNeeded && chosen != m_sources.end())
         return checkRunsRuleFiles(*chosen);
