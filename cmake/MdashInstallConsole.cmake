@@ -3,11 +3,6 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME console)
 set(console metrics-dashboard-console)
 
 install(TARGETS ${console} DESTINATION bin)
-if(MDASH_SERVER) # the licence tool is built from the server's libraries
-    add_dependencies(${console} metrics-dashboard-licence)
-    install(TARGETS metrics-dashboard-licence DESTINATION bin)
-    install(FILES ${packaging}/metrics-dashboard-licence.1 DESTINATION share/man/man1)
-endif()
 install(FILES ${packaging}/${console}.1 DESTINATION share/man/man1)
 install(FILES ${packaging}/console-completion.bash DESTINATION share/bash-completion/completions RENAME ${console})
 install(FILES ${packaging}/console-completion.zsh DESTINATION share/zsh/vendor-completions RENAME _${console})

@@ -1,4 +1,4 @@
-# Issues licences. It is packaged with the console, not with the server.
+# Issues licences.
 add_executable(metrics-dashboard-licence main.cpp issuercommands.cpp)
 target_link_libraries(metrics-dashboard-licence PRIVATE mdash_licence)
 target_precompile_headers(metrics-dashboard-licence REUSE_FROM mdash_base)

@@ -8,7 +8,6 @@ from conftest import BUILD, environment_in
 from node import PASSWORD
 
 NAME = "metrics-dashboard-console"
-ISSUER = "metrics-dashboard-licence"
 
 
 def run(*command, **options):
@@ -35,15 +34,11 @@ def test_it_has_no_server_files_and_matches_the_installed_component(root, tmp_pa
     run("cmake", "--install", BUILD, "--component", "console", "--prefix", tmp_path / "usr")
     packed, installed = ({str(path.relative_to(top)) for path in top.rglob("*") if path.is_file()} for top in (root, tmp_path))
     assert packed - installed == {"DEBIAN/control", "DEBIAN/md5sums"} and installed <= packed
-    assert [path for path in installed if "console" not in path and ISSUER not in path] == []
-
-
-def test_it_issues_licences(root, tmp_path):
-    assert len(run(root / "usr/bin" / ISSUER, "make-key", tmp_path / "key.pem").strip()) == 43
+    assert [path for path in installed if "console" not in path] == []
 
 
 def test_it_depends_on_each_library_that_it_links(root):
-    needed = re.findall(r"NEEDED +(\S+)", run("objdump", "-p", root / "usr/bin" / NAME, root / "usr/bin" / ISSUER))
+    needed = re.findall(r"NEEDED +(\S+)", run("objdump", "-p", root / "usr/bin" / NAME))
     owners = {line.split(":")[0] for line in run("dpkg", "--search", "*-linux-gnu/lib*.so.*").splitlines()
               if line.rsplit("/", 1)[1] in needed}
     depends = re.search(r"^Depends: (.*)", (root / "DEBIAN/control").read_text(), re.M)[1]

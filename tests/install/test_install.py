@@ -27,6 +27,10 @@ def test_a_node_needs_no_gui_library(prefix):
     assert re.findall(r"Qt6Gui|Qt6Widgets|libX11|libGL", run("ldd", prefix / "bin/metrics-dashboard-server")) == []
 
 
+def test_it_issues_licences(prefix, tmp_path):
+    assert len(run(prefix / "bin/metrics-dashboard-licence", "make-key", tmp_path / "key.pem").strip()) == 43
+
+
 def test_it_finds_its_settings_and_dashboards_and_an_upgrade_keeps_local_changes(prefix):
     ini = prefix / "etc/metrics-dashboard/metrics-dashboard.ini"
     ini.write_text(ini.read_text().replace(";admin_password =", f"admin_password = {PASSWORD}"))
