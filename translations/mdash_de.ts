@@ -14448,6 +14448,14 @@
         <source>Next error (%1)</source>
         <translation>Nächster Fehler (%1)</translation>
     </message>
+    <message id="alerting.switchOn">
+        <source>In effect:</source>
+        <translation>Wirksam:</translation>
+    </message>
+    <message id="alerting.switchOff">
+        <source>Not in effect:</source>
+        <translation>Nicht wirksam:</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -31054,6 +31062,46 @@ Browser: %3</translation>
         <source>expected a list of objects; anything else is not sent</source>
         <comment>routing.notListOfObjects</comment>
         <translation>Liste von Objekten erwartet; alles andere wird nicht gesendet</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes, then set %1 to false with PUT /api/admin/compatibility.</source>
+        <comment>compatibility.byRequest</comment>
+        <translation>Aktualisieren Sie alle Knoten und setzen Sie dann %1 mit PUT /api/admin/compatibility auf false.</translation>
+    </message>
+    <message>
+        <source>To turn this off, set %1 on every node and restart it.</source>
+        <comment>compatibility.bySetting</comment>
+        <translation>Zum Ausschalten setzen Sie auf jedem Knoten %1 und starten ihn neu.</translation>
+    </message>
+    <message>
+        <source>No data and errors fire without waiting for the pending period.</source>
+        <comment>compatibility.ignorePending</comment>
+        <translation>Fehlende Daten und Fehler lösen ohne Wartezeit aus.</translation>
+    </message>
+    <message>
+        <source>Alerts keep the labels, template values and defaults of version 0.1.0.</source>
+        <comment>compatibility.legacyAlerting</comment>
+        <translation>Alarme behalten die Labels, Vorlagenwerte und Voreinstellungen von Version 0.1.0.</translation>
+    </message>
+    <message>
+        <source>Clients are told that this is Grafana 10, so some of them do not use the newer APIs.</source>
+        <comment>compatibility.reportVersion</comment>
+        <translation>Clients wird Grafana 10 gemeldet, daher nutzen manche die neueren APIs nicht.</translation>
+    </message>
+    <message>
+        <source>Groups from an auth proxy are split at spaces as well as at commas.</source>
+        <comment>compatibility.splitGroups</comment>
+        <translation>Gruppen von einem Auth-Proxy werden außer an Kommas auch an Leerzeichen getrennt.</translation>
+    </message>
+    <message>
+        <source>there may be more pages than pagination_max_pages allows</source>
+        <comment>infinity.morePages</comment>
+        <translation>es gibt möglicherweise mehr Seiten, als pagination_max_pages erlaubt</translation>
+    </message>
+    <message>
+        <source>the server&apos;s pages are smaller than pagination_param_size_value, so rows were skipped</source>
+        <comment>infinity.shortPages</comment>
+        <translation>die Seiten des Servers sind kleiner als pagination_param_size_value, daher fehlen Zeilen</translation>
     </message>
 </context>
 <context>

@@ -14387,6 +14387,14 @@
         <source>Next error (%1)</source>
         <translation>下一个错误（%1）</translation>
     </message>
+    <message id="alerting.switchOn">
+        <source>In effect:</source>
+        <translation>已生效：</translation>
+    </message>
+    <message id="alerting.switchOff">
+        <source>Not in effect:</source>
+        <translation>未生效：</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -30993,6 +31001,46 @@ IP 地址：%2
         <source>expected a list of objects; anything else is not sent</source>
         <comment>routing.notListOfObjects</comment>
         <translation>应为对象列表；其他内容不会发送</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes, then set %1 to false with PUT /api/admin/compatibility.</source>
+        <comment>compatibility.byRequest</comment>
+        <translation>升级所有节点，然后通过 PUT /api/admin/compatibility 将 %1 设为 false。</translation>
+    </message>
+    <message>
+        <source>To turn this off, set %1 on every node and restart it.</source>
+        <comment>compatibility.bySetting</comment>
+        <translation>如需关闭，请在每个节点上设置 %1 并重启该节点。</translation>
+    </message>
+    <message>
+        <source>No data and errors fire without waiting for the pending period.</source>
+        <comment>compatibility.ignorePending</comment>
+        <translation>无数据和错误会立即触发，不等待待定期。</translation>
+    </message>
+    <message>
+        <source>Alerts keep the labels, template values and defaults of version 0.1.0.</source>
+        <comment>compatibility.legacyAlerting</comment>
+        <translation>告警保留 0.1.0 版的标签、模板值和默认值。</translation>
+    </message>
+    <message>
+        <source>Clients are told that this is Grafana 10, so some of them do not use the newer APIs.</source>
+        <comment>compatibility.reportVersion</comment>
+        <translation>向客户端报告的版本为 Grafana 10，因此部分客户端不会使用较新的 API。</translation>
+    </message>
+    <message>
+        <source>Groups from an auth proxy are split at spaces as well as at commas.</source>
+        <comment>compatibility.splitGroups</comment>
+        <translation>来自认证代理的组除按逗号外还会按空格拆分。</translation>
+    </message>
+    <message>
+        <source>there may be more pages than pagination_max_pages allows</source>
+        <comment>infinity.morePages</comment>
+        <translation>页数可能超过 pagination_max_pages 的限制</translation>
+    </message>
+    <message>
+        <source>the server&apos;s pages are smaller than pagination_param_size_value, so rows were skipped</source>
+        <comment>infinity.shortPages</comment>
+        <translation>服务器的每页行数小于 pagination_param_size_value，因此跳过了部分行</translation>
     </message>
 </context>
 <context>

@@ -1387,3 +1387,7 @@ qtTrId("alerting.signatureSettings");
 qtTrId("alerting.useTemplate");
 //% "The policy tree %1 no longer exists, so the default tree applies."
 qtTrId("alerting.treeMissing");
+//% "In effect:"
+qtTrId("alerting.switchOn");
+//% "Not in effect:"
+qtTrId("alerting.switchOff");

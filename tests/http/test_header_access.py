@@ -102,4 +102,6 @@ def test_an_upgraded_database_keeps_its_memberships_and_its_splitting(make_node)
     for separator, expected in (("comma_or_space", "Finance"), ("comma", "Finance Interns")):
         restart(node, {"auth.proxy.groups_separator": separator})
         assert intern.teams() == [expected]
+        switches = Admin(node)("GET", "/api/admin/compatibility")["switches"]
+        assert ("splitGroupsAtSpaces", separator != "comma") in [(each["name"], each["isOn"]) for each in switches]
     warnings(with_form(node))

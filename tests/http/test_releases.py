@@ -82,6 +82,8 @@ def test_all_responses_are_unchanged(make_node, release):
 
     assert api("GET", "/api/health").json()["version"] == ("10.4.19" if schema_release < 4 else "13.2.3")
     assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (schema_release < 3)
+    switches = api("GET", "/api/admin/compatibility").json()["switches"]
+    assert [each["isOn"] for each in switches] == [schema_release < 3] + 3 * [schema_release < 4]
     if "alerts" in recorded:
         assert_alerts_and_audit_log_are_kept(api, recorded)
 

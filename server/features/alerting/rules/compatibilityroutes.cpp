@@ -5,6 +5,7 @@
 #include "base/try.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/operations/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilityswitches.h"
 #include "platform/cluster/nodemembership.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,7 +13,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr char legacySwitch[] = "legacyAlerting", pendingSwitch[] = "ignorePendingForNoDataAndError";
 constexpr int firstReleaseWithSwitch = 3, firstReleaseWithPendingSwitch = 4;
 
 /// Nodes before @p release behave as if the switch @p name were on.
@@ -29,9 +29,9 @@ Result<void> checkSwitchCanBeOff(Database &database, const char *name, int relea
 Result<void> changeSwitches(Database &database, std::optional<bool> isLegacy, std::optional<bool> ignoresPending)
 {
     if (isLegacy == false)
-        TRY(checkSwitchCanBeOff(database, legacySwitch, firstReleaseWithSwitch));
+        TRY(checkSwitchCanBeOff(database, legacyAlertingSwitch, firstReleaseWithSwitch));
     if (ignoresPending == false)
-        TRY(checkSwitchCanBeOff(database, pendingSwitch, firstReleaseWithPendingSwitch));
+        TRY(checkSwitchCanBeOff(database, ignorePendingSwitch, firstReleaseWithPendingSwitch));
     return database.transact([&](Transaction &) -> Result<void> {
         TRY(incrementAlertChange(database, AlertChange::Config));
         TRY(incrementAlertChange(database, AlertChange::Rules));
@@ -53,11 +53,12 @@ void CompatibilityRoutes::declare(Router &router)
 
 Result<Response> CompatibilityRoutes::get(const Request &, const Principal &)
 {
-    const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
-    const bool ignoresPending = TRY(CompatibilityStore(m_database).ignoresPending());
+    const auto switches = TRY(compatibilitySwitches(m_database, m_settings));
     return olderNodes(m_database, firstReleaseWithSwitch, {}).map([&](const QStringList &older) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member(legacySwitch, behaviour == Behaviour::Legacy).member(pendingSwitch, ignoresPending);
+            json.beginObject().rawMember("switches", jsonOf(switches));
+            for (const char *name : {legacyAlertingSwitch, ignorePendingSwitch})
+                json.member(name, std::ranges::find(switches, QString::fromLatin1(name), &CompatibilitySwitch::name)->isOn);
             json.key("olderNodes").beginArray();
             for (const QString &node : older)
                 json.value(node);
@@ -70,9 +71,10 @@ Result<Response> CompatibilityRoutes::set(const Request &request, const Principa
 {
     const auto document = TRY(request.json());
     BodyReader body(document.root());
-    const std::optional<bool> isLegacy = body.optionalBoolean(legacySwitch), ignoresPending = body.optionalBoolean(pendingSwitch);
+    const std::optional<bool> isLegacy = body.optionalBoolean(legacyAlertingSwitch),
+                              ignoresPending = body.optionalBoolean(ignorePendingSwitch);
     if (!isLegacy && !ignoresPending)
-        body.refuse(legacySwitch, userText("expected.boolean", u"true or false"_s));
+        body.refuse(legacyAlertingSwitch, userText("expected.boolean", u"true or false"_s));
     TRY(body.done());
     TRY(changeSwitches(m_database, isLegacy, ignoresPending));
     return get(request, caller);

@@ -5,12 +5,13 @@
 namespace mdash {
 
 class Database;
+class Settings;
 
-/// `/api/admin/compatibility`: the switch between the legacy and the current behaviour of alerting. One per worker.
+/// `/api/admin/compatibility`: lists all compatibility switches, and changes those of alerting. One per worker.
 class CompatibilityRoutes
 {
 public:
-    explicit CompatibilityRoutes(Database &database) : m_database(database) {}
+    CompatibilityRoutes(Database &database, const Settings &settings) : m_database(database), m_settings(settings) {}
     void declare(Router &router);
 
 private:
@@ -18,6 +19,7 @@ private:
     Result<Response> set(const Request &request, const Principal &caller);
 
     Database &m_database;
+    const Settings &m_settings;
 };
 
 } // namespace mdash

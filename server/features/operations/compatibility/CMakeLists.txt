@@ -1,1 +1,1 @@
-mdash_add_feature(STORE compatibilitystore.cpp)
+mdash_add_feature(STORE compatibilitystore.cpp SERVICE compatibilityswitches.cpp)

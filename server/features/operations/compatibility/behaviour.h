@@ -3,7 +3,7 @@
 namespace mdash {
 
 /// The cluster's compatibility switch. It covers the labels and defaults of alerting that schema release 3 changed, which
-/// docs/use/alert-rules.md lists.
+/// docs/reference/compatibility-switches.md lists.
 enum class Behaviour {
     Current, // default for a new database
     Legacy, // for a database created by an earlier release, until a server administrator changes it

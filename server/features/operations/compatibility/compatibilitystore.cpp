@@ -48,4 +48,11 @@ Result<bool> CompatibilityStore::reportsVersion10()
     return found.value_or(false);
 }
 
+Result<bool> CompatibilityStore::splitsGroupsAtSpaces()
+{
+    const auto splits =
+        TRY(m_database.selectOne(u"SELECT splits_groups_at_spaces FROM compatibility"_s, {}, [](const Row &row) { return row.truth(0); }));
+    return splits.value_or(false);
+}
+
 } // namespace mdash

@@ -27,6 +27,8 @@ public:
 
     /// Whether the database has been served by a release that reported Grafana's version 10.
     [[nodiscard]] Result<bool> reportsVersion10();
+    /// True in a database that was created before `groups_separator` existed.
+    [[nodiscard]] Result<bool> splitsGroupsAtSpaces();
 
 private:
     Database &m_database;

@@ -2,7 +2,7 @@
 
 #include "base/json.h"
 #include "base/try.h"
-#include "features/signin/headers/headerusersstore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,7 +30,7 @@ Result<bool> GroupsHeader::splitsByDefault(const QString &name, Database &databa
 {
     if (m_default != DatabaseDefault::NotRead)
         return m_default == DatabaseDefault::CommasAndSpaces;
-    const bool splits = TRY(HeaderUsersStore(database).splitsGroupsAtSpaces());
+    const bool splits = TRY(CompatibilityStore(database).splitsGroupsAtSpaces());
     m_default = splits ? DatabaseDefault::CommasAndSpaces : DatabaseDefault::Commas;
     m_warnings.set({.kind = u"groups-header-split"_s,
                     .text = userText("signIn.groupsHeaderSplit", u"The auth proxy sent the group \"%1\", which is split at its spaces."_s,

@@ -50,11 +50,4 @@ Result<void> HeaderUsersStore::markSynced(const QString &method, const QString &
     return {};
 }
 
-Result<bool> HeaderUsersStore::splitsGroupsAtSpaces()
-{
-    const auto splits =
-        TRY(m_database.selectOne(u"SELECT splits_groups_at_spaces FROM compatibility"_s, {}, [](const Row &row) { return row.truth(0); }));
-    return splits.value_or(false);
-}
-
 } // namespace mdash

@@ -21,8 +21,6 @@ public:
     /// If @p wantedOrg is not set, the role is that in the user's active organisation.
     [[nodiscard]] Result<std::optional<Linked>> find(const QString &method, const QString &subject, OrgId wantedOrg);
     Result<void> markSynced(const QString &method, const QString &subject, const QString &syncHash);
-    /// True in a database that was created before `groups_separator` existed.
-    [[nodiscard]] Result<bool> splitsGroupsAtSpaces();
 
 private:
     Database &m_database;

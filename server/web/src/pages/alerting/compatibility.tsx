@@ -29,6 +29,7 @@ export function Compatibility({ onReady }: SubpageProps): JSX.Element {
   const stored = useList(getCompatibility, POLL_INTERVAL_MS, onReady)
   if (!stored.value) return <ListPlaceholder list={stored} />
   const { legacyAlerting, olderNodes, ignorePendingForNoDataAndError: isIgnored } = stored.value
+  const inSettings = stored.value.switches?.filter(({ name }) => !Object.hasOwn(stored.value ?? {}, name)) ?? []
   const action = legacyAlerting ? t('alerting.useCurrent') : t('alerting.useLegacy')
   const isBlocked = legacyAlerting && olderNodes.length > 0
   const change = async (): Promise<void> => {
@@ -55,6 +56,11 @@ export function Compatibility({ onReady }: SubpageProps): JSX.Element {
           {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={action} onClick={() => void change()} />}
         </div>
         {isIgnored !== undefined && <PendingSwitch isIgnored={isIgnored} onChanged={stored.again} />}
+        {inSettings.map(({ name, isOn, effect, howToTurnOff }) => (
+          <p key={name}>
+            <b>{isOn ? t('alerting.switchOn') : t('alerting.switchOff')}</b> {effect} {isOn && howToTurnOff}
+          </p>
+        ))}
       </div>
     </Card>
   )
