@@ -142,3 +142,9 @@ def test_an_edited_receiver_stays_in_shadow_mode(scenario):
     draft = client.draft(integrations=[{"uid": "new", "type": "webhook", "settings": {"url": scenario.receiver.url}}])
     client("PUT", draft["metadata"]["name"], draft)
     assert scenario.call("GET", "/api/alerting/shadow")["untested"] == ["One"]
+
+
+def test_an_unknown_setting_of_a_receiver_causes_a_warning_header(users):
+    client = AlertingResources(users[0], "Receiver")
+    draft = client.draft(title="Odd", integrations=[{"type": "email", "settings": {"addresses": "a@example.org", "colour": "red"}}])
+    assert "'colour' is unknown" in users[0]("POST", client.path + "?dryRun=All", json=draft).headers["Warning"]

@@ -171,7 +171,8 @@ def sources(call, mock):
                        "alerting/preview": {"rule": rule}, "panels/preview": {"dashboard": {"panels": [panel]}},
                        "alerts/test": {"dashboard": {"panels": [panel]}, "panelId": 1}}.items():
         call("POST", f"/api/{path}", body)
-    call.read("POST", "/api/datasources/uid/api/span-links", {})
+    call.read("POST", "/api/datasources/uid/api/span-links",
+              {"traceId": "ab", "spanId": "03", "name": "x", "service": "shop", "start": 1, "duration": 1, "tags": {}})
     for place in ("uid/short", "name/Source-short", None):
         number = add("short", "loki", isDefault=True)
         call("DELETE", f"/api/datasources/{place or number}")

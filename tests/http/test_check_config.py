@@ -94,7 +94,7 @@ def test_lost_functions_are_listed_and_logged_once(make_node):
     done = check(node, "[feature_toggles]\nenable = ngalert acmeToggle", "--strict", **node.environment)
     assert done.returncode == 0 and "valid" not in done.stdout
     for text in (done.stdout, node.start().process.text()):
-        lost = ("acme-panel", "always sanitised", "GF_NO_SUCH_KEY", "acmeToggle", "the type zipkin", "sigV4Auth")
+        lost = ("acme-panel", "always sanitised", "GF_NO_SUCH_KEY", "acmeToggle", "the type zipkin", "sigV4Region")
         assert [text.count(words) for words in lost] == [1] * len(lost), text
         assert not [words for words in ("ANALYTICS", "ngalert", "hunter2") if words in text]
         assert "grafana-piechart-panel: the panels of this plugin are converted" in text
@@ -149,6 +149,7 @@ def test_connect_checks_the_stored_providers_and_the_secret_key(make_node):
         provider.store(node.start())
         done = check(node, NO_FORM, "--connect", "--strict")
         assert done.returncode == 0 and provider.keys()["token_url"] in done.stdout, done
+        assert "admin_password: applies only to a new database" in done.stdout
         provider.store(node, token_url=f"http://127.0.0.1:{free_port()}/token")
         done = check(node, "", "--connect")
         assert done.returncode == 0 and done.stdout.endswith("sign-in problems: 1)\n"), done

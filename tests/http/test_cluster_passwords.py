@@ -31,7 +31,8 @@ def test_a_rotated_password_is_read_from_its_file(database_server: DatabaseServe
     by_variable.environment = {"GF_DATABASE_PASSWORD__FILE": str(file)}
     nodes = [by_url.start(), by_variable.start()]
 
-    file.write_text("rotated\n")
+    (tmp_path / "new").write_text("rotated\n")
+    (tmp_path / "new").replace(file)  # as a sidecar does
     if server.kind == "postgres":
         server.sql(f"ALTER ROLE {name} PASSWORD 'rotated'")
         server.sql(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{name}'")

@@ -184,6 +184,19 @@ def test_credentials_in_urls_are_shown_only_with_the_edit_permission(node, users
         assert "canary" not in send_test(node.api(), {"type": "teams", "settings": {"url": echo.url + "/canary?sig=canary"}})["error"]
 
 
+@pytest.mark.parametrize("kind, settings", [("oncall", {"url": "http://127.0.0.1:9/integrations/v1/hidden-key/"}),
+                                            ("mqtt", {"brokerUrl": "me:hidden-key@127.0.0.1:9", "topic": "t"})])
+def test_viewers_see_no_key_in_a_path_or_in_an_address_without_a_scheme(node, users, kind, settings):
+    name = saved(node, {"type": kind, "settings": settings})["name"]
+    assert ["hidden-key" in str(integration_in(users[role]("GET", CONFIG).json(), name)) for role in ("Editor", "Viewer")] == [True, False]
+
+
+def test_unused_members_of_lists_cause_a_warning(node):
+    settings = {"url": "http://127.0.0.1:9", "fields": [{"title": "a", "vaule": "b"}], "actions": ["open"]}
+    actions, fields = saved(node, {"type": "slack", "settings": settings})["warnings"]
+    assert "expected a list of objects" in actions and "fields[].vaule" in fields
+
+
 def test_an_editor_neither_sees_nor_loses_the_hidden_settings_of_a_provisioned_contact_point(node, users):
     settings = {"url": "http://127.0.0.1:9/?token=provided", "extra": "provided"}
     name = saved(node, {"type": "webhook", "settings": settings}, is_provisioned=True)["name"]

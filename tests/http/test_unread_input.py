@@ -79,3 +79,9 @@ def test_a_policy_that_routes_otherwise_than_it_reads_loads_with_a_cluster_warni
     api = node.start().api()
     assert api("GET", "/api/v1/provisioning/policies").json()["receiver"] == "hook"
     wait_until(lambda: warning in api("GET", "/api/cluster").text, 30, "the warning appears", 0.2)
+
+
+def test_a_readme_is_no_lost_function(make_node):
+    node = make_node()
+    write(node, "alerting/README.md", "Our rules")
+    assert "Lost functions" not in checked(node)

@@ -113,7 +113,7 @@ class AuditedCalls:
             self.compare(label, events, changes)
         else:
             assert (events, changes) == ([], {}), label
-        return response.json() if response.content and "json" in response.headers.get("Content-Type", "") else None
+        return response.json() if response.content and "/json" in response.headers.get("Content-Type", "") else None
 
     def compare(self, label, events, changes):
         for (kind, _), (before, after) in changes.items():
