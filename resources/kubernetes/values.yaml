@@ -3,7 +3,7 @@
 image:
   registry: registry.example.org
   repository: metrics-dashboard
-  tag: 0.3.0
+  tag: 0.4.0
   sha: ""
 
 replicas: 3
