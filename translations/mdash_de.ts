@@ -2964,10 +2964,6 @@
         <source>Template</source>
         <translation>Vorlage</translation>
     </message>
-    <message id="alerting.templatePreview">
-        <source>Preview, with an example alert</source>
-        <translation>Vorschau mit einem Beispielalarm</translation>
-    </message>
     <message id="alerting.always">
         <source>Always</source>
         <translation>Immer</translation>

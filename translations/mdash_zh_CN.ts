@@ -2952,10 +2952,6 @@
         <source>Template</source>
         <translation>模板</translation>
     </message>
-    <message id="alerting.templatePreview">
-        <source>Preview, with an example alert</source>
-        <translation>预览（使用示例告警）</translation>
-    </message>
     <message id="alerting.always">
         <source>Always</source>
         <translation>始终</translation>

@@ -991,8 +991,6 @@ qtTrId("alerting.template");
 qtTrId("alerting.templateEmpty");
 //% "In a contact point:"
 qtTrId("alerting.templateCalls");
-//% "Preview, with an example alert"
-qtTrId("alerting.templatePreview");
 
 // routing/mutetimings
 //% "Always"

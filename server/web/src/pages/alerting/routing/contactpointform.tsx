@@ -102,7 +102,7 @@ function TemplateMenu({ calls, onCall }: { calls: string[]; onCall: (call: strin
       align="start"
       label={label}
       items={calls.map((call) => ({ label: call, run: () => onCall(call) }))}
-      trigger={(button) => <Button {...button} small kind="ghost" label={label} />}
+      trigger={(button) => <Button {...button} small label={label} />}
     />
   )
 }

@@ -135,9 +135,9 @@ function TemplateForm({
       onClose={onClose}
     >
       <TextField required label={t('alerting.name')} value={name} onValue={setName} error={nameError(name, first, Object.keys(files))} />
-      <TextAreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
+      <TextAreaField label={t('alerting.template')} rows={8} value={text} onValue={setText} />
       <TemplateUsage name={name.trim()} text={text} />
-      <h3>{t('alerting.templatePreview')}</h3>
+      <h3>{t('alerting.preview')}</h3>
       {picker}
       <RequestState to={rendered}>
         {({ results, errors }) => (
