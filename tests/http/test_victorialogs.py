@@ -96,3 +96,11 @@ def test_failures_are_never_results(node, source):
     assert "queryType" in source.query(expr="*", queryType="tail")["error"]
     with HttpMock(lambda _: (200, '{"_msg":"a"}\nthe storage is gone')) as broken:
         assert "the storage is gone" in SourceClient(node, KIND, broken.url).query(expr="*")["error"]
+
+
+@pytest.mark.parametrize("kind", ["stats", "statsRange", "hits"])
+def test_no_match_is_a_result_but_an_empty_response_is_not(node, source, kind):
+    model = {"expr": "nothing" if kind == "hits" else "nothing | stats by (app) count()", "queryType": kind}
+    assert source.columns(**model) == {}
+    with HttpMock(lambda _: (200, "")) as empty:
+        assert "error" in SourceClient(node, KIND, empty.url).query(**model)

@@ -111,8 +111,6 @@ Result<Frame> logsQlHits(const JsonValue &series, const LogsQlTarget &target)
 Result<Frames> logsQlSeries(const EgressResponse &response, const LogsQlTarget &target)
 {
     Frames frames;
-    if (trimmed(response.body).empty())
-        return frames;
     const JsonDocument document = TRY(jsonOfResponse(victoriaLogs, response));
     const bool isHits = target.endpoint == "hits";
     const JsonValue list = isHits ? document.root()["hits"] : document.root()["data"]["result"];
