@@ -1,5 +1,6 @@
 """How rules refer to their folders, and what dollar signs in their labels mean, with the current and the legacy behaviour."""
 import json
+from unittest.mock import ANY
 
 import pytest
 from test_releases import restore
@@ -103,7 +104,7 @@ def test_an_export_provisions_the_same_rules_again(site):
 
 
 def test_a_new_database_has_the_current_behaviour(site):
-    assert site("GET", SWITCH).items() >= {"legacyAlerting": False, PENDING: False, "olderNodes": []}.items()
+    assert site("GET", SWITCH) == {"legacyAlerting": False, PENDING: False, "olderNodes": [], "switches": ANY}
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
     assert site.api("PUT", SWITCH, json={}).status_code == 400
 
@@ -131,8 +132,8 @@ def test_a_database_of_release_2_has_the_legacy_behaviour_until_it_is_switched(m
     folder, annotations = site.previewed()
     assert folder == "Network" and annotations["value"].startswith("[ var='A'")
 
-    assert site("PUT", SWITCH, {"legacyAlerting": False}).items() >= {"legacyAlerting": False, PENDING: True}.items()
-    assert site("PUT", SWITCH, {PENDING: False}).items() >= {"legacyAlerting": False, PENDING: False, "olderNodes": []}.items()
+    assert site("PUT", SWITCH, {"legacyAlerting": False}) == {"legacyAlerting": False, PENDING: True, "olderNodes": [], "switches": ANY}
+    assert site("PUT", SWITCH, {PENDING: False}) == {"legacyAlerting": False, PENDING: False, "olderNodes": [], "switches": ANY}
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
     wait_until(lambda: site.path_of("slash") == ["CI", "CD"], 25, "the files are applied again", 0.2)
     assert (site.path_of("titled"), site.rule("slash")["labels"]["stage"]) == (["Network"], "prod-prod")

@@ -226,7 +226,8 @@ def test_an_export_can_be_imported(node, org):
     org.import_files({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
     texts = [note["text"] for file in other.import_files(exports(org))["files"] for note in file["notes"]]
-    assert all("sns " in text.lower() for text in texts) and any("cannot send: sigv4.region" in text for text in texts)
+    assert all("sns integration" in text or "[aws_identity]" in text for text in texts)
+    assert any("cannot send: sigv4.region" in text for text in texts)
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 
