@@ -116,7 +116,7 @@ build_node() {
     step "1 of 3: packages (about 300 MB on a bare machine)"
     # shellcheck disable=SC2046
     install_packages $(packages_of resources/packages.build) $(npm_package)
-    # The build takes about 28 CPU minutes, and its largest files about 2.
+    # A rough estimate, of which two minutes do not shrink with more cores.
     step "2 of 3: build (about $((2 + 26 / $(nproc))) minutes the first time; the next start skips this)"
     build_preset release metrics-dashboard-server metrics-dashboard-licence
     touch "$STAMP"
