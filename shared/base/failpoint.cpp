@@ -41,7 +41,8 @@ constexpr std::array pointNames{PointName{FailPoint::MigrationStatement, "migrat
                                 PointName{FailPoint::MoveFenced, "move.fenced"_L1},
                                 PointName{FailPoint::MoveLeft, "move.left"_L1},
                                 PointName{FailPoint::OAuthRefreshClaimed, "oauth.refresh_claimed"_L1},
-                                PointName{FailPoint::OAuthRefreshReceived, "oauth.refresh_received"_L1}};
+                                PointName{FailPoint::OAuthRefreshReceived, "oauth.refresh_received"_L1},
+                                PointName{FailPoint::WatchReading, "watch.reading"_L1}};
 
 struct ActionName
 {

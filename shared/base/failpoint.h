@@ -32,6 +32,7 @@ enum class FailPoint {
     MoveLeft, // it knows; the new one does not
     OAuthRefreshClaimed, // the node has claimed a token refresh, but has not called the provider
     OAuthRefreshReceived, // the provider has returned new tokens, which are not stored yet
+    WatchReading, // a watch of the resource API is about to read changes
 };
 
 /// What a text such as `dashboard.saved:exit@3` makes fail. Thread-safe once made.

@@ -264,14 +264,20 @@ def test_a_watch_ends_at_its_timeout_with_a_bookmark(dashboards):
         assert [(kind, one["metadata"]["resourceVersion"]) for kind, one in events] == [("BOOKMARK", dashboards.newest_version())]
 
 
-def test_a_watch_ends_at_an_unknown_version_and_with_its_token(node, api, dashboards):
+def test_a_watch_ends_at_an_unknown_version(dashboards):
     with dashboards.watch(resourceVersion=10**9) as events:
         assert [(kind, one["code"]) for kind, one in events] == [("ERROR", 410)]
-    number, viewer = account(node, "Viewer")
+
+
+@pytest.mark.parametrize("fail_point", ["", "watch.reading:delay=1000@1"], ids=["idle", "while it reads"])
+def test_a_watch_sends_nothing_that_follows_the_end_of_its_token(make_node, fail_point):
+    node = make_node()
+    node.environment["MD_FAILPOINT"] = fail_point
+    number, viewer = account(node.start(), "Viewer")
     with Resources(viewer).watch(sendInitialEvents="false") as events:
-        api("DELETE", f"/api/serviceaccounts/{number}")
-        dashboards.create()
-        assert [(kind, one["code"]) for kind, one in events] == [("ERROR", 401)]
+        assert node.api()("DELETE", f"/api/serviceaccounts/{number}").ok
+        Resources(node.api()).create()
+        assert [(kind, one.get("code")) for kind, one in events] == [("ERROR", 401)]
 
 
 @pytest.mark.only_on("sqlite")

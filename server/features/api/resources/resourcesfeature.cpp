@@ -97,15 +97,16 @@ void ResourcesWorker::declare(Router &router)
 
 Result<bool> ResourcesWorker::advance(ResourceWatch &watch)
 {
-    const Principal &caller = watch.request.caller;
-    LiveCallers requested;
-    requested.add(caller);
-    const auto live = TRY(m_parts->callers.living(requested, m_parts->lifetimes.absolute, m_parts->lifetimes.idle));
-    if (!live.has(caller) || !live.hasRoleOf(caller))
-        return fail(ErrorCode::Unauthenticated, u"the session, token or role is no longer valid"_s);
-    if (!live.dueForRefresh.empty())
-        static_cast<void>(m_parts->authenticator.external().refreshTokens(caller.sessionId));
-    return watch.advance(m_parts->reader);
+    return watch.advance(m_parts->reader, [this, &caller = watch.request.caller]() -> Result<void> {
+        LiveCallers requested;
+        requested.add(caller);
+        const auto live = TRY(m_parts->callers.living(requested, m_parts->lifetimes.absolute, m_parts->lifetimes.idle));
+        if (!live.has(caller) || !live.hasRoleOf(caller))
+            return fail(ErrorCode::Unauthenticated, u"the session, token or role is no longer valid"_s);
+        if (!live.dueForRefresh.empty())
+            static_cast<void>(m_parts->authenticator.external().refreshTokens(caller.sessionId));
+        return {};
+    });
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/api/resources/resourcewatch.h"
 
+#include "base/failpoint.h"
 #include "base/try.h"
 #include "features/api/resources/resourcejson.h"
 #include "platform/http/resourcestatus.h"
@@ -8,20 +9,12 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<bool> ResourceWatch::advance(ResourceReader &reader)
+Result<bool> ResourceWatch::advance(ResourceReader &reader, const std::function<Result<void>()> &requireCaller)
 {
-    constexpr qint64 changesAtOnce = 500;
-    bool isAtEnd = false;
-    if (m_waiting.empty() && m_cursor) {
-        TRY(readInitialEvents(reader));
-    } else if (m_waiting.empty()) {
-        if (request.marksInitialEventsEnd && !std::exchange(m_hasMarked, true))
-            writeBookmark({{u"k8s.io/initial-events-end"_s, u"true"_s}});
-        const qint64 newest = TRY(reader.newestVersion(request.caller));
-        TRY(requireUnexpired(m_position, newest));
-        isAtEnd = newest - m_position <= changesAtOnce;
-        TRY(newest == m_position ? Result<void>() : readChanges(reader, std::min(newest, m_position + changesAtOnce)));
-    }
+    const Result<bool> hasReadAll = m_waiting.empty() ? readEvents(reader) : false;
+    // After the reading, so that a change that follows a revocation is never sent.
+    TRY(requireCaller());
+    const bool isAtEnd = TRY(hasReadAll);
     for (; !m_waiting.empty() && !stream->isFull(); m_waiting.pop_front()) {
         auto &[type, resource] = m_waiting.front();
         auto isLoaded = TRY(resource.id == 0 ? Result<bool>(true) : reader.store(request.caller, request.type.content).load(resource));
@@ -29,6 +22,21 @@ Result<bool> ResourceWatch::advance(ResourceReader &reader)
             writeLine(type, resourceJson(request.type, request.caller.orgId, resource));
     }
     return isAtEnd && m_waiting.empty();
+}
+
+Result<bool> ResourceWatch::readEvents(ResourceReader &reader)
+{
+    constexpr qint64 changesAtOnce = 500;
+    TRY(failPoint(FailPoint::WatchReading));
+    if (m_cursor)
+        return readInitialEvents(reader).map([] { return false; });
+    if (request.marksInitialEventsEnd && !std::exchange(m_hasMarked, true))
+        writeBookmark({{u"k8s.io/initial-events-end"_s, u"true"_s}});
+    const qint64 newest = TRY(reader.newestVersion(request.caller));
+    TRY(requireUnexpired(m_position, newest));
+    if (newest != m_position)
+        TRY(readChanges(reader, std::min(newest, m_position + changesAtOnce)));
+    return m_position == newest;
 }
 
 Result<void> ResourceWatch::readInitialEvents(ResourceReader &reader)

@@ -28,8 +28,8 @@ class ResourceWatch
 public:
     explicit ResourceWatch(WatchRequest requested) : request(std::move(requested)), m_position(request.since) {}
 
-    /// Writes a batch of events. Returns true when the client is up to date.
-    Result<bool> advance(ResourceReader &reader);
+    /// Writes a batch of events, unless @p requireCaller fails. Returns true when the client is up to date.
+    Result<bool> advance(ResourceReader &reader, const std::function<Result<void>()> &requireCaller);
     /// Writes a line without new information to keep the connection open. Call only when the client is up to date.
     void keepAlive();
     /// Writes the error as the last line.
@@ -39,6 +39,8 @@ public:
     const std::shared_ptr<BodyStream> stream = std::make_shared<BodyStream>();
 
 private:
+    /// Adds a batch to m_waiting. Returns true if it is the last one.
+    Result<bool> readEvents(ResourceReader &reader);
     Result<void> readInitialEvents(ResourceReader &reader);
     Result<void> readChanges(ResourceReader &reader, qint64 until);
     void consider(Resource change, Right permission);
