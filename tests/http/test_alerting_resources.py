@@ -45,6 +45,17 @@ def test_an_object_is_read_back_as_written_and_a_stale_write_is_refused(users, k
     assert client.names() == before
 
 
+@pytest.mark.parametrize(("kind", "field"), [("Receiver", "title"), ("TemplateGroup", "title"), ("TimeInterval", "name")])
+def test_the_audit_log_shows_a_rename_with_both_names(users, kind, field):
+    client = AlertingResources(users[0], kind)
+    name = client.create()
+    first = client("GET", name)
+    renamed = client("PUT", name, first | {"spec": first["spec"] | {field: "Two"}})["metadata"]["name"]
+    event = users[0]("GET", "/api/audit").json()["events"][0]
+    client("DELETE", renamed)
+    assert (event["before"]["spec"][field], event["after"]["spec"][field]) == ("One", "Two") and renamed != name
+
+
 @pytest.mark.parametrize("kind", SPECS)
 def test_viewers_change_nothing_and_editors_nothing_that_is_provisioned(users, kind):
     admin, editor, viewer = (AlertingResources(api, kind) for api in users)

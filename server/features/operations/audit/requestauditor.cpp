@@ -259,12 +259,20 @@ void RequestAuditor::describeOutcome(Write &write, const Response &response)
             event.objectName = m_names.lastKnown(event.kind, event.orgId, event.object);
         return;
     }
-    const auto state = stateOf(write);
+    std::string_view keys = write.object.keys;
+    const std::string_view ownKey = takeUntil(keys, ' ');
+    auto state = stateOf(write);
+    if (!state && write.before && !event.action.startsWith("DELETE "_L1)) { // a rename can change the key
+        for (auto &[name, value] : write.params) {
+            if (name == ownKey)
+                value = keyIn(rootOfState(jsonOfResponse(response)), ownKey).toStdString();
+        }
+        state = stateOf(write);
+    }
     const JsonValue before = rootOfState(write.before), after = rootOfState(state);
     event.before = stateDiff(before, after);
     event.after = stateDiff(after, before);
-    std::string_view keys = write.object.keys;
-    if (const QString own = keyIn(after.exists() ? after : before, takeUntil(keys, ' ')); !own.isEmpty() && event.kind != "rule-group"_L1)
+    if (const QString own = keyIn(after.exists() ? after : before, ownKey); !own.isEmpty() && event.kind != "rule-group"_L1)
         event.object = own;
     nameAfterWrite(m_names, event, after);
 }
