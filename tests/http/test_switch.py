@@ -146,3 +146,21 @@ def test_shadow_mode_cut_over_and_going_back(make_node: MakeNode, tmp_path: path
         assert uids(node, "alert-rules") == uids(node, "contact-points?name=ops") == []
         assert api("GET", f"{PROVISIONING}/policies").json()["receiver"] != "ops"
         assert [each["body"]["groupLabels"]["alertname"] for each in receiver.requests()] == ["After cut-over"]
+
+
+@on_sqlite
+def test_a_rule_that_a_file_provisions_is_not_reported_as_lost(make_node: MakeNode, tmp_path: pathlib.Path) -> None:
+    node, source = make_node(), grafana_at(tmp_path / "grafana.db")
+    imported(node, source.place, "--apply", "--shadow")
+    rule = {"uid": "disk", "title": "Disk", "condition": "A",
+            "data": [{"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}]}
+    (node.folder / "provisioning/alerting").mkdir(parents=True)
+    (node.folder / "provisioning/alerting/rules.yaml").write_text(
+        json.dumps({"apiVersion": 1, "groups": [{"name": "all", "folder": "Ops", "interval": "10s", "rules": [rule]}]}))
+    assert node.start().api()("POST", "/api/admin/provisioning/alerting/reload").ok
+    assert node.api()("GET", f"{PROVISIONING}/alert-rules/disk").json()["provenance"] == "file"
+
+    report = imported(node, source.place, "--apply", "--shadow", "--update")
+
+    assert [note for note in report["notes"] if note["leftOut"]] == []
+    assert uids(node, "alert-rules") == ["disk"]

@@ -175,6 +175,7 @@ private:
     {
         AlertImportFile file;
         bool isPresent = false;
+        bool isProvisioned = false; // from a file here, so there is nothing to import
     };
     Result<void> enterShadowMode();
     Result<void> importRules();
@@ -229,8 +230,11 @@ Result<void> AlertingImporter::enterShadowMode()
 Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
 {
     const auto present = TRY(AlertRulesStore(m_run.deps.database).find(m_org.id, row.text("uid")));
-    if (present && !present->isPaused && m_origins.coversOrganisation() && !hasOrigin(present->labels, m_origins.ofImports()))
+    if (present && !present->isPaused && m_origins.coversOrganisation() && !hasOrigin(present->labels, m_origins.ofImports())) {
+        if (present->provenance == "file"_L1)
+            return Rule{.isProvisioned = true};
         return skippedBecause(u"a rule with its uid already runs here, and a copy would notify twice"_s);
+    }
     const QString folderUid = row.text("namespace_uid");
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
     if (!folder && !(present && present->folderUid == folderUid))
@@ -324,16 +328,17 @@ Result<void> AlertingImporter::importRules()
     std::map<bool, std::vector<AlertImportFile>> batches; // key: whether the rules already exist
     for (const ForeignRow &row : rows) {
         auto rule = ruleOf(row);
-        if (!rule || row.text("uid").isEmpty())
+        const bool isImported = rule && !rule->isProvisioned;
+        if (!isImported || row.text("uid").isEmpty())
             m_run.history.markUnreadable(row.text("uid").isEmpty() ? importedRuleKind : row.text("uid"));
-        auto done =
-            rule ? Result<void>() : m_run.recordOutcome({m_org.name, importedRuleKind, row.text("title")}, tl::unexpected(rule.error()));
-        if (rule && batches[rule->isPresent].size() == batchSize)
-            done = import(std::exchange(batches[rule->isPresent], {}), rule->isPresent);
-        if (!done)
-            return done;
-        if (rule)
-            batches[rule->isPresent].push_back(std::move(rule->file));
+        if (!isImported) {
+            const auto outcome = rule.map([](const Rule &) { return ImportOutcome::Present; });
+            TRY(m_run.recordOutcome({m_org.name, importedRuleKind, row.text("title")}, outcome));
+            continue;
+        }
+        if (batches[rule->isPresent].size() == batchSize)
+            TRY(import(std::exchange(batches[rule->isPresent], {}), rule->isPresent));
+        batches[rule->isPresent].push_back(std::move(rule->file));
     }
     TRY(import(std::move(batches[false]), false));
     TRY(import(std::move(batches[true]), true));
