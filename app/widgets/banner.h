@@ -31,6 +31,7 @@ public:
     void confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name);
     void clear();
     [[nodiscard]] bool hasMessage() const { return m_hasMessage; }
+    [[nodiscard]] State state() const { return m_state; }
 
     /// What a banner is about that stays by itself, unlike a question or the result in a form.
     enum class Subject { Page, Window, LastAction, OpenTask };

@@ -55,6 +55,12 @@ def test_an_administrator_tests_methods_and_resolves_conflicts(site, tmp_path):
     assert provider.sign_in(cluster, "ole").refusal()
 
 
+def test_a_membership_that_the_next_sign_in_removes_is_a_warning(site, tmp_path):
+    cluster, provider = site
+    assert provider.sign_in(cluster, "olga").user() and cluster.nodes[0].api()("POST", "/api/orgs", json={"name": "Not mapped"}).ok
+    run_step("aMembershipThatTheNextSignInRemovesIsAWarning", cluster, tmp_path)
+
+
 def test_a_disabled_password_form_is_explained(site, tmp_path):
     node = Node(settings=site[1].settings() | {"auth.disable_login_form": "true"})
     try:

@@ -185,6 +185,16 @@ QString ChangePlan::lastTitle() const
     return last == m_entries.rend() ? QString() : last->second.change.title();
 }
 
+QStringList ChangePlan::warnings() const
+{
+    QStringList titles;
+    for (const auto &[number, entry] : m_entries) {
+        if (entry.stage == Stage::Done && entry.change.warning && !entry.change.warning->isEmpty())
+            titles.append(entry.change.title());
+    }
+    return titles;
+}
+
 void ChangePlan::start()
 {
     const int count = counts().underWay;

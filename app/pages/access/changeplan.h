@@ -55,6 +55,8 @@ public:
     [[nodiscard]] std::optional<Confirmation> prompt() const;
     /// Title of the most recently started change.
     [[nodiscard]] QString lastTitle() const;
+    /// Titles of the applied changes that the server has warned about. Each ends with its warning.
+    [[nodiscard]] QStringList warnings() const;
 
 Q_SIGNALS:
     void changed();

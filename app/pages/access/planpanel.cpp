@@ -75,6 +75,7 @@ void PlanPanel::showConfirmation()
 
 void PlanPanel::showResult(const ChangePlan::Counts &counts)
 {
+    constexpr qsizetype maxWarnings = 3;
     const QString only = counts.underWay + counts.done + counts.failed + counts.cancelled == 1 ? m_plan.lastTitle() : QString();
     const QString applied = counts.done > 0 ? tr("Changes applied: %1.").arg(counts.done) : tr("Nothing was changed.");
     if (counts.underWay > 0)
@@ -83,6 +84,9 @@ void PlanPanel::showResult(const ChangePlan::Counts &counts)
         m_result->showMessage(State::Down, tr("Changes failed: %1.").arg(counts.failed), counts.done > 0 ? applied : QString());
     else if (counts.cancelled > 0)
         m_result->showMessage(State::Skipped, tr("Cancelled."), applied);
+    else if (const QStringList warnings = m_plan.warnings(); !warnings.isEmpty())
+        m_result->showMessage(State::Warning, applied,
+                              warnings.mid(0, maxWarnings).join(u'\n') + (warnings.size() > maxWarnings ? u"\n…"_s : QString()));
     else
         m_result->showMessage(State::Ok, tr("Done."), only.isEmpty() ? applied : only);
 }

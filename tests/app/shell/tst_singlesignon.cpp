@@ -5,6 +5,7 @@
 
 #include <QDesktopServices>
 #include <QPlainTextEdit>
+#include <QTabWidget>
 
 using namespace mdash;
 using namespace mdash::console;
@@ -123,6 +124,28 @@ private Q_SLOTS:
         WAIT_TO_SEE(window, u"admin linked an external identity"_s);
         WAIT_TO_SEE(window, u"ole tried to sign in with "_s);
         saveScreenshots(window, u"sso-audit"_s);
+    }
+
+    void aMembershipThatTheNextSignInRemovesIsAWarning()
+    {
+        const Started console(profile(), u"users"_s);
+        MainWindow &window = console.cluster->window();
+        Page &page = *window.page(u"users"_s);
+        page.showObject(u"olga"_s);
+        WAIT_TO_SEE(page, u"Managed by"_s);
+        auto &tabs = part<QTabWidget>(page, u"details"_s);
+        for (int tab = 0; tab < tabs.count() && tabs.tabText(tabs.currentIndex()) != u"Organisations"_s; ++tab)
+            tabs.setCurrentIndex(tab);
+        press(page, u"Add…"_s);
+        auto &organisations =
+            part<QComboBox>(page, [](const QComboBox &each) { return each.isVisible() && each.accessibleName() == u"Organisation"_s; });
+        QTRY_VERIFY(organisations.findText(u"Not mapped"_s) >= 0);
+        organisations.setCurrentText(u"Not mapped"_s);
+        press(page, u"Add to the organisation"_s);
+        WAIT_TO_SEE(page, u"next sign-in removes this membership"_s);
+        saveScreenshots(window, u"sso-membership"_s);
+        QCOMPARE(part<Banner>(page, [](const Banner &each) { return visibleText(each).contains(u"next sign-in"_s); }).state(),
+                 State::Warning);
     }
 
 private:
