@@ -30,6 +30,8 @@ def check(node, ini, *options, **environment):
 @pytest.mark.parametrize("ini, note", [
     ("[analytics]\ncheck_for_updates = true\n[database]\nwal = true\n[recording_rules]\ntimeout = 30s", ""),
     (GENERIC + NO_FORM, ""),
+    ("[unified_alerting]\nmax_retry_delay = 9s\ndeleted_rule_retention = 30d\nlimit_email_to_org_members = false", ""),
+    ("[unified_alerting]\nrule_version_record_limit = 5", "its last 100 versions"),  # grafana-operator always sets it
     ("[auth.github]\nclient_secret = $__file{/no/such/file}\nauth_url = nowhere", ""),
     (GENERIC + NO_ADMIN, "admin sign-in-code"),
     ("[auth.anonymous]\nenabled = true\n" + NO_FORM + NO_ADMIN, "Passwords still work"),
@@ -41,6 +43,17 @@ def test_a_configuration_that_loses_nothing_is_valid(make_node, ini, note):
     assert (done.returncode, done.stderr) == (0, "") and done.stdout.endswith("the configuration is valid\n")
     assert note in done.stdout and ("Notes:" in done.stdout) == bool(note)
     assert not (node.folder / "data").exists()
+
+
+@on_sqlite
+@pytest.mark.parametrize("ini, loss", [
+    ("[unified_alerting]\nallowed_integrations = slack", "every type of contact point can be used"),
+    ("[unified_alerting.reserved_labels]\ndisabled_labels = grafana_folder", "alerts keep the label grafana_folder"),
+    ("[remote.alertmanager]\nurl = http://127.0.0.1:9\npassword = hunter2", "add an Alertmanager data source"),
+])
+def test_an_alerting_setting_of_grafana_is_explained_instead_of_unknown(make_node, ini, loss):
+    done = check(make_node(), ini, "--strict")
+    assert (done.returncode, done.stderr) == (0, "") and loss in done.stdout
 
 
 @on_sqlite

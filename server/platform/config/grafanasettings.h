@@ -78,6 +78,13 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"smtp.static_headers.*", "e-mails do not get these headers"},
     {"unified_alerting.state_history.loki_* unified_alerting.state_history.prometheus_target_datasource_uid",
      "alert state history is kept only in the database"},
+    {"unified_alerting.notification_history.enabled", "the notification log is kept only in the database"},
+    {"unified_alerting.allowed_integrations", "every type of contact point can be used"},
+    {"unified_alerting.limit_email_to_org_members", "contact points can send e-mail to any address"},
+    {"unified_alerting.reserved_labels.disabled_labels", "alerts keep the label grafana_folder"},
+    {"unified_alerting.deleted_rule_retention=30d", "deleted rules are kept for 30 days"},
+    {"unified_alerting.alertmanager_max_* quota.alerting_rule_evaluation_results=-1", "the built-in limits apply instead"},
+    {"remote.alertmanager.url", "the nodes send notifications themselves; to forward alerts, add an Alertmanager data source"},
     {"recording_rules.url", "recording rules do not write to this URL; use default_datasource_uid"},
     {"recording_rules.enabled=true expressions.enabled=true query_history.enabled=true profile.enabled=true",
      "the feature cannot be turned off"},
@@ -87,6 +94,7 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"white_labeling.* navigation.*", "the branding and the menu cannot be changed"},
     {"feature_toggles.*", "these feature toggles have no effect"},
     {"paths.config", "this file is not read, because --config takes precedence", ConfigNotice::Level::Note},
+    {"unified_alerting.rule_version_record_limit", "each rule keeps its last 100 versions", ConfigNotice::Level::Note},
     {"unified_alerting.ha_*", "these settings have no effect: nodes coordinate through the database and need no extra ports",
      ConfigNotice::Level::Note},
 
@@ -94,7 +102,8 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"auth.saml.* auth.grafana_com.* auth.grafananet.* auth.passwordless.* auth.extended_jwt.* auth.scim.* auth.sigv4_verbose_logging "
      "auth.id_response_header_* aws.* azure.* secretscan.* secure_socks_datasource_proxy.* snapshots.external_* external_image_storage.* "
      "tracing.* metrics.graphite.* log.frontend.* log.syslog.* security.content_security_policy_report_only_template "
-     "unified_alerting.state_history.* recording_rules.basic_auth_* users.verification_email_max_lifetime_duration"},
+     "unified_alerting.state_history.* recording_rules.basic_auth_* users.verification_email_max_lifetime_duration "
+     "unified_alerting.notification_history.* remote.alertmanager.*"},
     // Connections to Grafana's services, and its plugin system. The plugins to install are checked one by one elsewhere.
     {"analytics.* news.* help.* grafana_net.* grafana_com.api_url security.disable_gravatar security.gravatar_url support_bundles.* "
      "cloud_migration.* plugins.* plugin.* install_plugins* panels.enable_alpha paths.plugins paths.bundled_plugins paths.home"},
@@ -107,6 +116,8 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
      "rendering.server_url rendering.callback_url rendering.renderer_token rendering.render_key_lifetime metrics.interval_seconds "
      "metrics.disable_total_stats security.encryption.* security.x_xss_protection rbac.permission_* dashboard_cleanup.* session.* alerting.* "
      "annotations.cleanupjob_batchsize unified_alerting.admin_config_poll_interval unified_alerting.alertmanager_config_poll_interval "
+     "unified_alerting.initialization_timeout unified_alerting.initial_retry_delay unified_alerting.max_retry_delay "
+     "unified_alerting.randomization_factor unified_alerting.max_state_save_concurrency unified_alerting.state_periodic_save_* "
      "unified_storage.* default.force_migration sso_settings.reload_interval auth.oauth_refresh_token_server_lock_* auth.proxy.ldap_sync_ttl "
      "auth.azuread.tenant_id auth.azuread.federated_credential_audience auth.azuread.managed_identity_client_id"},
     // Toggles of features that exist here.
