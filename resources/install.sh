@@ -117,7 +117,7 @@ build_node() {
     # shellcheck disable=SC2046
     install_packages $(packages_of resources/packages.build) $(npm_package)
     # A rough estimate, of which two minutes do not shrink with more cores.
-    step "2 of 3: build (about $((2 + 26 / $(nproc))) minutes the first time; the next start skips this)"
+    step "2 of 3: build (about $((2 + 32 / $(nproc))) minutes the first time; the next start skips this)"
     build_preset release metrics-dashboard-server metrics-dashboard-licence
     touch "$STAMP"
 }
