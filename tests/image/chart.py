@@ -12,7 +12,12 @@ KUBERNETES = ROOT / "resources/kubernetes"
 
 
 def shipped(name: str) -> dict:
-    return yaml.safe_load((KUBERNETES / name).read_text())
+    """The first object of that file."""
+    return next(yaml.safe_load_all((KUBERNETES / name).read_text()))
+
+
+def ini_of(sections: dict) -> str:
+    return "".join(f"[{name}]\n" + "".join(f"{key} = {value}\n" for key, value in keys.items()) for name, keys in sections.items())
 
 
 def rendered(chart: str) -> tuple[dict, dict]:
@@ -27,10 +32,9 @@ def rendered(chart: str) -> tuple[dict, dict]:
 
 def built_from_values() -> tuple[dict, dict]:
     sections = shipped("values.yaml")["grafana.ini"] | {"analytics": {"check_for_updates": "true"}, "log": {"mode": "console"}}
-    ini = "".join(f"[{name}]\n" + "".join(f"{key} = {value}\n" for key, value in keys.items()) for name, keys in sections.items())
     provider = {"apiVersion": 1, "providers": [{"name": "sidecar", "type": "file", "options": {"path": "/tmp/dashboards"}}]}
     return ({"GF_PATHS_DATA": "/var/lib/grafana/", "GF_UNIFIED_STORAGE_INDEX_PATH": "/var/lib/grafana-search/bleve"},
-            {"/etc/grafana/grafana.ini": ini, "/etc/grafana/provisioning/dashboards/sidecar.yaml": yaml.safe_dump(provider)})
+            {"/etc/grafana/grafana.ini": ini_of(sections), "/etc/grafana/provisioning/dashboards/sidecar.yaml": yaml.safe_dump(provider)})
 
 
 def environment_and_files() -> tuple[dict, dict]:

@@ -101,6 +101,20 @@ def test_replacing_every_pod_under_load_fails_no_request_and_notifies_once(balan
     print(f"{len(crowd.answers())} requests, none failed; {1 + 4 * len(PULSES)} notifications, each sent once")
 
 
+def test_a_pod_of_grafana_operator_starts_without_a_warning_and_passes_its_probes(make_pod):
+    spec = chart.shipped("grafana-operator.yaml")["spec"]
+    [container] = spec["deployment"]["spec"]["template"]["spec"]["containers"]
+    # The settings, arguments and user that version 5.23 adds.
+    added = {"paths": {"data": "/var/lib/grafana", "logs": "/var/log/grafana", "plugins": "/var/lib/grafana/plugins",
+                       "provisioning": "/etc/grafana/provisioning/"},
+             "dashboards": {"versions_to_keep": 20}, "unified_alerting": {"rule_version_record_limit": 5}}
+    pod = make_pod({"GF_INSTALL_PLUGINS": ""}, {"/etc/grafana/grafana.ini": chart.ini_of(spec["config"] | added)},
+                   command=["/run.sh", "-config=/etc/grafana/grafana.ini"], user=10001).start()
+    assert [pod.status_of(container[probe]["httpGet"]["path"]) for probe in ("readinessProbe", "livenessProbe")] == [200, 200]
+    assert pod.api()("GET", "/login/ping").json() == {"message": "Logged in"}
+    assert [line for line in pod.text().splitlines() if "UTC info" not in line and "node is ready" not in line] == []
+
+
 def test_a_first_start_without_a_secret_key_is_refused(make_pod):
     pod = make_pod({"GF_SECURITY_SECRET_KEY": ""})
     pod.launch()
