@@ -18,7 +18,7 @@ const navigate = (page, name) => follow(page.locator('.nav'), name)
 async function addDataSource({ page, targets }) {
   await navigate(page, 'Data sources')
   await page.getByRole('link', { name: 'Add data source' }).first().click()
-  await page.getByRole('radio', { name: /^Prometheus/ }).check()
+  await page.getByRole('radio', { name: /^Prometheus Metrics/ }).check()
   await fill(page, { Name: 'Tutorial', URL: targets.url })
   await field(page, 'Default').check()
   await press(page, 'Add and test')
