@@ -14,6 +14,7 @@ namespace mdash {
 namespace {
 
 constexpr Millis maxSchedulerPause{10'000}; // what became due longer ago is caught up gradually
+constexpr Millis maxFreezeWithoutTakeover{20'000};
 
 bool isInSameGroup(const AlertRule &a, const AlertRule &b)
 {
@@ -76,6 +77,8 @@ void AlertScheduler::run()
     if (!now || std::chrono::floor<std::chrono::seconds>(*now) == std::chrono::floor<std::chrono::seconds>(m_polledAt))
         return; // rules are due at whole seconds
     const TimePoint before = std::exchange(m_polledAt, *now);
+    if (*now - before > maxSchedulerPause && *now - before < maxFreezeWithoutTakeover)
+        m_frozeAt = before;
     std::size_t allowance = catchUpAllowance();
     for (auto &[tick, groups] : dueRules(*now)) {
         const bool isNewlyDue = before != TimePoint() && tick > before;
@@ -100,12 +103,18 @@ bool AlertScheduler::owns(const TrackedRule &rule) const
     return m_caches.shards.epochOf(rule.shard()) > 0 || rule.isHeld(); // held rules continue during a database outage
 }
 
-/// Outage mode begins with the evaluations since the copy was made, so that timers continue and short alerts are not lost.
+/// Outage mode begins with the evaluations since the copy was made, so that timers continue and short alerts are not lost. An owner that
+/// was briefly frozen also makes up for what it has missed, because the results of other nodes count only in a takeover.
 std::optional<TimePoint> AlertScheduler::dueTickOf(const TrackedRule &rule, TimePoint now) const
 {
-    constexpr Millis replayTime{12'000};
+    constexpr Millis replayTime{12'000}, replayTimeAfterFreeze{5'000};
     if (m_caches.shared.copy && m_clock.now() < m_startedAt + replayTime && !rule.rule()->settings.recording)
         return rule.nextMissedTick(now);
+    const bool hasThawed = !m_caches.shared.copy && now > m_frozeAt && now < m_frozeAt + maxFreezeWithoutTakeover + replayTimeAfterFreeze;
+    if (hasThawed && rule.isHeld() && !rule.rule()->settings.recording) {
+        if (const auto missed = rule.nextMissedTick(now); !missed || *missed > m_frozeAt)
+            return missed;
+    }
     return rule.isHeld() || runsOnEveryNode(rule) ? rule.dueTick(now) : std::nullopt;
 }
 

@@ -87,6 +87,7 @@ private:
     const Millis m_startedAt = m_clock.now();
     const Post m_post;
     TimePoint m_polledAt{}; // by the database's clock
+    TimePoint m_frozeAt{}; // the last poll before a pause that was too short for a takeover, but may have lasted a whole interval
     mutable std::mutex m_mutex; // guards the members below
     std::vector<std::shared_ptr<EvaluationRun>> m_runs;
     EvaluationQueue m_queue{m_limits};

@@ -183,6 +183,23 @@ private Q_SLOTS:
         }
     }
 
+    void freezeThatIsTooShortForATakeover_skipsNoEvaluation()
+    {
+        TEST_DATABASE(database);
+        QRandomGenerator random(1);
+        OverloadedNode node(database, 1, random);
+        node.backend->delay = 0ms;
+        for (int phase = 0; phase < 10; ++phase) { // each freeze begins one second later in the interval
+            node.runFor(26s);
+            node.pass(15s);
+        }
+        node.runFor(5s);
+        const auto &asked = node.backend->asked["other"];
+        QVERIFY(asked.size() > 40);
+        for (std::size_t i = 1; i < asked.size(); ++i)
+            QCOMPARE(asked[i].tick - asked[i - 1].tick, 10s);
+    }
+
     void everyRuleGetsItsTurn_andEveryDueEvaluationIsCounted_data()
     {
         QTest::addColumn<int>("seed");
