@@ -112,7 +112,7 @@ def test_a_pod_of_grafana_operator_starts_without_a_warning_and_passes_its_probe
                    command=["/run.sh", "-config=/etc/grafana/grafana.ini"], user=10001).start()
     assert [pod.status_of(container[probe]["httpGet"]["path"]) for probe in ("readinessProbe", "livenessProbe")] == [200, 200]
     assert pod.api()("GET", "/api/login/ping").json() == {"message": "Logged in"}
-    assert [line for line in pod.text().splitlines() if "UTC info" not in line and "node is ready" not in line] == []
+    assert [line for line in pod.process.text().splitlines() if "UTC info" not in line and "node is ready" not in line] == []
 
 
 def test_a_first_start_without_a_secret_key_is_refused(make_pod):
