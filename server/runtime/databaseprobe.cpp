@@ -19,7 +19,8 @@ namespace {
 
 constexpr auto betweenQuestions = 1'000ms; // more than from one round of the cluster thread to the next, so that those suffice
 constexpr auto betweenTries = 50ms; // the connection's own back-off decides when one is made
-// A database that has always been slow is no outage: the time it gets grows with its answers.
+// A database that has always been slow is no outage: the time it gets grows with its answers. The first question gets the most,
+// because it also opens the connection, while the starting node opens all its others.
 constexpr auto shortestPatience = 1'000ms;
 constexpr auto longestPatience = 5'000ms;
 
@@ -42,7 +43,7 @@ DatabaseOptions optionsOfProbe(DatabaseOptions options)
 
 DatabaseProbe::DatabaseProbe(const DatabaseOptions &options, QString clusterId, std::function<void()> onAnswered)
     : m_options(optionsOfProbe(options)), m_clusterId(std::move(clusterId)), m_gate(*m_options.gate), m_onAnswered(std::move(onAnswered)),
-      m_patience(shortestPatience), m_watching([this] { watch(); }), m_asking([this] { run(); })
+      m_patience(longestPatience), m_watching([this] { watch(); }), m_asking([this] { run(); })
 {
 }
 

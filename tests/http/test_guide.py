@@ -194,7 +194,8 @@ def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
 def test_a_postgresql_backup_restores_the_data(installed):
     backup, restore = Page(BACKUP).take("PostgreSQL")
     api = admin_api(installed.nodes[0], installed.password)
-    assert api("POST", "folders", json={"uid": "kept", "title": "Kept"}).status_code == 200
+    created = api("POST", "folders", json={"uid": "kept", "title": "Kept"})
+    assert created.status_code == 200, created.text + installed.nodes[0].server.text()[-2000:]
 
     installed.database.run(backup)
     assert api("DELETE", "folders/kept").status_code == 200

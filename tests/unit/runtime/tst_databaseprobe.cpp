@@ -4,6 +4,7 @@
 #include "support/timelimits.h"
 
 #include <QElapsedTimer>
+#include <QSemaphore>
 
 #include <atomic>
 #include <thread>
@@ -91,6 +92,27 @@ private Q_SLOTS:
         server.thaw();
         VERIFY_WITHIN(took, 2'500);
         VERIFY_WITHIN(millisecondsUntil([&] { return node.asks(); }), 4'000);
+    }
+
+    void slowFirstConnection_isNoOutage()
+    {
+        REQUIRE_DATABASE();
+        OwnServer server(TestDatabase::presentKind());
+        DatabaseOptions options = server.options();
+        options.gate = std::make_shared<DatabaseGate>();
+        QSemaphore closings;
+        options.gate->onChange([&](bool isOpen) { closings.release(isOpen ? 0 : 1); });
+        std::atomic<bool> hasClosed = false, hasAnswered = false;
+        options.currentPassword = [&, password = options.password]() -> Result<Secret> {
+            if (closings.tryAcquire(1, 1'500)) // longer than an open connection gets for an answer
+                hasClosed = true;
+            return password;
+        };
+
+        const DatabaseProbe probe(options, QString(), [&] { hasAnswered = true; });
+
+        QTRY_VERIFY_WITH_TIMEOUT(hasAnswered, hangLimit);
+        QVERIFY(!hasClosed);
     }
 
     void readOnlyServer_isAnOutage()
