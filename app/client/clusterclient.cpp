@@ -528,6 +528,10 @@ void ClusterClient::onResponse(const PendingCall &pending, const NodeOutcome &ou
         }
         return;
     }
+    if (!pending->call.isRepeatable && isStartingError(outcome) && pending->left() > 0ms) {
+        pending->node.clear(); // the next search sends it again
+        return m_retry.start(pauseAfter(0));
+    }
     const bool mayOthersServe = outcome.status == 503 && nodes().size() > 1 && !errorIn(outcome).messageId.startsWith("database."_L1);
     if ((mayOthersServe || isBalancerError(outcome)) && pending->call.isRepeatable && !std::exchange(pending->hasSearchedAgain, true)) {
         pending->node.clear(); // the node may just be draining

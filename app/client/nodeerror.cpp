@@ -17,6 +17,12 @@ bool isBalancerError(const NodeOutcome &outcome)
     return !outcome.body.contains(R"("messageId")") && !outcome.body.contains(R"("traceID")") && !outcome.body.contains(R"("database")");
 }
 
+bool isStartingError(const NodeOutcome &outcome)
+{
+    const auto document = JsonDocument::parse(outcome.status == 503 ? outcome.body.toStdString() : std::string());
+    return document && document->root()["translation"]["id"].string() == "http.serverStarting";
+}
+
 Error errorIn(const NodeOutcome &outcome)
 {
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));

@@ -98,7 +98,8 @@ private Q_SLOTS:
         press(open.page, u"Install"_s);
         QVERIFY(!open.token.toPlainText().isEmpty());
         QVERIFY(touch(u"start"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(open.token.toPlainText().isEmpty() || visibleText(open.page).contains("may have been applied"_L1), 60'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(open.token.toPlainText().isEmpty() || visibleText(open.page).contains("may have been applied"_L1),
+                                  qPrintable(visibleText(open.page)), 60'000);
         if (!open.token.toPlainText().isEmpty()) { // the request was sent before the node failure was detected
             press(open.page, u"Check again"_s);
             QTRY_VERIFY_WITH_TIMEOUT(open.install.isEnabled(), 60'000);

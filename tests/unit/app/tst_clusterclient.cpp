@@ -215,6 +215,22 @@ private Q_SLOTS:
         QCOMPARE(second.count("/api/thing"), 0);
     }
 
+    void submit_waitsForANodeThatIsStarting()
+    {
+        Node node("node-a");
+        node.showMessage("/api/thing", R"({"message":"the server is starting","translation":{"id":"http.serverStarting"}})", 503);
+        ClusterClient client;
+        client.open(node.address(), ana);
+        Received received;
+        client.send(ApiCall::submit("POST", u"/api/thing"_s), this, received.apply());
+        QTRY_VERIFY_WITH_TIMEOUT(node.count("/api/thing") > 0, hangLimit);
+
+        node.showMessage("/api/thing", "{}");
+
+        QTRY_VERIFY_WITH_TIMEOUT(received.response, hangLimit);
+        QVERIFY(received.response->has_value());
+    }
+
     void submit_completesAlthoughAnotherWriteIsSubmitted()
     {
         std::promise<void> release;
