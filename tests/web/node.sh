@@ -4,13 +4,7 @@ node_is_new_enough() {
 }
 
 if ! node_is_new_enough; then
-    node_home=$PWD/build/node
-    if ! cmp -s server/web/node/package-lock.json "$node_home/installed.json"; then # another part of the tests may be running it
-        mkdir -p "$node_home"
-        cp server/web/node/package.json server/web/node/package-lock.json server/web/node/.npmrc "$node_home/"
-        (cd "$node_home" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed.json) || exit 1
-    fi
-    for folder in "$node_home"/node_modules/node-linux-*/bin; do PATH=$folder:$PATH; done
+    for folder in "$PWD"/build/*/server/web/node/node_modules/node-linux-*/bin; do PATH=$folder:$PATH; done
     export PATH
-    node_is_new_enough || { echo "The Node in $node_home does not run here."; exit 1; }
+    node_is_new_enough || { echo "Node 20.19 or later is needed. Build the server first, which fetches one."; exit 1; }
 fi
