@@ -194,7 +194,7 @@ if wants console || wants timing; then
 fi
 if wants web; then
     step "browser UI: types, lint, unit tests"
-    build_preset console-tests mdash_web_types
+    build_preset console-tests mdash_web_types mdash_web # the second also fetches Node.js
     run web count_line sh tests/web/unit.sh
 fi
 if wants reference; then
