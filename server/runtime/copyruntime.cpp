@@ -57,8 +57,6 @@ CopyFeatures::CopyFeatures(const OutageRuntime &owner, const DatabaseOptions &da
     bus = std::make_unique<EventBus>(node.database, std::nullopt);
     features = std::make_unique<NodeFeatures>(node);
     features->parts().get<OutageNode>().workFor(owner.outage);
-    if (owner.node.health.state() == NodeState::Ready) // after a restart, those alerts have been forwarded already
-        features->parts().get<IntegrationsNode>().replayForwardingSince(copiedAt);
 }
 
 /// In the order of ~ServerRuntime().
@@ -78,6 +76,8 @@ Result<void> CopyFeatures::join(const OutageRuntime &owner)
 {
     const auto connection = TRY(Database::open(node.database));
     TRY(features->onSchema(*connection));
+    if (owner.node.health.state() == NodeState::Ready) // after a restart, the missed alerts have been forwarded already
+        TRY(features->parts().get<IntegrationsNode>().takeOverForwarding(owner.integrations, *connection));
     features->follow(*bus);
     const auto onAnswered = [this](const NodeLook &) { node.health.onDatabaseAnswered(); };
     cluster = TRY(ClusterMember::join({owner.options, node, *features}, node.database, *connection, owner.identity, {},

@@ -7,6 +7,7 @@
 namespace mdash {
 
 class HttpServer;
+class IntegrationsNode;
 class OutageNode;
 struct NodeBase;
 
@@ -16,6 +17,7 @@ struct OutageRuntime
     const NodeOptions &options;
     const NodeBase &node;
     const OutageNode &outage;
+    const IntegrationsNode &integrations;
     HttpServer &http;
     NodeIdentity identity;
     QUrl url; // of this node

@@ -492,7 +492,8 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);
     if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
-    const OutageHost host = outageHostOf({options, d->node, d->outage(), *d->http, d->identity, d->url()});
+    const auto &integrations = d->features->parts().get<IntegrationsNode>();
+    const OutageHost host = outageHostOf({options, d->node, d->outage(), integrations, *d->http, d->identity, d->url()});
     d->prepareMaintenance(*this, host.loadBalancerUrl);
     d->prepareOutageMode(host);
     if (options.server.isHttps)

@@ -11,6 +11,7 @@ from alertscenario import threshold_rule
 from cluster import roomy_folder
 from databaseserver import DatabaseServer
 from outagecluster import VIEW, outage_of
+from ports import wait_until
 from receiver import Receiver
 from sidebyside.run import ALERTMANAGER, PROMETHEUS, program
 
@@ -18,7 +19,7 @@ from sidebyside.run import ALERTMANAGER, PROMETHEUS, program
 SENDER_DIES, SENDER_RESTARTS, DATABASE_RETURNS, END = 200, 235, 280, 355
 BREACHES = {"lasting": [(-999, 999)], "ending": [(-999, 60)], "short": [(0, 25)], "early": [(20, 330)], "pending": [(20, 260)],
             "inside": [(60, 180)], "spikes": [(-10, 20), (100, 130), (265, 295)], "flapping": [(80, 105), (125, 150)],
-            "takeover": [(205, 250)], "returning": [(280, 320)], "across": [(245, 330)]}
+            "takeover": [(205, 250)], "returning": [(280, 320)], "across": [(245, 330)], "brief": [(0, 10)]}
 PENDING = {"pending": "2m", "spikes": "1m", "across": "1m"}
 
 
@@ -59,9 +60,14 @@ FAULTS = {
 }
 
 
-def alertmanager(folder, receiver):
-    route = {"receiver": "all", "group_by": ["alertname"], "group_wait": "0s", "group_interval": "2s"}
+def alertmanager(folder, receiver, group_wait="0s"):
+    route = {"receiver": "all", "group_by": ["alertname"], "group_wait": group_wait, "group_interval": "2s"}
     return program(ALERTMANAGER, folder, {"route": route, "receivers": [{"name": "all", "webhook_configs": [{"url": receiver.url}]}]})
+
+
+def forward_to(outage, url):
+    outage.call("POST", "/api/datasources", {"name": "external", "type": "alertmanager", "access": "proxy", "url": url,
+                                             "jsonData": {"handleGrafanaManagedAlerts": True, "implementation": "prometheus"}})
 
 
 def expression_of(name, began):
@@ -92,8 +98,7 @@ def test_every_notification_of_the_reference_arrives_once_and_in_time(make_outag
                   "alerting": {"alertmanagers": [{"static_configs": [{"targets": [theirs[7:]]}]}]}}
         prometheus = stack.enter_context(program(PROMETHEUS, tmp_path / "prometheus", config))
         outage = make_outage(3, "haproxy", {"database.outage_after": "30s"}, source_url=prometheus, has_links=False)
-        outage.call("POST", "/api/datasources", {"name": "external", "type": "alertmanager", "access": "proxy", "url": forwarded,
-                                                 "jsonData": {"handleGrafanaManagedAlerts": True, "implementation": "prometheus"}})
+        forward_to(outage, forwarded)
         outage.scenario.put_rules([rule_of(name, began) for name in BREACHES])
         viewer, between_views = outage.cluster.person(), threading.Lock()
 
@@ -136,3 +141,17 @@ def test_every_notification_of_the_reference_arrives_once_and_in_time(make_outag
     assert not failed and all(max(each) <= limit for limit, each in delays.items())
     assert outage.statuses("DatabaseUnavailable") == ["firing", "resolved"]
     assert len(outage.cluster.sql("SELECT 1 FROM alert_outbox WHERE state = 'sent'")) == len(outage.receiver.requests())
+
+
+def test_an_alertmanager_notifies_a_short_alert_that_a_locked_table_has_held_back(make_outage, tmp_path):
+    with Receiver(tmp_path / "external") as external, alertmanager(tmp_path / "alertmanager", external, "30s") as forwarded, \
+            program(PROMETHEUS, tmp_path / "prometheus", {}) as prometheus:
+        outage = make_outage(2, None, {"database.outage_after": "30s"}, source_url=prometheus, has_links=False)
+        forward_to(outage, forwarded)
+        began = time.time() + 30
+        outage.scenario.put_rules([rule_of("brief", began)])
+        time.sleep(began - time.time())
+        with outage.locked("alert_transition", blocks_reads=False):
+            assert outage.statuses("brief", 2) == ["firing", "resolved"]
+            wait_until(lambda: len(received(external, "brief", 0)) >= 2, 90, "the Alertmanager has notified", 1)
+        assert [status for status, _ in received(external, "brief", 0)] == ["firing", "resolved"]

@@ -43,6 +43,13 @@ TimePoint AlertForwarder::databaseTime() const
     return m_node.clock.now() + m_node.clockOffset();
 }
 
+Result<void> AlertForwarder::takeOver(const AlertForwarder &previous, Database &copy)
+{
+    const TimePoint evaluatedTo = TRY(ForwardingStore(copy).evaluatedTo());
+    m_memory.takeOver(previous.m_memory, *m_node.outage.copiedAt, evaluatedTo);
+    return {};
+}
+
 void AlertForwarder::run(const ForwardingDependencies &deps)
 {
     const std::unique_lock lock(m_running, std::try_to_lock);
@@ -102,10 +109,20 @@ Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
         const std::pair key(source.orgId, source.uid);
         if (m_lease && source.receivesAlerts())
             feed(deps, source, m_feeds[key] = std::move(previous[key])).map_error(note);
+        else if (source.receivesAlerts() && m_node.outage.isEnabled)
+            readAlerts(deps.database, source.orgId, false).map_error(note);
     }
     if (keepsAlive)
         keepAlive(deps, sources).map_error(note);
     return pause;
+}
+
+Result<std::vector<AlertInstance>> AlertForwarder::readAlerts(Database &database, OrgId orgId, bool isFullSync)
+{
+    auto alerts = TRY(ForwardingStore(database).instances(orgId, isFullSync ? TimePoint() : databaseTime() - latestRecording));
+    m_memory.replayMissed(alerts, databaseTime());
+    m_memory.noteStored(alerts);
+    return alerts;
 }
 
 Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state)
@@ -118,8 +135,7 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
         state.fullSyncAt = std::min(state.fullSyncAt, now + forwardRetryDelay);
     }
     const bool isFullSync = now >= state.fullSyncAt;
-    auto alerts = TRY(ForwardingStore(deps.database).instances(source.orgId, isFullSync ? TimePoint() : databaseTime() - latestRecording));
-    m_memory.replayMissed(alerts, databaseTime());
+    auto alerts = TRY(readAlerts(deps.database, source.orgId, isFullSync));
     auto posted = isFullSync ? std::map<quint64, TimePoint>() : state.posted;
     std::erase_if(alerts, [&](const AlertInstance &each) {
         const auto known = state.posted.find(instanceHashOf(each));

@@ -30,8 +30,8 @@ public:
     {}
 
     // Callable from any thread:
-    /// Makes the first round replay the alerts that fired and ended since @p time.
-    void replaySince(TimePoint time) { m_memory.takeOverAt(time); }
+    /// Makes the first round replay the alerts that @p previous has missed. Call before rules are evaluated on @p copy.
+    Result<void> takeOver(const AlertForwarder &previous, Database &copy);
     /// Call when data sources or contact points have changed.
     void wake() { m_isWoken = true; }
     [[nodiscard]] bool isDue() const { return m_isWoken || m_node.boot.now() >= m_dueAt.load(); }
@@ -55,6 +55,8 @@ private:
     };
 
     Result<Millis> round(const ForwardingDependencies &deps);
+    /// Reads the alerts to forward. Every node does so for the recent changes, because any node can become the sender of outage mode.
+    Result<std::vector<AlertInstance>> readAlerts(Database &database, OrgId orgId, bool isFullSync);
     Result<void> feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state);
     /// Reads the firing alerts of all targets into m_memory. The lease holder also resends those of contact points.
     Result<void> keepAlive(const ForwardingDependencies &deps, const std::vector<AlertmanagerSource> &sources);

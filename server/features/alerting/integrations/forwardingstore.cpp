@@ -61,6 +61,14 @@ Result<std::vector<AlertInstance>> ForwardingStore::instances(OrgId orgId, TimeP
                              {orgId, epochMillisOf(since)}, [](const Row &row) { return readInstance(row); });
 }
 
+Result<TimePoint> ForwardingStore::evaluatedTo()
+{
+    const auto oldest =
+        TRY(m_database.selectOne(u"SELECT evaluated_to FROM alert_shard WHERE evaluated_to > 0 ORDER BY evaluated_to LIMIT 1"_s, {},
+                                 [](const Row &row) { return fromEpochMillis(row.integer(0)); }));
+    return oldest.value_or(TimePoint::max());
+}
+
 Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &integrationUid)
 {
     std::set<quint64> all;

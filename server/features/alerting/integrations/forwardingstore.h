@@ -37,6 +37,8 @@ public:
 
     /// Firing or resolved instances that entered their state after @p since.
     [[nodiscard]] Result<std::vector<AlertInstance>> instances(OrgId orgId, TimePoint since);
+    /// Until when the states of all rules are stored. TimePoint::max() if no node has evaluated rules.
+    [[nodiscard]] Result<TimePoint> evaluatedTo();
     /// The instances that were notified to an integration as firing, by instanceHashOf().
     [[nodiscard]] Result<std::set<quint64>> held(OrgId orgId, const QString &integrationUid);
 

@@ -28,7 +28,10 @@ public:
 
     /// Sets how tick() finds out without the database whether an alert still fires. Call before the node starts.
     void setFiringCheck(ForwardingMemory::IsFiring isFiring) { m_isFiring = std::move(isFiring); }
-    void replayForwardingSince(TimePoint time) { m_forwarder.replaySince(time); }
+    Result<void> takeOverForwarding(const IntegrationsNode &previous, Database &copy)
+    {
+        return m_forwarder.takeOver(previous.m_forwarder, copy);
+    }
     [[nodiscard]] Egress &egress() { return m_egress; }
     /// The result may outlive this object, as e-mail deliveries can.
     [[nodiscard]] ReceiverTests::WithDatabase withDatabase() const;

@@ -448,7 +448,7 @@ private Q_SLOTS:
         const TimePoint lost = fromEpochMillis(1'000'000);
         const auto forwarded = [&](Millis copyAge, Millis alertAge, Millis now) {
             ForwardingMemory memory;
-            memory.takeOverAt(lost - copyAge);
+            memory.takeOver({}, lost - copyAge, lost - copyAge);
             memory.markCurrent(lost + 30s, 5s);
             std::vector<AlertInstance> alerts{{.labelsHash = "a", .startsAt = lost - alertAge, .resolvedAt = lost + 20s}};
             memory.replayMissed(alerts, lost + now);
@@ -462,6 +462,53 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(forwarded(0s, 1min, 35s), u"resolved"_s);
+    }
+
+    void externalAlertmanager_getsNoAlertAgainThatWasStoredAfterTheLastCopy()
+    {
+        const TimePoint copiedAt = fromEpochMillis(1'000'000);
+        const AlertInstance firing{.labelsHash = "a", .state = AlertState::Alerting, .startsAt = copiedAt + 5s};
+        const AlertInstance resolved{.labelsHash = "a", .startsAt = firing.startsAt, .resolvedAt = copiedAt + 15s};
+        const auto firesAfter = [&](const std::vector<AlertInstance> &rounds, const AlertInstance &onCopy) {
+            ForwardingMemory previous, memory;
+            TimePoint now = copiedAt;
+            for (const AlertInstance &stored : rounds) {
+                previous.markCurrent(now += 5s, 5s);
+                previous.noteStored({stored});
+            }
+            memory.takeOver(previous, copiedAt, copiedAt);
+            memory.markCurrent(copiedAt + 35s, 5s);
+            std::vector alerts{onCopy};
+            memory.replayMissed(alerts, copiedAt + 35s);
+            return std::ranges::any_of(alerts, &AlertInstance::isFiring);
+        };
+        QVERIFY(!firesAfter({firing, firing}, resolved));
+        QVERIFY(!firesAfter({firing, firing, resolved}, resolved));
+        QVERIFY2(!firesAfter({firing, firing, resolved}, firing), "the copy has not caught up");
+        QVERIFY2(firesAfter({firing, firing}, firing), "it still fires");
+        QVERIFY2(firesAfter({firing}, resolved), "the lease holder may not have read it");
+        QVERIFY2(firesAfter({resolved, resolved}, resolved), "it was never stored as firing");
+        QVERIFY2(firesAfter({firing, firing, resolved}, {.labelsHash = "a", .startsAt = copiedAt + 20s, .resolvedAt = copiedAt + 30s}),
+                 "it has fired a second time");
+    }
+
+    void externalAlertmanager_getsAnAlertThatALockedTableKeptOutOfACurrentCopy()
+    {
+        const TimePoint lockedAt = fromEpochMillis(1'000'000), copiedAt = lockedAt + 40s;
+        const auto isReplayedByNodeSince = [&](TimePoint start) {
+            ForwardingMemory previous, memory;
+            for (TimePoint now = start; now < copiedAt; now += 5s) {
+                previous.markCurrent(now, 5s);
+                previous.noteStored({});
+            }
+            memory.takeOver(previous, copiedAt, lockedAt);
+            memory.markCurrent(copiedAt + 5s, 5s);
+            std::vector<AlertInstance> alerts{{.labelsHash = "a", .startsAt = lockedAt + 1s, .resolvedAt = lockedAt + 11s}};
+            memory.replayMissed(alerts, copiedAt + 5s);
+            return std::ranges::any_of(alerts, &AlertInstance::isFiring);
+        };
+        QVERIFY(isReplayedByNodeSince(lockedAt - 10min));
+        QVERIFY2(!isReplayedByNodeSince(lockedAt + 20s), "it may have been forwarded before that node started");
     }
 };
 
