@@ -7,7 +7,7 @@ import pytest
 
 import databases
 from databaseserver import PASSWORD
-from pooler import pgbouncer
+from pooler import pgbouncer, without_prepared_statements
 from ports import wait_until
 
 pytestmark = pytest.mark.only_on("postgres")
@@ -62,7 +62,7 @@ def test_a_node_that_was_told_the_wrong_mode_corrects_it_without_a_failed_reques
     cluster = make_cluster(1, None, start=False)
     node = cluster.start().nodes[0]
     node.stop()
-    with pgbouncer(database_server.port, cluster.database, PASSWORD) as port:
+    with pgbouncer(database_server.port, cluster.database, PASSWORD, settings=without_prepared_statements()) as port:
         node.settings |= {"database.url": database_server.url(cluster.database, port), "database.pool_mode": "session"}
         node.start()
         with other_clients(node.settings["database.url"]):
