@@ -5,6 +5,7 @@ set -eu
 cd "$(dirname "$0")/.."
 PARTS=$(sed -n 's/^part_\([a-z0-9]*\)().*/\1/p' tests/extended.sh | paste -s -d ' ')
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
+PATH=$PATH:/usr/sbin # as in run.sh
 
 usage() {
     cat <<END

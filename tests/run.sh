@@ -46,6 +46,7 @@ PARTS=${PARTS:-unit web http reference browser console install lint}
 HTTP_FILES='' CONSOLE_FILES='' BROWSER_FILES='' REFERENCE_FILES='' UNIT_TESTS='' UNIT_PROGRAMS=''
 export MD_TEST_MATRIX="${MD_TEST_MATRIX:-default}"
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
+PATH=$PATH:/usr/sbin # MariaDB, HAProxy and other servers, which are not on an ordinary user's PATH
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
 mkdir -p "$LOGS" || die "$PWD is not writable."

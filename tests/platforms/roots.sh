@@ -22,6 +22,7 @@ create_root() {
 # in_root DIRECTORY USER COMMAND: runs a shell command in that system. Its mounts and processes end with it.
 # shellcheck disable=SC2016 # expanded by the inner shell
 in_root() {
+    [ "$2" = root ] || set -- "$1" "$2" "PATH=/usr/local/bin:/usr/bin && $3" # as after a login
     unshare --mount --pid --fork --kill-child sh -c '
         mount --bind "$1" "$1" && mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" && mount --rbind /sys "$1/sys" &&
             env -i PATH=/usr/sbin:/usr/bin NODE_EXTRA_CA_CERTS="$4" PIP_CERT="$4" chroot "$1" runuser "$2" -c "cd && $3"' \
