@@ -228,6 +228,8 @@ private Q_SLOTS:
             QTRY_COMPARE_WITH_TIMEOUT(window.url().page, u"dashboards"_s, timeoutMs);
         for (Page *page : fault.pages == Shown::Outage ? window.pageRegistry().pages() : QList<Page *>())
             expectPage(window, *page, Shown::Current);
+        if (fault.profile == throughBalancer) // the console can begin on a node, and its move to the load balancer is not the fault's
+            QTRY_COMPARE(QUrl(console.cluster.client().state().node).port(), QUrl(qEnvironmentVariable("MDASH_BALANCER")).port());
         const QSignalSpy switched(&console.cluster.client(), &ClusterClient::failedOver);
 
         QVERIFY(fault.precedesWindow || request(name));
