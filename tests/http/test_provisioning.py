@@ -70,8 +70,9 @@ def test_wrong_files_are_named_and_the_others_applied(provisioned):
     files = {path.replace("/", f"/{number}"): text for number, (path, text, _) in enumerate(WRONG_FILES)}
     node = provisioned({**files, "datasources/good.yaml": "datasources: [{name: Good, type: prometheus}]"})
     assert node.api()("GET", "/api/datasources/name/Good").status_code == 200
+    lines = [line for line in node.text().splitlines() if "cluster warning:" not in line]  # which repeats the names after some seconds
     for path, (_, _, words) in zip(files, WRONG_FILES, strict=True):
-        [said] = [line for line in node.process.text().splitlines() if path in line]
+        [said] = [line for line in lines if path in line]
         assert not [word for word in words if word not in said], said
     assert node.api()("POST", "/api/admin/provisioning/datasources/reload").status_code == 400
 
