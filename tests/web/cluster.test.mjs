@@ -157,7 +157,7 @@ describe('how it follows', () => {
     await picture(page, 'cluster-old')
     assert.deepEqual(await axe(page), [])
     set.mock.state.fault.database = false
-    await page.locator('main .banner', { hasText: 'Degraded.' }).waitFor({ timeout: 10_000 })
+    await page.locator('main .banner', { hasText: 'Degraded.' }).waitFor({ timeout: timeLimit(10_000) })
     await context.close()
   })
 
@@ -166,7 +166,7 @@ describe('how it follows', () => {
     const { page, context } = await open(set, '/admin/cluster')
     await page.waitForSelector('main[data-page=cluster]')
     set.mock.state.fault.database = false
-    await page.locator('.node-card').first().waitFor({ timeout: 10_000 })
+    await page.locator('.node-card').first().waitFor({ timeout: timeLimit(10_000) })
     await context.close()
   })
 })

@@ -1,7 +1,7 @@
 // What people do, in a real browser against a mock node: by keyboard where a keyboard is enough.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, it } from 'node:test'
-import { axe, open, picture, ready, stage } from './support.mjs'
+import { axe, open, picture, ready, stage, timeLimit } from './support.mjs'
 
 let set
 before(async () => { set = await stage() })
@@ -255,7 +255,7 @@ describe('the frame', () => {
     await picture(page, 'away-light')
     assert.deepEqual(await axe(page), [])
     set.mock.state.fault.database = false
-    await page.locator('.docked').waitFor({ state: 'detached', timeout: 10_000 })
+    await page.locator('.docked').waitFor({ state: 'detached', timeout: timeLimit(10_000) })
     await page.getByRole('link', { name: 'Card vault' }).waitFor()
     assert.match(await said(page), /Dashboards|Reconnected to/)
     await context.close()
@@ -271,7 +271,7 @@ describe('the frame', () => {
     await picture(page, 'old-light')
     assert.deepEqual(await axe(page), [])
     set.mock.state.fault.old = 0
-    await banner.waitFor({ state: 'detached', timeout: 10_000 })
+    await banner.waitFor({ state: 'detached', timeout: timeLimit(10_000) })
     assert.match(await said(page), /Reconnected to/)
     await context.close()
   })
@@ -284,8 +284,8 @@ describe('the frame', () => {
     await page.waitForSelector('section[data-panel-id="5"].late[data-state="done"]')
     assert.match(await page.locator('section[data-panel-id="5"]').textContent(), /\d+ s old/)
     set.mock.state.fault.database = false
-    await page.waitForSelector('section[data-panel-id="5"]:not(.late)', { timeout: 20_000 })
-    await page.locator('.docked').waitFor({ state: 'detached', timeout: 10_000 })
+    await page.waitForSelector('section[data-panel-id="5"]:not(.late)', { timeout: timeLimit(20_000) })
+    await page.locator('.docked').waitFor({ state: 'detached', timeout: timeLimit(10_000) })
     await context.close()
   })
 

@@ -107,7 +107,6 @@ before(async () => {
   })
   await post('dashboards/db', { dashboard: { uid: 'links', title: 'Links', schemaVersion: 41, time: RANGE, panels } })
   ;({ page, errors } = await open({ browser, mock: node }, '/d/links'))
-  page.setDefaultTimeout(30_000)
 })
 afterEach(() => assert.deepEqual(errors.splice(0), []))
 after(() => Promise.all([browser?.close(), node?.stop(), source.close()]))

@@ -58,7 +58,6 @@ before(async () => {
     viewport: WIDE,
     permissions: ['clipboard-read', 'clipboard-write'],
   }))
-  page.setDefaultTimeout(30_000)
   const add = (uid, type, more) => api('datasources', { uid, name: uid, type, access: 'proxy', ...more })
   await add('prom', 'prometheus', { url: prometheus.url, isDefault: true, jsonData: { timeInterval: '1s' } })
   await add('logs', 'loki', { url: sources.url })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { join } from 'node:path'
 import { startNode } from './node.mjs'
-import { launch, open, ready } from './support.mjs'
+import { launch, open, ready, timeLimit } from './support.mjs'
 
 let browser, node
 before(async () => {
@@ -21,7 +21,7 @@ describe('ready dashboards', () => {
     await ready(page, 'home')
     await page.goto(`${node.url}/d/this-cluster/this-cluster?from=now-15m&to=now&theme=dark`)
     await ready(page, 'dashboard')
-    await page.locator('section[data-panel-id="1"][data-state="done"]').waitFor({ timeout: 40_000 })
+    await page.locator('section[data-panel-id="1"][data-state="done"]').waitFor({ timeout: timeLimit(40_000) })
     assert.equal(await page.locator('section[data-panel-id]').count() >= 10, true)
     assert.equal(await page.locator('section[data-state="error"]').count(), 0)
     assert.deepEqual(errors, [])

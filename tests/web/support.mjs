@@ -30,6 +30,7 @@ export async function stage() {
 /** A page of a signed-in user, or of nobody; `errors` collects what the console and the page complain of. */
 export async function open({ browser, mock }, path, { user = 'admin', viewport = DESKTOP, colorScheme = 'light', ...rest } = {}) {
   const context = await browser.newContext({ viewport, colorScheme, locale: 'en-US', timezoneId: 'UTC', reducedMotion: 'reduce', ...rest })
+  context.setDefaultTimeout(timeLimit(30_000))
   if (user) await context.request.post(`${mock.url}/login`, { data: { user, password: user } })
   const page = await context.newPage()
   const errors = []
