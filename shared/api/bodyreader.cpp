@@ -16,6 +16,12 @@ QString toText(std::string_view utf8)
     return QString::fromUtf8(utf8.data(), static_cast<qsizetype>(utf8.size()));
 }
 
+/// Grafana's names of objects with secrets. A string in their place is probably one of those secrets.
+bool holdsSecrets(std::string_view name)
+{
+    return name == "secureJsonData" || name == "secureSettings" || name == "settings";
+}
+
 } // namespace
 
 UserText shownValue(std::string_view name, const JsonValue &value)
@@ -27,7 +33,7 @@ UserText shownValue(std::string_view name, const JsonValue &value)
         return userText("expected.object", u"an object"_s);
     if (value.isArray())
         return userText("expected.list", u"a list"_s);
-    if (isCredentialName(name))
+    if (isCredentialName(name) || holdsSecrets(name))
         return userText("expected.somethingElse", u"something else"_s);
     const QString text = toText(value.json());
     return text.size() > longest ? text.left(longest) + u'…' : text;

@@ -77,6 +77,16 @@ def test_wrong_files_are_named_and_the_others_applied(provisioned):
     assert node.api()("POST", "/api/admin/provisioning/datasources/reload").status_code == 400
 
 
+def test_a_secret_without_a_space_after_its_colon_is_in_no_error(provisioned):
+    point = "apiVersion: 1\ncontactPoints:\n- name: ops\n  receivers:\n  - uid: ops\n    type: slack\n    settings:\n      token:s3cret\n"
+    node = provisioned({"datasources/a.yaml": "datasources:\n- name: x\n  type: loki\n  secureJsonData:\n    password:s3cret\n",
+                        "alerting/a.yaml": point})
+    for kind, field in ("datasources", "secureJsonData"), ("alerting", "settings"):
+        error = node.api()("POST", f"/api/admin/provisioning/{kind}/reload").text
+        assert f"{field}: expected a" in error and "s3cret" not in error
+    assert "s3cret" not in node.text()
+
+
 def test_what_a_faulty_item_provisioned_before_stays(provisioned):
     def write(truth):
         return {"datasources/a.yaml": f"prune: true\ndeleteDatasources: [{{name: A}}]\n"

@@ -210,7 +210,12 @@ bool YamlValue::isList() const
 
 tl::unexpected<Error> YamlValue::failExpecting(const UserText &what) const
 {
-    const UserText got = m_node->kind == YamlNode::Kind::Scalar ? UserText(u"\"%1\""_s.arg(QString::fromStdString(m_node->text)))
+    return failExpecting(what, u"\"%1\""_s.arg(QString::fromStdString(m_node->text)));
+}
+
+tl::unexpected<Error> YamlValue::failExpecting(const UserText &what, const UserText &ifScalar) const
+{
+    const UserText got = m_node->kind == YamlNode::Kind::Scalar ? ifScalar
                          : isMapping()                          ? userText("expected.mapping", u"a mapping"_s)
                          : isList()                             ? userText("expected.list", u"a list"_s)
                                                                 : userText("expected.nothing", u"nothing"_s);
@@ -283,8 +288,9 @@ Result<std::vector<YamlValue>> YamlValue::list() const
 
 Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
 {
+    // The value is not shown, because "password:secret" without a space is a string.
     if (exists() && !isMapping())
-        return failExpecting(userText("expected.mapping", u"a mapping"_s));
+        return failExpecting(userText("expected.mapping", u"a mapping"_s), userText("expected.string", u"a string"_s));
     return members();
 }
 

@@ -85,6 +85,7 @@ private:
     struct Document;
     YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field);
     [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, Document document);
+    [[nodiscard]] tl::unexpected<Error> failExpecting(const UserText &what, const UserText &ifScalar) const;
     [[nodiscard]] Result<std::string> scalar() const;
     void addUnreadKeys(std::vector<UnreadKey> &found, std::set<const YamlNode *> &seen, int levels) const;
     Result<void> writeScalar(std::string &out) const;
