@@ -264,6 +264,10 @@ private Q_SLOTS:
         console.showTab(1);
         console.retype(u"random_walk"_s, u"logs"_s);
         console.submit("DELETE", u"/api/dashboards/uid/edited"_s);
+        console.submit("POST", u"/api/folders"_s, R"({"uid":"later","title":"Later"})");
+        console.dashboards().refresh();
+        QTRY_VERIFY(console.tree().rows().source().find(u"folder/later"_s).isValid()); // so the list knows of the deletion
+        console.submit("DELETE", u"/api/folders/later"_s);
         press(console.page, u"Save"_s);
         WAIT_TO_SEE(console.page, u"deleted in the meantime"_s);
         press(console.page, u"Create it again"_s);

@@ -93,6 +93,14 @@ void DashboardsPage::connectDrafts()
 {
     EditorPane &editor = m_detail->editor();
     connect(&editor, &EditorPane::draftsChanged, this, &DashboardsPage::showTree, Qt::QueuedConnection);
+    connect(&editor, &EditorPane::saved, this, [this](const ContentHit &dashboard) {
+        // A dashboard that was created again is no longer a draft, and needs its row until the next search lists it.
+        if (std::ranges::count(m_hits, dashboard.uid, &ContentHit::uid) > 0)
+            return;
+        m_hits.push_back(dashboard);
+        m_searches.restart(); // an earlier search would remove the row
+        fetchHits(1, {});
+    });
     connect(&editor, &EditorPane::resumed, this, [this](const std::vector<ContentHit> &dashboards) {
         m_offered = dashboards.front().uid;
         m_drafts->showMessage(State::Info, {}, tr("Unsaved drafts were recovered: %1.").arg(titlesText(dashboards)), tr("Show"));
@@ -147,7 +155,8 @@ void DashboardsPage::fetchHits(int page, std::vector<ContentHit> before)
             return fetchHits(page + 1, std::move(all));
         apply(std::move(all));
     };
-    m_client.fetch<std::vector<ContentHit>>({.path = u"/api/search?limit=%1&page=%2"_s.arg(perPage).arg(page)}, this, onHits);
+    m_client.fetch<std::vector<ContentHit>>({.path = u"/api/search?limit=%1&page=%2"_s.arg(perPage).arg(page)}, m_searches.context(),
+                                            onHits);
 }
 
 void DashboardsPage::apply(std::vector<ContentHit> hits)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/requestscope.h"
 #include "models/dashboardrows.h"
 #include "models/writerequests.h"
 #include "widgets/page.h"
@@ -83,6 +84,7 @@ private:
     ImportPane *m_import;
     TrashPane *m_trash;
     QList<QAction *> m_onOne, m_onFolder, m_onDashboards, m_onAny;
+    RequestScope m_searches;
     std::vector<ContentHit> m_hits;
     QString m_pendingSelection; // requested by showObject(); kept until it is listed or the user selects another row
     QSet<QString> m_openFolders; // row keys; the view loses the expansion of rows that a filter hides

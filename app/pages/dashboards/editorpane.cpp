@@ -163,7 +163,7 @@ void EditorPane::add(DashboardDraft *draft)
         replaced->deleteLater();
     connect(draft, &DashboardDraft::changed, this, &EditorPane::showPhase);
     connect(draft, &DashboardDraft::changed, this, &EditorPane::draftsChanged);
-    connect(draft, &DashboardDraft::saved, this, &EditorPane::saved);
+    connect(draft, &DashboardDraft::saved, this, [this, draft] { Q_EMIT saved(hitOfDraft(*draft)); });
     if (draft->base().uid != m_uid)
         return;
     m_open = draft;

@@ -37,7 +37,7 @@ public:
 
 Q_SIGNALS:
     void draftsChanged();
-    void saved();
+    void saved(const mdash::ContentHit &dashboard);
     /// Emitted when drafts of @p dashboards were recovered from disk.
     void resumed(const std::vector<mdash::ContentHit> &dashboards);
 
