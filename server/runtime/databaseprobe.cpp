@@ -139,8 +139,11 @@ void DatabaseProbe::watch()
             m_wake.wait(lock, isOver);
         } else if (!m_wake.wait_until(lock, *deadline, isOver)) {
             m_deadline.reset();
+            const bool wasOpen = m_gate.isOpen();
             m_patience = std::min<std::chrono::milliseconds>(2 * m_patience, longestPatience);
             m_gate.silent(m_doubts); // under the lock, so that an answer that comes now opens the gate afterwards
+            if (wasOpen)
+                qCWarning(lcProbe) << "closed all database connections, because a health check timed out";
         }
     }
 }
