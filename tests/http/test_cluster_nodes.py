@@ -209,6 +209,17 @@ def test_a_frozen_node_goes_on_and_a_replaced_one_ends_with_5(make_cluster):
     assert "taken this node's identity" in frozen.text()
 
 
+def test_the_return_of_a_node_that_froze_just_before_its_heartbeat_is_recorded(make_cluster):
+    cluster = make_cluster(count=2, balancer=None, start=False)
+    one, frozen = cluster.nodes
+    frozen.environment["MD_FAILPOINT"] = "cluster.heartbeat:stop@2"
+    one.start()
+    frozen.launch()
+    wait_until(lambda: events(one, "node-lost"), 40, "the loss is recorded", 0.5)
+    frozen.thaw()
+    wait_until(lambda: [event["node"] for event in events(one, "node-returned")] == ["node-2"], 5, "the return is recorded")
+
+
 def test_nodes_outlive_their_database(make_cluster, database_server):
     cluster = make_cluster(count=2, balancer=None)
     one, two = cluster.nodes

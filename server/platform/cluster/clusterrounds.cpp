@@ -1,14 +1,11 @@
 #include "platform/cluster/clusterrounds.h"
 
 #include "base/failpoint.h"
-#include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/outagehistory.h"
 #include "platform/storage/backoff.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
-
-using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -74,7 +71,7 @@ Result<void> ClusterRounds::followState(Database &database)
 }
 
 /// The next round sees why a heartbeat found no row.
-Result<void> ClusterRounds::beat(Database &database, const NodeLook &look)
+Result<void> ClusterRounds::beat(Database &database)
 {
     NodeReport report = m_hooks.report();
     report.state = m_hooks.state();
@@ -86,21 +83,15 @@ Result<void> ClusterRounds::beat(Database &database, const NodeLook &look)
     const Millis silence = heartbeatAge();
     m_beatAt = m_boot.now();
     m_nextBeat = m_boot.now() + withJitter(beatEvery, 10);
-    if (look.isDeclaredGone) {
-        if (const auto done = recordHistory(database, u"node-returned"_s, m_membership.name()); !done)
-            return done;
-    }
     if (silence <= longestSilence)
         m_hooks.afterBeat(database);
     return {};
 }
 
-Result<void> ClusterRounds::beatAfterOutage(Database &database, const NodeLook &look, Millis outage)
+Result<void> ClusterRounds::beatAfterOutage(Database &database, Millis outage)
 {
     return isFirstAfterOutage(database, m_membership.identity().nodeId, outage).and_then([&](bool isFirst) {
-        return beat(database, look).and_then([&] {
-            return isFirst ? recordOutage(database, m_membership.name(), outage) : Result<void>();
-        });
+        return beat(database).and_then([&] { return isFirst ? recordOutage(database, m_membership.name(), outage) : Result<void>(); });
     });
 }
 
@@ -150,7 +141,7 @@ Result<bool> ClusterRounds::runOnce(Database &database)
     if (!m_isBeatWanted.exchange(false) && !m_failingSince && !seen->isDeclaredGone && m_boot.now() < m_nextBeat)
         return true;
     const Millis outage = m_failingSince ? m_boot.now() - *m_failingSince : Millis(0);
-    const auto beaten = outage >= shortestOutage ? beatAfterOutage(database, *seen, outage) : beat(database, *seen);
+    const auto beaten = outage >= shortestOutage ? beatAfterOutage(database, outage) : beat(database);
     if (beaten)
         m_failingSince.reset();
     else

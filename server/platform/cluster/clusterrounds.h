@@ -61,8 +61,8 @@ private:
     Result<bool> runOnce(Database &database);
     Result<NodeLook> look(Database &database);
     Result<void> followState(Database &database);
-    Result<void> beat(Database &database, const NodeLook &look);
-    Result<void> beatAfterOutage(Database &database, const NodeLook &look, Millis outage);
+    Result<void> beat(Database &database);
+    Result<void> beatAfterOutage(Database &database, Millis outage);
     bool lostIdentity();
 
     NodeMembership &m_membership;

@@ -108,13 +108,21 @@ Result<void> NodeMembership::freeOldLeases(Database &database)
 Result<bool> NodeMembership::beat(Database &database, const NodeReport &report)
 {
     constexpr qint64 mostOffset = std::numeric_limits<int>::max(); // the column is an INTEGER
-    return database
-        .execute(u"UPDATE cluster_node SET heartbeat_at = DBNOW, state = ?, ended = '', clock_offset = ?, last_event = ?,"
-                 " wanted = CASE wanted WHEN 'retired' THEN '' ELSE wanted END,"
-                 " fingerprints = ?, detail = ? WHERE node_id = ? AND incarnation = ?"_s,
-                 {QString(nodeStateName(report.state)), std::clamp(report.clockOffset, -mostOffset, mostOffset), report.lastEvent,
-                  report.fingerprints, report.detail, m_identity.nodeId, m_incarnation})
-        .map([](qint64 rows) { return rows > 0; });
+    const auto updateIf = [&](QLatin1StringView condition) {
+        return database
+            .execute(u"UPDATE cluster_node SET heartbeat_at = DBNOW, state = ?, ended = '', clock_offset = ?, last_event = ?,"
+                     " wanted = CASE wanted WHEN 'retired' THEN '' ELSE wanted END,"
+                     " fingerprints = ?, detail = ? WHERE node_id = ? AND incarnation = ? AND %1"_s.arg(condition),
+                     {QString(nodeStateName(report.state)), std::clamp(report.clockOffset, -mostOffset, mostOffset), report.lastEvent,
+                      report.fingerprints, report.detail, m_identity.nodeId, m_incarnation})
+            .map([](qint64 rows) { return rows > 0; });
+    };
+    // look() cannot tell whether the node returns: it may have been frozen, and marked as gone, since then.
+    if (auto isMember = updateIf("state <> 'gone'"_L1); !isMember || *isMember)
+        return isMember;
+    if (auto hasReturned = updateIf("state = 'gone'"_L1); !hasReturned || !*hasReturned)
+        return hasReturned;
+    return recordHistory(database, u"node-returned"_s, m_facts.name).map([] { return true; });
 }
 
 Result<NodeLook> NodeMembership::look(Database &database)
