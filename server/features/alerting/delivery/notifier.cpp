@@ -53,8 +53,8 @@ FlushNode Notifier::withSender(FlushNode node)
 /// An older node would claim the notifications of a type that it only stores, and reject them.
 QString Notifier::unsendableReason(const Integration &integration)
 {
-    if (UserText reason = m_sender.unsendableReason(integration); !reason.isEmpty() || !integrationTypeOf(integration.type).wasOnlyStored())
-        return std::move(reason);
+    if (QString reason = m_sender.unsendableReason(integration); !reason.isEmpty() || !integrationTypeOf(integration.type).wasOnlyStored())
+        return reason;
     if (const Millis now = m_deps.boot.now(); now >= m_olderNodesStaleAt) {
         m_olderNodes = nodesBelow(m_database, FeatureLevel::AllReceivers).value_or(m_olderNodes);
         m_olderNodesStaleAt = now + 1s;
