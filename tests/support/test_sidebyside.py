@@ -5,7 +5,7 @@ import pytest
 
 from sidebyside.comparison import Comparison
 from sidebyside.recording import Fault, Recording
-from sidebyside.scenario import Scenario, Silence
+from sidebyside.scenario import Group, Scenario, Silence
 
 ALERT = {"labels": {"alertname": "Disk"}, "annotations": {"value": "1"}, "fingerprint": "f",
          "startsAt": "1970-01-01T00:00:00Z", "endsAt": "1970-01-01T00:01:40Z"}
@@ -49,6 +49,21 @@ def test_a_node_failure_excuses_a_delay_and_a_duplicate_but_no_loss():
     faults = [Fault("killed", 1, 30)]
     assert differences(sent(20, "firing") * 2 + RESOLVED, faults=faults) == set()
     assert differences([], faults=faults) == {"missing"}
+
+
+@pytest.mark.parametrize("expr, failed_at, our_end, expected", [
+    ("ALERTS", 91, "05:00", set()),
+    ("ALERTS", 91, "06:00", {"endsAt"}),
+    ("ALERTS", 91, "01:40", {"missing", "late"}),
+    ("ALERTS", 70, "05:00", {"missing", "late", "endsAt"}),
+    ("up", 91, "05:00", {"missing", "late", "endsAt"})])
+def test_only_a_rule_that_reads_written_series_may_keep_firing_through_a_failover(expr, failed_at, our_end, expected):
+    again = {"startsAt": "1970-01-01T00:02:10Z", "endsAt": "1970-01-01T00:05:00Z"}
+    theirs = FIRED + RESOLVED + sent(132, "firing", **again) + sent(302, "resolved", **again)
+    ours = FIRED + sent(302, "resolved", endsAt=f"1970-01-01T00:{our_end}Z")
+    scenario = Scenario(300, [Group([{"alert": "Disk", "expr": expr, "for": "15s"}], 0)], [], [], [], [])
+    recording = Recording(scenario, 0, ours, theirs, [(300, "", [ALERT, ALERT | again])], [Fault("frozen", failed_at, 120)])
+    assert set(Comparison(recording, slack=5).differences) == expected
 
 
 def test_a_silence_must_be_obeyed_until_it_ends():

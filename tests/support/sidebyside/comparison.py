@@ -31,6 +31,7 @@ class Comparison:
         self.differences: dict[str, list[str]] = collections.defaultdict(list)
         self.tolerated: dict[str, list[str]] = collections.defaultdict(list)
         self.delays: list[float] = []  # of the state changes that both sides notified
+        self.join_continued_alerts()
         for change in sorted(self.ours.keys() | self.theirs.keys()):
             (self.compare_change if change in self.ours and change in self.theirs else self.explain_one_sided)(*change)
         self.check_order()
@@ -55,6 +56,16 @@ class Comparison:
 
     def note(self, kind: str, description: str, is_tolerated: bool) -> None:
         (self.tolerated if is_tolerated else self.differences)[kind].append(description)
+
+    def join_continued_alerts(self) -> None:
+        """Where the cluster's alert kept firing through a failover, its end is compared with that of the reference's second alert."""
+        for group, key, _ in sorted(change for change in self.theirs.keys() - self.ours.keys() if change[2] == "firing"):
+            first_end = group, self.timing.continued_in_failover(key), "resolved"
+            if first_end in self.ours and seconds_of(self.ours[first_end][1]["endsAt"]) > key.start:
+                self.ours[group, key, "resolved"] = self.ours.pop(first_end)
+                self.theirs.pop(first_end, None)
+                del self.theirs[group, key, "firing"]
+                self.tolerated["kept firing through a failover"].append(self.describe(group, key, "firing"))
 
     def compare_change(self, group: GroupId, key: AlertId, status: str) -> None:
         (at, ours), (their_time, theirs) = self.ours[group, key, status], self.theirs[group, key, status]

@@ -1,5 +1,6 @@
 """When each alert of a run had to be notified, and how much the load of the machine and failed nodes may change that."""
 import collections
+import math
 import re
 
 from .recording import Alert, AlertId, Recording
@@ -20,11 +21,12 @@ def gaps(period: Period, covered: list[Period]) -> list[Period]:
     return found
 
 
-def readers(groups: list[Group]) -> set[str]:
-    """The names of the alerts whose queries read what rules write."""
+def readers(groups: list[Group]) -> dict[str, int]:
+    """The alerts whose queries read what rules write: their pending periods in seconds, by name."""
     rules = [rule for group in groups for rule in group.rules]
     written = {rule.get("record", "ALERTS") for rule in rules}
-    return {rule["alert"] for rule in rules if "alert" in rule and written & {*re.findall(r"[\w:]+", rule["expr"])}}
+    return {rule["alert"]: int(rule.get("for", "0s").removesuffix("s")) for rule in rules
+            if "alert" in rule and written & {*re.findall(r"[\w:]+", rule["expr"])}}
 
 
 class Timing:
@@ -79,6 +81,16 @@ class Timing:
 
     def previous(self, key: AlertId) -> Alert | None:
         return next((each for each in reversed(self.by_labels[key.labels]) if each.start < key.start), None)
+
+    def continued_in_failover(self, key: AlertId) -> AlertId | None:
+        """The previous alert of a rule that reads what rules write, if a failover can skip all evaluations that separate the two."""
+        previous, pending = self.previous(key), self.readers.get(dict(key.labels)["alertname"])
+        if previous is None or pending is None:
+            return None
+        last_inactive = key.start - (math.ceil(pending / INTERVAL) + 1) * INTERVAL
+        is_skipped = any(each.start - self.slack <= previous.end and last_inactive < each.start + FAILOVER
+                         for each in self.recording.faults)
+        return key._replace(start=previous.start) if is_skipped else None
 
     def may_be_merged(self, key: AlertId, status: str) -> bool:
         """Whether the alert resolves and fires again so quickly that a flush may see neither."""
