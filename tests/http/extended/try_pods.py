@@ -7,6 +7,7 @@ import time
 import pytest
 
 from cluster import Cluster, own_database_server
+from maintenance import wait_for_check
 from metrics import metric
 from node import ROOT, Node
 from ports import wait_until
@@ -66,6 +67,20 @@ def test_the_connection_warning_and_a_lost_node_end_with_a_smaller_replacement(s
         successor.start()
         wait_until(lambda: metric(survivor, "alertmanager_cluster_members") == 2 and not warnings(survivor)
                    and survivor.api()("GET", "/api/cluster").json()["sentence"]["text"] == "All 2 nodes are ready.", 60, "healthy", 0.5)
+
+
+def test_a_new_node_is_not_taken_for_another_server_while_the_list_of_nodes_is_outdated():
+    with own_database_server("postgres") as server, Cluster(server, 2) as cluster:
+        observer, newcomer = cluster.nodes
+        newcomer.stop()
+        time.sleep(15)  # the probe gets the list every 10 s
+        cluster.sql("ALTER TABLE cluster_handled_check RENAME note TO hidden")  # which is read together with the list
+        cluster.restart(newcomer)
+        time.sleep(45)  # three surveys
+        assert "public-url-unreachable" not in warnings(observer)
+        cluster.sql("ALTER TABLE cluster_handled_check RENAME hidden TO note")
+        wait_for_check(observer, "public-url", "good")
+        assert "not a node of this cluster" not in observer.text() + newcomer.text()
 
 
 def test_a_new_pod_prunes_a_data_source_only_after_the_grace_period(make_node):

@@ -31,6 +31,7 @@ void NetworkProbe::setNodes(const QString &clusterId, const std::vector<CheckedN
     const std::lock_guard lock(m_mutex);
     m_clusterId = clusterId;
     m_nodes = nodes;
+    ++m_listVersion;
 }
 
 NetworkReport NetworkProbe::report() const
@@ -57,6 +58,7 @@ void NetworkProbe::run()
 {
     std::unique_lock lock(m_mutex);
     const std::vector<CheckedNode> nodes = m_nodes;
+    m_usedListVersion = m_listVersion;
     const QString clusterId = m_clusterId;
     NetworkReport report = m_report;
     lock.unlock();
@@ -75,15 +77,17 @@ void NetworkProbe::run()
         m_onChanged();
 }
 
-/// A node that has just joined is not listed yet, so two surveys in a row must meet the same stranger.
+/// A node that has just joined is not listed yet, so a stranger must be missing from a list that was read after it was first met.
+/// That is the second list to arrive, because the first may have been read before.
 bool NetworkProbe::hasLastingStranger(const std::vector<Responder> &responders)
 {
-    const QSet<QString> before = std::exchange(m_strangers, {});
+    const std::lock_guard lock(m_mutex);
+    const QMap<QString, qint64> before = std::exchange(m_strangers, {});
     for (const Responder &responder : responders) {
         if (!responder.nodeId && responder.isServing)
-            m_strangers.insert(responder.claimedId);
+            m_strangers.insert(responder.claimedId, before.value(responder.claimedId, m_listVersion));
     }
-    return m_strangers.intersects(before);
+    return std::ranges::any_of(std::as_const(m_strangers), [this](qint64 firstMet) { return m_usedListVersion >= firstMet + 2; });
 }
 
 /// One request can fail because the load balancer has not noticed a dead node yet, so a survey confirms a failure.

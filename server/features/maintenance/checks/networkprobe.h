@@ -6,7 +6,7 @@
 #include "platform/net/egress.h"
 
 #include <QDeadlineTimer>
-#include <QSet>
+#include <QMap>
 
 namespace mdash {
 
@@ -55,12 +55,14 @@ private:
     // Used only by the probe's thread:
     QMap<QString, QDeadlineTimer> m_seenUntil; // by node id
     QDeadlineTimer m_nextSurvey{0}, m_nextPeerProbe{0}, m_nextHostProbe{0};
-    QSet<QString> m_strangers; // the ids that they claimed in the last survey
+    QMap<QString, qint64> m_strangers; // of the last survey, by the id that they claimed: m_listVersion when they were first met
+    qint64 m_usedListVersion = 0; // of the nodes that the current round compares with
     int m_failedRounds = 0;
 
-    mutable std::mutex m_mutex; // guards the next three
+    mutable std::mutex m_mutex; // guards the next four
     QString m_clusterId;
     std::vector<CheckedNode> m_nodes;
+    qint64 m_listVersion = 0; // counts the calls of setNodes()
     NetworkReport m_report;
 
     RepeatingThread m_thread;
