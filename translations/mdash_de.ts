@@ -31099,6 +31099,11 @@ Browser: %3</translation>
         <comment>infinity.shortPages</comment>
         <translation>die Seiten des Servers sind kleiner als pagination_param_size_value, daher fehlen Zeilen</translation>
     </message>
+    <message>
+        <source>this key has no value, because its colon is not followed by a space</source>
+        <comment>yaml.noSpaceAfterColon</comment>
+        <translation>dieser Schlüssel hat keinen Wert, weil auf seinen Doppelpunkt kein Leerzeichen folgt</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

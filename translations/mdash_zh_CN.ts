@@ -31038,6 +31038,11 @@ IP 地址：%2
         <comment>infinity.shortPages</comment>
         <translation>服务器的每页行数小于 pagination_param_size_value，因此跳过了部分行</translation>
     </message>
+    <message>
+        <source>this key has no value, because its colon is not followed by a space</source>
+        <comment>yaml.noSpaceAfterColon</comment>
+        <translation>此键没有值，因为冒号后面缺少空格</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -87,6 +87,14 @@ def test_a_secret_without_a_space_after_its_colon_is_in_no_error(provisioned):
     assert "s3cret" not in node.text()
 
 
+def test_a_missing_space_in_braces_is_reported_without_the_value(provisioned):
+    node = provisioned({"datasources/a.yaml": "datasources:\n- {name: x, type: loki, secureJsonData: {password:s3cret}, token:s3cret}\n"})
+    for field in "secureJsonData.password", "token":
+        assert f"datasources[0].{field}: this key has no value, because its colon is not followed by a space (line 2)" in node.text()
+    source = node.api()("GET", "/api/datasources/name/x")
+    assert source.ok and "s3cret" not in source.text + node.text()
+
+
 def test_what_a_faulty_item_provisioned_before_stays(provisioned):
     def write(truth):
         return {"datasources/a.yaml": f"prune: true\ndeleteDatasources: [{{name: A}}]\n"

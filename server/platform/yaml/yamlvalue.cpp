@@ -412,18 +412,25 @@ UnreadKey YamlValue::asUnread(const QStringList &known) const
 
 void YamlValue::addUnreadKeys(std::vector<UnreadKey> &found, std::set<const YamlNode *> &seen, int levels) const
 {
+    using enum UnreadKey::Cause;
     constexpr std::size_t maxFound = 100;
     if (levels < 0 || (m_node->hasAnchor && !seen.insert(m_node).second))
         return;
     for (const YamlValue &element : elements())
         element.addUnreadKeys(found, seen, levels - 1);
     const QStringList known = isMapping() ? m_document->tree->recordedKeys(*m_node) : QStringList();
+    const bool isRequest = m_document->path.isEmpty(); // may be JSON, where {"a:b": null} is no mistake
     std::set<QString> written;
-    for (const auto &[name, value] : known.isEmpty() ? decltype(members())() : members()) {
+    for (const auto &[name, value] : known.isEmpty() && isRequest ? decltype(members())() : members()) {
         if (found.size() >= maxFound)
             return;
-        if (!written.insert(name.toLower()).second)
-            found.push_back({.field = value.m_field, .line = value.m_key->line, .isRepeated = true});
+        const int line = value.m_key->line;
+        if (!value.exists() && name.contains(u':')) // {password:secret} is one key, and its second half must not be shown
+            found.push_back({.field = yamlFieldOf(m_field, name.section(u':', 0, 0)), .line = line, .cause = NoSpaceAfterColon});
+        else if (known.isEmpty())
+            continue;
+        else if (!written.insert(name.toLower()).second)
+            found.push_back({.field = value.m_field, .line = line, .cause = Repeated});
         else if (known.contains(name, Qt::CaseInsensitive))
             value.addUnreadKeys(found, seen, levels - 1);
         else if (UnreadKey key = value.asUnread(known); !value.m_node->hasAnchor || !key.nearest.isEmpty()) // or it only holds anchors
@@ -441,8 +448,10 @@ std::vector<UnreadKey> YamlValue::unreadKeys(int levels) const
 
 UserText UnreadKey::text() const
 {
-    return withDetails(isRepeated ? userText("yaml.repeatedKey", u"this key is written twice, and only one value is used"_s)
-                                  : userText("yaml.unknownKey", u"this key is unknown and has no effect"_s));
+    if (cause == Cause::NoSpaceAfterColon)
+        return withDetails(userText("yaml.noSpaceAfterColon", u"this key has no value, because its colon is not followed by a space"_s));
+    return withDetails(cause == Cause::Repeated ? userText("yaml.repeatedKey", u"this key is written twice, and only one value is used"_s)
+                                                : userText("yaml.unknownKey", u"this key is unknown and has no effect"_s));
 }
 
 UserText UnreadKey::withDetails(const UserText &problem) const

@@ -14,13 +14,15 @@ namespace mdash {
 
 struct YamlNode;
 
-/// A key that no reader has asked for, or that is written twice.
+/// A key that has no effect.
 struct UnreadKey
 {
+    enum class Cause { Unknown, Repeated, NoSpaceAfterColon };
+
     QString field; // its path
     int line = 0; // 0: unknown
     QString nearest; // the known key that is probably meant, or empty
-    bool isRepeated = false;
+    Cause cause = Cause::Unknown;
 
     /// What is wrong, without the field.
     [[nodiscard]] UserText text() const;
@@ -62,7 +64,8 @@ public:
 
     /// Records @p keys, separated by spaces, as read. For keys that are read from json(), or that are ignored on purpose.
     void accept(std::string_view keys) const;
-    /// The first hundred in this value, down to @p levels below it. A mapping that was never asked for a key, such as labels, has none.
+    /// The first hundred in this value, down to @p levels below it. A mapping that was never asked for a key, such as labels, has no
+    /// unknown or repeated keys.
     [[nodiscard]] std::vector<UnreadKey> unreadKeys(int levels = 128) const;
     /// Describes this value, an entry of members(), as one that is not among @p known.
     [[nodiscard]] UnreadKey asUnread(const QStringList &known) const;
