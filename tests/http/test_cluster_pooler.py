@@ -50,12 +50,12 @@ def test_the_mode_of_a_busy_pooler_is_found_or_named(make_cluster, database_serv
         with other_clients(node.settings["database.url"]):
             node.start()
             assert save_folders(node) == {200}
-        assert "prepared statement" not in node.text()
+        assert "prepared statement" not in node.process.text()
         if mode == "transaction":
             wait_until(lambda: "listen-unavailable" in findings_of(node), 20, "the warning")
             assert "session mode" in findings_of(node)["listen-unavailable"]["advice"]
         else:
-            assert "pooler" not in node.text()
+            assert "pooler" not in node.process.text()
 
 
 def test_a_node_that_was_told_the_wrong_mode_corrects_it_without_a_failed_request(make_cluster, database_server):

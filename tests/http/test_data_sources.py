@@ -95,4 +95,4 @@ def test_the_log_names_who_sent_stored_secrets_to_another_host(node, api):
     assert changed.json()["datasource"]["secureJsonFields"] == {"basicAuthPassword": True}
     line = next(line for line in node.text().splitlines() if "data source URL changed" in line)
     assert all(word in line for word in ('"admin"', '"moved"', "127.0.0.1:9", "127.0.0.2:9", "basicAuthPassword"))
-    assert "not-for-logs" not in node.text()
+    assert "not-for-logs" not in node.process.text()

@@ -63,7 +63,7 @@ def test_a_variable_may_name_a_file_with_its_value(make_node):
     del node.settings["security.admin_password"]
     node.environment = {"GF_SECURITY_ADMIN_PASSWORD__FILE": str(write(node, "word", "from ${a} file\r\n", "utf-16"))}
     assert node.start().api(password="from ${a} file")("GET", "/api/user").status_code == 200
-    assert "unknown setting" not in node.text()
+    assert "unknown setting" not in node.process.text()
 
 
 def test_dashboard_files_are_polled_at_the_interval_of_their_provider(make_node):
@@ -85,7 +85,7 @@ def test_the_log_goes_to_a_file_that_is_rotated(make_node):
     files = [file.read_text().splitlines() for file in old.parent.iterdir()]
     assert not old.exists() and max(map(len, files)) == 5
     assert sum("/api/number-" in json.loads(line)["msg"] for lines in files for line in lines) == 12
-    assert "/api/number-" not in node.text()
+    assert "/api/number-" not in node.process.text()
 
 
 def test_a_log_that_cannot_be_written_goes_to_the_console(make_node):

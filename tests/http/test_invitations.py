@@ -89,4 +89,4 @@ def test_the_access_log_does_not_hold_codes(make_node):
     code = code_of(api, "quiet@example.org")
     assert requests.get(f"{node.url}/api/user/invite/{code}", timeout=10).status_code == 200
     assert api("PATCH", f"/api/org/invites/{code}/revoke").status_code == 200
-    assert "/api/user/invite/:code" in node.text() and code not in node.text()
+    assert "/api/user/invite/:code" in node.text() and code not in node.process.text()

@@ -85,7 +85,7 @@ def test_the_password_goes_encrypted_to_a_server_that_is_known(make_node, tmp_pa
         def answer(**settings):
             node = make_node(**mailbox.settings(**{"user": "md", "password": "s3cret-of-mail", **settings})).start()
             reply = invite(node, "ada@example.org")
-            assert "s3cret" not in node.text() and "s3cret" not in reply.text
+            assert "s3cret" not in node.process.text() and "s3cret" not in reply.text
             return reply.status_code, reply.json()["message"]
         assert "TLS connection to the mail server failed" in answer(startTLS_policy="MandatoryStartTLS")[1]
         assert answer() == (200, "Sent invite to ada@example.org"), "on this machine encryption is taken as it is offered"

@@ -59,7 +59,7 @@ def test_all_mail_uses_one_token_until_it_is_rejected(make_node):
         assert "rejected the OAuth2 token" in error_of_test(node, OPS)
         tokens.respond = lambda _: (401, {"error": "invalid_client", "error_description": "s3cret"})
         assert "invalid_client" in error_of_test(node, OPS)
-        assert "s3cret" not in node.text() and "token-2" not in node.text()
+        assert "s3cret" not in node.process.text() and "token-2" not in node.process.text()
 
 
 def test_the_timeout_of_the_greeting_can_be_set(make_node):

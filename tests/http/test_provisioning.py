@@ -84,7 +84,7 @@ def test_a_secret_without_a_space_after_its_colon_is_in_no_error(provisioned):
     for kind, field in ("datasources", "secureJsonData"), ("alerting", "settings"):
         error = node.api()("POST", f"/api/admin/provisioning/{kind}/reload").text
         assert f"{field}: expected a" in error and "s3cret" not in error
-    assert "s3cret" not in node.text()
+    assert "s3cret" not in node.process.text()
 
 
 def test_a_missing_space_in_braces_is_reported_without_the_value(provisioned):
@@ -92,7 +92,7 @@ def test_a_missing_space_in_braces_is_reported_without_the_value(provisioned):
     for field in "secureJsonData.password", "token":
         assert f"datasources[0].{field}: this key has no value, because its colon is not followed by a space (line 2)" in node.text()
     source = node.api()("GET", "/api/datasources/name/x")
-    assert source.ok and "s3cret" not in source.text + node.text()
+    assert source.ok and "s3cret" not in source.text + node.process.text()
 
 
 def test_what_a_faulty_item_provisioned_before_stays(provisioned):

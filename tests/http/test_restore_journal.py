@@ -30,7 +30,7 @@ def test_the_journal_queues_nothing_after_a_restore(make_node, tmp_path):
         page("after")
 
         assert len(scenario.call("GET", "/api/alerting/notifications")["notifications"]) == 1
-        assert "lost commits" not in node.text()
+        assert "lost commits" not in node.process.text()
 
 
 @pytest.mark.only_on("sqlite")

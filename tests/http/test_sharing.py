@@ -233,7 +233,7 @@ def test_a_snapshot_keeps_the_data_without_the_queries(node, api, editor, outsid
     assert lines[0]["snapshot"]["variables"] == [{"label": "host", "text": "a + b"}]
     assert "canary" not in json.dumps(visitor("GET", path))
     assert [one["key"] for one in api("GET", "/api/dashboard/snapshots", query="take")] == [created["key"]]
-    assert created["key"] not in node.text()
+    assert created["key"] not in node.process.text()
 
 
 @pytest.mark.parametrize("data, shown", [

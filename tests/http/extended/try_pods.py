@@ -80,7 +80,7 @@ def test_a_new_node_is_not_taken_for_another_server_while_the_list_of_nodes_is_o
         assert "public-url-unreachable" not in warnings(observer)
         cluster.sql("ALTER TABLE cluster_handled_check RENAME hidden TO note")
         wait_for_check(observer, "public-url", "good")
-        assert "not a node of this cluster" not in observer.text() + newcomer.text()
+        assert "not a node of this cluster" not in observer.process.text() + newcomer.process.text()
 
 
 def test_a_new_pod_prunes_a_data_source_only_after_the_grace_period(make_node):
