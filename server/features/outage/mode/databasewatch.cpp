@@ -31,12 +31,14 @@ void DatabaseWatch::probeTables(const Hints &hints)
     countWorker(*probed || !lacksConnection(probed->error()), now() - beganAt);
 }
 
-/// Each probe gets another worker, and only some may have a connection. Failures weigh more, so that the verdict does not alternate.
-/// A success counts for its @p duration, or a locked table would keep the node from using its connections again.
+/// A probe can get any worker, and only some may have a connection. Failures weigh more, so that the verdict does not alternate.
+/// A success counts for its @p duration, or a locked table would keep the node from using its connections again. So does a refusal,
+/// or the waits at a full pooler would delay the verdict until the copy is too old to serve users.
 void DatabaseWatch::countWorker(bool isConnected, Millis duration)
 {
     constexpr int perFailure = 2, limit = 3 * perFailure;
-    m_workerFailures = std::clamp(m_workerFailures + (isConnected ? -1 - static_cast<int>(duration / probePause) : perFailure), 0, limit);
+    const int probes = isConnected || now() < m_refusesUntil ? 1 + static_cast<int>(duration / probePause) : 1;
+    m_workerFailures = std::clamp(m_workerFailures + probes * (isConnected ? -1 : perFailure), 0, limit);
     m_lacksWorkers = m_workerFailures == limit || (m_lacksWorkers && m_workerFailures > 0);
 }
 
