@@ -32,6 +32,7 @@ mdash_simulate(learns_of_a_clock_jump_from_a_peer --seed 124)
 mdash_simulate(ignores_the_own_clock_of_a_peer --seed 867)
 mdash_simulate(waits_for_a_node_whose_work_begins_to_fail --seed 271)
 mdash_simulate(corrects_an_outdated_alert_after_a_partition --seed 318)
+mdash_simulate(relays_a_silence_while_heartbeats_are_overdue --seed 298)
 # Each begins at a seed that needs the fix. The further seeds are for when a change shifts what happens.
 mdash_simulate(needs_admission --without admission --faults empty,crash --seed 2 --count 30)
 mdash_simulate(needs_table_probe --without table-probe --faults locked-table --deadline 90 --seed 5 --count 30)

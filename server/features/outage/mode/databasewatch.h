@@ -46,6 +46,8 @@ public:
     {
         return m_access == DatabaseAccess::Unwritable && now() - m_unreadableAt >= timers::stableDatabase;
     }
+    /// The heartbeats are overdue, but a request may still store a change.
+    [[nodiscard]] bool isOnlySlow() const { return m_isSlow && isOnlyReadable(); }
     // For the heartbeat. Any thread.
     [[nodiscard]] bool isDiskFull() const { return m_isDiskFull; }
     [[nodiscard]] bool reportsBlocked() const { return m_reportsBlocked; }

@@ -256,7 +256,7 @@ bool OutageIncident::exchangeJournals(const Poll &poll)
         journalEarlierWork(isOpen, since);
     if (isOpen && poll.isOutage) {
         static_cast<void>(journals.addRevocations()); // tried again in the next round
-        if (m_database.isServing() && m_state.hasJoined)
+        if ((m_database.isServing() || m_database.isOnlySlow()) && m_state.hasJoined)
             journalDatabaseChanges(since);
     }
     return !isOpen || m_peers.fetchJournals(*journals.journal());
