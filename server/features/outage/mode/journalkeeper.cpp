@@ -25,8 +25,9 @@ bool JournalKeeper::exists(const QString &clusterId) const
 
 Result<void> JournalKeeper::open(const QString &clusterId)
 {
-    if (std::exchange(m_clusterId, clusterId) == clusterId && m_journal)
+    if (m_clusterId == clusterId && m_journal)
         return {};
+    m_clusterId = clusterId;
     m_journal.reset();
     TRY(m_context.files.createDirectory());
     m_journal = TRY(OutageJournal::open(pathOf(clusterId), m_context.files.dataDirectory));
