@@ -159,9 +159,10 @@ def test_a_node_that_does_not_return_is_missed(cluster, admin, failure, message)
     wait_for_check(other, "nodes", "good", "Ready nodes: 2")
     install(node, before=f'[ "$1" != serve ] || {failure.format(taken=other.port)}')
     assert start(cluster, f"/api/cluster/nodes/{members(admin)['node-1']['id']}/restart").status_code == 202
-    wait_until(lambda: not node.is_running, 120, "the node exits", 0.2)
+    wait_until(lambda: not node.is_running or last_task(admin)["state"] != "running", 120, "the node exits, or the job ends", 0.2)
     age_task(cluster)
     assert message in finished_task(admin)["detail"]["message"]
+    wait_until(lambda: not node.is_running, 30, "the node exits", 0.2)
     wait_until(lambda: "node-lost" in warnings_of(other), 30, "the warning", 0.2)
     assert checks_of(other)["nodes"]["evidence"] == "Ready nodes: 1. Expected: 2."
     install(node)
