@@ -5,6 +5,7 @@ import pytest
 import requests
 
 from ports import wait_until
+from processes import state_of
 
 
 def of(node, path="/api/cluster"):
@@ -218,6 +219,26 @@ def test_the_return_of_a_node_that_froze_just_before_its_heartbeat_is_recorded(m
     wait_until(lambda: events(one, "node-lost"), 40, "the loss is recorded", 0.5)
     frozen.thaw()
     wait_until(lambda: [event["node"] for event in events(one, "node-returned")] == ["node-2"], 5, "the return is recorded")
+
+
+def test_an_outage_is_recorded_although_the_database_stores_an_old_heartbeat_when_it_resumes(make_cluster, database_server):
+    cluster = make_cluster(count=2, balancer=None, start=False)
+    one, two = cluster.nodes
+    two.environment["MD_FAILPOINT"] = "cluster.heartbeat:stop@3"
+    one.start()
+    two.launch()
+    wait_until(lambda: state_of(two.process.pid) == "T", 20, "node-2 is about to send a heartbeat")
+    database_server.freeze()
+    try:
+        two.thaw()
+        wait_until(lambda: one.status_of("/readyz") == two.status_of("/readyz") == 503, 15, "both nodes notice")
+        two.freeze()
+    finally:
+        database_server.thaw()
+    wait_until(lambda: "the cluster database is available again" in one.text(), 10, "node-1 reconnects first")
+    two.thaw()
+    one.wait_ready()
+    wait_until(lambda: len(events(one, "database-outage")) == 1, 10, "the outage is recorded once", 0.2)
 
 
 def test_nodes_outlive_their_database(make_cluster, database_server):

@@ -36,9 +36,10 @@ Result<bool> lockHistory(Database &database)
 Result<bool> isFirstAfterOutage(Database &database, const QString &nodeId, Millis duration)
 {
     constexpr Millis skew{1'000}; // nodes do not lose the database at the same instant
-    return hasMatchingRow(database, u"SELECT 1 FROM cluster_node WHERE node_id <> ? AND heartbeat_at > SCANNOW - ? LIMIT 1"_s,
-                          {nodeId, static_cast<qint64>((duration - skew).count())})
-        .map(std::logical_not());
+    const auto first = TRY(
+        database.selectOne(u"SELECT node_id FROM cluster_node WHERE heartbeat_at > SCANNOW - ? ORDER BY heartbeat_at, node_id LIMIT 1"_s,
+                           {static_cast<qint64>((duration - skew).count())}, [](const Row &row) { return row.text(0); }));
+    return !first || *first == nodeId;
 }
 
 Result<void> recordOutage(Database &database, const QString &nodeName, Millis duration)

@@ -7,8 +7,9 @@
 
 namespace mdash {
 
-/// Whether no other node has stored a heartbeat during the last @p duration. If one has, either only this node lost the database, or the
-/// other node reconnected first and records the outage. Call before this node's own heartbeat.
+/// Whether no other node has stored a heartbeat before this one during the last @p duration. If one has, either only this node lost the
+/// database, or the other node records the outage. Call before this node's next heartbeat. It may have one in that time already, because a
+/// database that resumes after a freeze stores a heartbeat that the node has stopped waiting for.
 [[nodiscard]] Result<bool> isFirstAfterOutage(Database &database, const QString &nodeId, Millis duration);
 
 /// Adds the event "database-outage" for an outage of @p duration that has just ended, unless another node has added it.
