@@ -149,6 +149,19 @@ def test_a_search_links_its_traces_and_spans(scripted):
     pane = pane_of(row[2]["l"][0])
     assert (pane["queries"][0]["query"], pane["panelsState"]) == ("ab", {"trace": {"spanId": "03"}})
 
+    traces = scripted.source.view({"query": "{}"})["table"]
+    assert [row[0]["t"] for row in traces["rows"]] == ["cd", "ab"]
+    [[span_row]] = [spans["rows"] for spans in traces["nested"]]
+    assert pane_of(span_row[0]["l"][0]) == pane
+
+
+@pytest.mark.parametrize("table", ["traces", "spans", "raw"])
+def test_every_panel_type_shows_a_search(scripted, table):
+    scripted.body = {"traces": [{"traceID": "ab", "spanSets": [{"spans": [{"spanID": "03"}]}]}, {"traceID": "cd"}]}
+    kinds = scripted.source.api("GET", "/api/frontend/settings").json()["dashboardCapabilities"]["panels"]
+    for kind in sorted(set(kinds) - {"row"}):
+        assert scripted.source.view({"query": "{}", "tableType": table}, kind=kind)["state"] != "error", kind
+
 
 def test_metrics_count_an_omitted_value_as_zero_and_rules_need_all_of_them(scripted):
     samples = [{"timestampMs": "2000", "value": 7}, {"timestampMs": "1000"}]

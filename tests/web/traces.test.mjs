@@ -4,7 +4,16 @@ import { after, afterEach, before, it } from 'node:test'
 import { axe, picture } from './support.mjs'
 import { startTraceStage, traceOf } from './traceserver.mjs'
 
+const FOUND_IN_TEMPO = [
+  ['2f3e0cee77ae5dc9c17ade3689eb2e54', 'shop', 'GET /cart', '563d623c76514f8e'],
+  ['91b3c0a7e5d24f6688aa01c2d3e4f5a6', 'bank', 'POST /charge', '7a1c44e09b2d3f58'],
+].map(([traceID, rootServiceName, rootTraceName, spanID], at) => {
+  const startTimeUnixNano = `170000000${at}000000000`
+  const spans = [{ spanID, startTimeUnixNano, durationNanos: '446979497' }]
+  return { traceID, rootServiceName, rootTraceName, startTimeUnixNano, durationMs: 557, spanSets: [{ spans, matched: 1 }] }
+})
 const RESPONSES = {
+  '/api/search': JSON.stringify({ traces: FOUND_IN_TEMPO }),
   '/api/services': '{"data":["shop"]}',
   '/api/traces': traceOf('ab', 1),
   '/api/traces/ab': traceOf('ab', 2000),
@@ -39,6 +48,12 @@ it('leads from a search to a trace', async () => {
   await role('link', 'ab').click()
   await role('treeitem', /step 0/).waitFor()
   await picture(page, 'trace-search')
+})
+
+it('lists the traces that a Tempo search finds', async () => {
+  await stage.explore('tempo', { queryType: 'traceql', query: '{ duration > 100ms }' })
+  for (const { traceID } of FOUND_IN_TEMPO) await role('link', traceID).waitFor()
+  await picture(page, 'tempo-search')
 })
 
 it('is read with the keyboard, and has only the rows in view', async () => {

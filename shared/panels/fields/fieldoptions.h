@@ -8,6 +8,7 @@
 #include "panels/fields/viewmappings.h"
 #include "panels/panelview.h"
 
+#include <limits>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,8 +25,10 @@ struct ThresholdStep
 
 struct Thresholds
 {
+    static constexpr const char *noStepColour = "#808080";
+
     bool percentage = false;
-    std::vector<ThresholdStep> steps; // never empty; ascending in a PanelField
+    std::vector<ThresholdStep> steps{{-std::numeric_limits<double>::infinity(), noStepColour}}; // never empty; ascending in a PanelField
 
     /// The colour of @p value; @p ratio, its place from min (0) to max (1) and beyond, decides for percentages.
     [[nodiscard]] const view::Colour &colourAt(double value, double ratio) const;

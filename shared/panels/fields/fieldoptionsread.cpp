@@ -11,7 +11,6 @@
 namespace mdash {
 namespace {
 
-constexpr const char *noStepColour = "#808080";
 constexpr double lowest = -std::numeric_limits<double>::infinity();
 
 /// The links of @p json before @p present; none if it is not an array.
@@ -75,13 +74,14 @@ Thresholds readThresholds(const JsonValue &json)
 {
     Thresholds thresholds;
     thresholds.percentage = json["mode"].string() == "percentage";
+    std::vector<ThresholdStep> steps;
     for (const JsonValue &step : json["steps"].elements())
-        thresholds.steps.push_back(
-            {stepValue(step["value"]), colourNamed(step["color"].string(noStepColour)), std::string(step["valueExpr"].string())});
+        steps.push_back({stepValue(step["value"]), colourNamed(step["color"].string(Thresholds::noStepColour)),
+                         std::string(step["valueExpr"].string())});
     if (!json["steps"].exists())
-        thresholds.steps = {{lowest, "green"}, {80, "red"}};
-    else if (thresholds.steps.empty())
-        thresholds.steps = {{lowest, noStepColour}};
+        steps = {{lowest, "green"}, {80, "red"}};
+    if (!steps.empty())
+        thresholds.steps = std::move(steps);
     thresholds.steps.front().from = lowest;
     return thresholds;
 }
@@ -126,7 +126,7 @@ void setFieldOption(FieldOptions &options, std::string_view id, const JsonValue 
     else if (id == "color")
         readColour(options.colour, value);
     else if (id == "thresholds")
-        options.thresholds = value.isNull() ? Thresholds{false, {{lowest, noStepColour}}} : readThresholds(value);
+        options.thresholds = value.isNull() ? Thresholds() : readThresholds(value);
     else if (id == "mappings")
         options.mappings = value.isArray() ? ValueMappings::read(value).followedBy(options.mappings) : ValueMappings();
     else if (id == "links")

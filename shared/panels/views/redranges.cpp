@@ -132,8 +132,7 @@ void noteUnlikeValues(const PanelModel &panel, const PanelFrames &frames, std::v
         for (const PanelField &field : frame.fields) {
             const FieldOptions &options = field.options;
             isMoved |= isListedIn(options.custom["stacking.mode"].string(), "normal|percent") || options.custom["transform"].isString();
-            if (field.isNumber() && !options.thresholds.steps.empty() &&
-                std::ranges::all_of(options.thresholds.steps, isRedColour, &ThresholdStep::colour))
+            if (field.isNumber() && std::ranges::all_of(options.thresholds.steps, isRedColour, &ThresholdStep::colour))
                 alwaysRed = field.name;
         }
     }

@@ -106,12 +106,13 @@ std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size
     return order;
 }
 
-bool isNestedTable(const Frame *frame)
+/// Any other nested frame is a table.
+bool isSparkline(const Frame &nested)
 {
-    return frame && frame->meta.type == "table";
+    return nested.meta.type != "table" && nested.fields.size() == 2 && nested.fields[0].type() == FieldType::Time &&
+           nested.fields[1].type() == FieldType::Number;
 }
 
-/// @p series has a time and a number.
 view::Numbers cellSparkline(const Frame &series)
 {
     constexpr std::size_t stretches = 50;
@@ -157,8 +158,7 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
         cell.background = shown.colour;
     if (isGauge && shown.number)
         cell.ratio = shown.ratio;
-    if (const Frame *series = values.nested(row);
-        series && !isNestedTable(series) && (column.cell == "auto" || column.cell == "sparkline")) {
+    if (const Frame *series = values.nested(row); series && isSparkline(*series) && (column.cell == "auto" || column.cell == "sparkline")) {
         cell.spark = cellSparkline(*series);
         cell.colour = shown.colour;
         if (column.field->options.custom["cellOptions.hideValue"].boolean())
@@ -202,7 +202,7 @@ std::vector<view::Cell> tableRowOf(const std::vector<Shown> &columns, const Pane
 void linkNestedTables(const std::vector<Shown> &columns, std::size_t row, TableRow &cells, Frames &frames)
 {
     for (std::size_t i = 0; i < columns.size() && frames.size() < mostTableRows; ++i) {
-        if (const Frame *frame = columns[i].field->field.values.nested(row); isNestedTable(frame) && frame->rows() > 0) {
+        if (const Frame *frame = columns[i].field->field.values.nested(row); frame && !isSparkline(*frame) && frame->rows() > 0) {
             cells[i].nested = frames.size();
             frames.push_back(*frame);
         }

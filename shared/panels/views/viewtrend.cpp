@@ -1,4 +1,5 @@
 #include "panels/fields/viewjoin.h"
+#include "panels/fields/viewmacros.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 
@@ -63,12 +64,26 @@ PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendT
     return timed;
 }
 
+using TrendSources = std::vector<std::pair<const PanelFrame *, const PanelField *>>; // each frame with its x field
+
+/// Links refer to the fields of the data, and not to those of timedAlong().
+void linkTrendSeries(std::vector<view::Series> &all, const TrendSources &sources, const ViewContext &context)
+{
+    auto series = all.begin();
+    for (const auto &[frame, x] : sources) {
+        for (const PanelField &field : frame->fields) {
+            if (&field != x && isTrendValue(field) && series != all.end())
+                (series++)->links = linksFor({.frame = *frame, .field = field, .isOpen = true}, context);
+        }
+    }
+}
+
 } // namespace
 
 void buildTrend(const ViewInput &input, PanelView &view)
 {
     const std::string requested = input.context.replaced(input.options()["xField"].string());
-    std::vector<std::pair<const PanelFrame *, const PanelField *>> sources;
+    TrendSources sources;
     view::Numbers all;
     for (const PanelFrame &frame : input.frames) {
         const PanelField *x = requested.empty() ? frame.first(FieldType::Number) : frame.named(requested);
@@ -105,6 +120,7 @@ void buildTrend(const ViewInput &input, PanelView &view)
     for (const std::int64_t time : expandedTimes(body.chart.x))
         body.x.push_back(times.xAt(time));
     body.chart.x = view::EvenTimes{0, 1, body.x.size()};
+    linkTrendSeries(body.chart.series, sources, input.context);
     for (view::Series &series : body.chart.series) {
         if (timed.size() > 1 && std::holds_alternative<double>(series.spanNulls)) // connect across x values that only other frames have
             series.spanNulls = true;
