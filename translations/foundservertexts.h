@@ -1809,6 +1809,7 @@ QT_TRANSLATE_NOOP3("Server", "this node cannot render images: install metrics-da
 QT_TRANSLATE_NOOP3("Server", "the renderer could not be started: %1", "rendering.startFailed"),
 QT_TRANSLATE_NOOP3("Server", "%1 within the timeout of %2 s", "rendering.timeout"),
 QT_TRANSLATE_NOOP3("Server", "width %1 results in too many pages: the limit is %2", "rendering.tooManyPages"),
+QT_TRANSLATE_NOOP3("Server", "A node stopped %1 times while preparing the report, so it is not tried again.", "reports.abandoned"),
 QT_TRANSLATE_NOOP3("Server", "Branding of reports (/api/reports/settings) is not supported.", "reports.brandingUnsupported"),
 QT_TRANSLATE_NOOP3("Server", "The dashboard %1 does not exist. Restore it, or choose another dashboard.", "reports.dashboardNotFound"),
 QT_TRANSLATE_NOOP3("Server", "No node could send the report within 24 hours.", "reports.expired"),

@@ -31104,6 +31104,11 @@ Browser: %3</translation>
         <comment>yaml.noSpaceAfterColon</comment>
         <translation>dieser Schlüssel hat keinen Wert, weil auf seinen Doppelpunkt kein Leerzeichen folgt</translation>
     </message>
+    <message>
+        <source>A node stopped %1 times while preparing the report, so it is not tried again.</source>
+        <comment>reports.abandoned</comment>
+        <translation>Beim Erstellen des Berichts ist %1-mal ein Knoten ausgefallen, daher wird es nicht erneut versucht.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -31043,6 +31043,11 @@ IP 地址：%2
         <comment>yaml.noSpaceAfterColon</comment>
         <translation>此键没有值，因为冒号后面缺少空格</translation>
     </message>
+    <message>
+        <source>A node stopped %1 times while preparing the report, so it is not tried again.</source>
+        <comment>reports.abandoned</comment>
+        <translation>生成报告时节点已停止 %1 次，因此不再重试。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -48,6 +48,21 @@ def test_a_report_arrives_once_although_the_node_that_renders_it_is_killed(clust
     assert {run["node"], rendering} == {"node-1", "node-2"} and len(history(api, number)) == 1
 
 
+def test_a_report_fails_after_three_crashes_while_it_is_rendered(make_cluster, mailbox, key, cluster):
+    settings = mailbox.settings() | {"enterprise.license_public_keys": cluster.nodes[0].settings["enterprise.license_public_keys"]}
+    alone = make_cluster(1, balancer=None, settings=settings)
+    [node] = alone.nodes
+    assert install_licence(node, key=key).ok
+    save_dashboard(node.api(), "slow", {"scenarioId": "slow_query", "stringInput": "20s"})
+    number = create(node.api(), "slow", schedule=hourly_from(1800))
+    assert send_now(node.api(), number).ok
+    for claims in (1, 2, 3):
+        wait_until(lambda claims=claims: alone.sql(f"SELECT fence FROM report_outbox WHERE fence = {claims}"), 40, "the next attempt", 0.2)
+        node.kill()
+        node.start()
+    assert "stopped 3 times" in run_in_state(node.api(), number, "failed")["error"]
+
+
 def test_a_node_with_other_keys_causes_a_warning_and_still_serves(cluster):
     def warnings():
         findings = cluster.nodes[0].api()("GET", "/api/cluster").json()["findings"]

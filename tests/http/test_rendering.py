@@ -10,6 +10,7 @@ import pytest
 import requests
 from mailbox import Mailbox, html_of
 from PIL import Image
+from ports import wait_until
 from processes import descendants
 from services import Services
 
@@ -173,6 +174,28 @@ def test_notifications_include_the_image_or_its_url(notified, mailbox):
     for file in (embedded, notified["discord"][0].body["files[0]"], notified["telegram"][0].body["photo"],
                  base64.b64decode(notified["pushover"][0].body["attachment_base64"])):
         assert file.startswith(PNG)
+
+
+def test_a_notification_whose_node_has_crashed_is_sent_without_its_image(make_node):
+    node = make_node(**{"unified_alerting.screenshots.capture": "true"})
+    node.environment["MD_FAILPOINT"] = "notify.claimed:exit@1"
+    api = node.start().api()
+    rule = {"title": "Load", "condition": "A", "for": "0s", "noDataState": "OK", "execErrState": "Error",
+            "data": [{"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}],
+            "annotations": {"__dashboardUid__": "load", "__panelId__": "1"},
+            "notification_settings": {"receiver": "chat", "group_wait": "1s"}}
+    with Services() as services:
+        assert api("POST", "/api/datasources", json={"uid": "test", "name": "test", "type": "testdata", "access": "proxy"}).ok
+        assert api("POST", "/api/folders", json={"uid": "ops", "title": "Ops"}).ok
+        dashboard = {"uid": "load", "title": "Load", "panels": [panel(1, "stat")]}
+        assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": "ops"}).ok
+        assert api("POST", "/api/v1/provisioning/contact-points", json={"name": "chat", **services.integration("discord", "chat")}).ok
+        assert api("PUT", "/api/v1/provisioning/folder/ops/rule-groups/g", json={"interval": 10, "rules": [rule]}).ok
+        wait_until(lambda: not node.is_running, 45, "the crash")
+        node.environment = {}
+        node.start()
+        [call] = services.wait_for("chat", 1)
+    assert "files[0]" not in call.body
 
 
 def test_a_notification_that_is_rejected_with_its_image_is_sent_without_it(notified):

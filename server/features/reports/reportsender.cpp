@@ -21,6 +21,7 @@ namespace {
 constexpr Millis reportPoll = 50ms, reportRenewal = 2s;
 constexpr Millis reportMailLease = 65s; // renewed while the mail server is slow
 constexpr Millis reportExpiry = 24h; // the same as the outbox uses for failed attempts
+constexpr int maxAbandonedReportAttempts = 3; // rendering the report may be what stops the nodes
 
 /// Longer than for notifications, because each attempt renders again: 5 s, doubling to 21 minutes.
 Millis reportBackoff(int attempts)
@@ -90,6 +91,10 @@ DeliveryReport ReportSender::attempt(const ClaimedNotification &run, QStringList
     if (run.fence == 1 && run.claimedAt - run.decidedAt > reportExpiry)
         return {.result = DeliveryResult::Rejected,
                 .detail = userText("reports.expired", u"No node could send the report within 24 hours."_s)};
+    if (run.abandonedAttempts >= maxAbandonedReportAttempts)
+        return {.result = DeliveryResult::Rejected,
+                .detail = userText("reports.abandoned", u"A node stopped %1 times while preparing the report, so it is not tried again."_s,
+                                   run.abandonedAttempts)};
     if (const UserText problem = reportingUnavailableReason(m_node); !problem.isEmpty())
         return {.detail = problem};
     auto composed = compose(run);

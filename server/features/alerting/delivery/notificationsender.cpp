@@ -133,7 +133,8 @@ void NotificationSender::begin(AttemptRecorder &recorder, const DeliveryAttempts
         } else if (!prepared) {
             end(attempt, {{.detail = prepared.error().detail}});
         } else {
-            if (attempt->outgoing.wantsImage() && attempt->message.attempt == 0)
+            // Drawing the image may be what ended an abandoned attempt.
+            if (attempt->outgoing.wantsImage() && attempt->message.attempt == 0 && attempt->message.abandonedAttempts == 0)
                 attempt->image = m_deps.imageAt(QString::fromStdString(attempt->outgoing.imageUrl()));
             m_started.push_back(attempt);
         }

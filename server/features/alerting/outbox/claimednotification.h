@@ -25,6 +25,7 @@ struct ClaimedNotification
     TimePoint decidedAt{}, claimedAt{};
     qint64 configVersion = 0; // the organisation's latest at the time of the claim
     QByteArray journalRecord{}; // set by prepareForJournal()
+    int abandonedAttempts = 0; // earlier claims whose node stopped or hung before it sent anything, perhaps because of this notification
     bool isInOutage = false; // sent without the database, so another node may send it too
 };
 

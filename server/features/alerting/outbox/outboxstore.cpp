@@ -223,8 +223,23 @@ Result<std::vector<ClaimedNotification>> OutboxStore::claimAll(const std::vector
                         " owner = ?, state = 'claimed', lease_until = DBNOW + ? WHERE nkey IN %2"_s.arg(m_messages),
                         {m_owner, static_cast<qint64>(claimDuration.count())}, taken));
         TRY(writeRows(m_database, m_attempts, {.keyColumns = 3}, lostAttempts));
+        TRY(countAbandonedAttempts(claimed));
         return claimed;
     });
+}
+
+Result<void> OutboxStore::countAbandonedAttempts(std::vector<ClaimedNotification> &claimed)
+{
+    SqlValues keys;
+    std::map<std::string, ClaimedNotification *> claimedBefore;
+    for (ClaimedNotification &message : claimed) {
+        if (message.fence > 1) {
+            keys.push_back(SqlValue::text(message.idempotencyKey));
+            claimedBefore[message.idempotencyKey] = &message;
+        }
+    }
+    return selectByKeys(m_database, u"SELECT nkey FROM %1 WHERE outcome = 'abandoned' AND nkey IN %2"_s.arg(m_attempts), {}, keys,
+                        [&](const Row &row) { ++claimedBefore.at(row.utf8(0))->abandonedAttempts; });
 }
 
 /// Applies @p change in one statement to the rows that still have this owner and the fence of their claim. Returns their number.

@@ -115,6 +115,7 @@ private:
     struct Claimable;
     [[nodiscard]] Result<std::vector<PendingNotification>> find(const QString &where, const QString &condition, const SqlValues &values);
     [[nodiscard]] Result<std::vector<Claimable>> lockClaimable(const std::vector<PendingNotification> &messages);
+    Result<void> countAbandonedAttempts(std::vector<ClaimedNotification> &claimed);
     Result<qint64> updateOwned(const Claims &claims, const QString &change, const SqlValues &values, const QString &condition);
     [[nodiscard]] Result<Owned> findOwned(const Claims &claims, const QString &condition);
     Result<Owned> writeResults(const std::vector<FinishedAttempt> &attempts);
