@@ -16,7 +16,7 @@ Each part installs and builds what it needs; Debian packages need root or sudo.
 A pass is recorded in tests/extended-passes.tsv if the tree is clean and no variable below, other than the last two, is set.
 
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
-  opensearch      the same against OpenSearch 2.19.1, from Maven Central
+  opensearch      the same against OpenSearch 2.19.1 and 3.3.2, from Maven Central; the second needs micromamba
   upgrade         three nodes of schema release 4 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
@@ -64,19 +64,24 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
 END
 }
 
-# search_server PRODUCT GROUP VERSION
+# search_server NAME VERSION JAVA_HOME: NAME is the product, with its major version if several are tested.
 search_server() {
+    product=${1%[0-9]}
     install_packages maven openjdk-17-jre-headless python3-pytest python3-requests
     if [ ! -f "$MDASH_EXTENDED/$1.zip" ]; then
-        mvn -q -B dependency:copy -Dartifact="$2.distribution.integ-test-zip:$1:$3:zip" -DoutputDirectory="$MDASH_EXTENDED" || return 1
-        mv "$MDASH_EXTENDED/$1-$3.zip" "$MDASH_EXTENDED/$1.zip"
+        mvn -q -B dependency:copy -Dartifact="org.$product.distribution.integ-test-zip:$product:$2:zip" \
+            -DoutputDirectory="$MDASH_EXTENDED" || return 1
+        mv "$MDASH_EXTENDED/$product-$2.zip" "$MDASH_EXTENDED/$1.zip"
     fi
-    MDASH_JAVA_HOME="/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" \
-        /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_search.py -k "$1"
+    MDASH_JAVA_HOME=$3 /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_search.py -k "$1"
 }
 
-part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
-part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
+java_17() { echo "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)"; }
+part_elasticsearch() { search_server elasticsearch 8.17.0 "$(java_17)"; }
+part_opensearch() {
+    from_conda_forge openjdk=21 || return 1 # Debian 12 has only 17
+    search_server opensearch2 2.19.1 "$(java_17)" && search_server opensearch3 3.3.2 "$MDASH_EXTENDED/openjdk/lib/jvm"
+}
 part_tidy() { MDASH_TIDY_SINCE=d130b21 sh tests/run.sh lint; }
 part_clients() { sh tests/clients.sh; }
 

@@ -120,3 +120,26 @@ def test_the_password_is_not_in_the_url(source, server):
     assert source.health() == "datasource is working. 4 measurements found"
     assert source.api("GET", f"/api/datasources/proxy/uid/{source.uid}/query", params={"q": "SHOW DATABASES"}).ok
     assert "GET /query?db=metrics" in server.process.text() and "&p=" not in server.process.text()
+
+
+@pytest.fixture(scope="module")
+def limited(node):
+    """Two series of 12,000 points. The server sends them in chunks of 10,000, and cuts a result at 23,000."""
+    with InfluxDb(max_row_limit=23_000) as influxdb:
+        influxdb.load("metrics", [f"load,host={host} value={number} {BEGIN + number}" for host in "ab" for number in range(12_000)])
+        user, password = influxdb.account
+        yield SourceClient(node, "influxdb", influxdb.url, user=user, secureJsonData={"password": password}, jsonData={"dbName": "metrics"})
+
+
+@pytest.mark.parametrize("query, points, is_cut", [
+    ("SELECT value FROM load WHERE host = 'a'", [12_000], False),
+    ("SELECT value FROM load WHERE host = 'a' OR value < 5 GROUP BY host", [12_000, 5], False),
+    ("SELECT value FROM load GROUP BY host LIMIT 10000", [10_000, 10_000], False),
+    ("SELECT value FROM load GROUP BY host", [12_000, 12_000], False),  # the limit lies in the last chunk, where it leaves no sign
+    ("SELECT value FROM load WHERE host = 'a'; SELECT value FROM load LIMIT 10000; SELECT value FROM load LIMIT 5000",
+     [12_000, 10_000, 1000], True)])
+def test_a_result_is_either_whole_or_marked_as_cut(limited, query, points, is_cut):
+    frames = limited.query(**raw(query))["frames"]
+    assert [len(frame["data"]["values"][0]) for frame in frames] == points
+    assert ("max-row-limit" in json.dumps([frame["schema"] for frame in frames])) == is_cut
+    assert ("Partial response" in json.dumps(limited.alerts(**raw(query)))) == is_cut

@@ -191,6 +191,15 @@ def test_a_partial_response_warns_users_and_fails_a_rule(elastic, upstream, shar
 
 
 @sqlite_only
+def test_a_search_that_only_stopped_counting_hits_is_complete(elastic, upstream):
+    upstream.response = {"responses": [{"timed_out": False, "terminated_early": True,  # as OpenSearch 3.3.2 responds
+                                        "_shards": {"total": 2, "successful": 2, "skipped": 1, "failed": 0},
+                                        "aggregations": {"t": {"buckets": [{"key": BEGIN, "doc_count": 33}]}}}]}
+    assert not elastic.view({"bucketAggs": [OVER_TIME]}).get("notices")
+    assert list(elastic.states(bucketAggs=[OVER_TIME]).values()) == ["Alerting"]
+
+
+@sqlite_only
 def test_the_full_query_is_reported_for_explore_and_new_rules(elastic):
     dashboard = elastic.dashboard([{"query": "host:$v", "metrics": [AVERAGE]}], [{"name": "v", "type": "constant", "query": "a"}])
     [query] = elastic.preview(dashboard, inspect=True)["panel"]["view"]["queries"]

@@ -57,7 +57,9 @@ def test_missing_data_is_an_error_of_the_rule(preview, envelope):
 
 @pytest.mark.parametrize(("warning", "settings"), [
     ('PromQL warning: bucket label "le" is missing', {}), (LOST_STORE, {"allowPartialResults": True}),
-    (LOST_STORE, {"customQueryParameters": "partial_response=true"})], ids=["harmless", "allowed", "own-parameter"])
+    (LOST_STORE, {"customQueryParameters": "partial_response=true"}),
+    ('remote query warning (east:10901): PromQL info: metric might not be a counter: "app_errors"', {})],
+    ids=["harmless", "allowed", "own-parameter", "remote-hint"])
 def test_other_warnings_are_shown_beside_the_result(preview, warning, settings):
     result, asked = preview({"warnings": [warning]}, settings)
     assert result["instances"][0]["state"] == "Alerting" and warning in result["warning"] and asked.get("partial_response") != "false"

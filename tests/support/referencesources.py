@@ -50,6 +50,9 @@ class InfluxDb(ReferenceServer):
     ready_path = "/ping"
     account = ("reader", "p&ss word")
 
+    def __init__(self, max_row_limit=0):
+        self.max_row_limit = max_row_limit
+
     def prepare(self):
         (self.folder / "influxdb.conf").write_text(f"""reporting-disabled = true
             bind-address = "127.0.0.1:{free_port()}"
@@ -63,6 +66,7 @@ class InfluxDb(ReferenceServer):
             [http]
             bind-address = "127.0.0.1:{self.port}"
             auth-enabled = true
+            max-row-limit = {self.max_row_limit}
             """)
         return Process(["influxd", "-config", self.folder / "influxdb.conf"], self.folder / "log")
 

@@ -20,14 +20,23 @@ BY_MINUTE = {"id": "t", "type": "date_histogram", "settings": {"interval": "1m",
 BY_HOST = {"id": "h", "type": "terms", "field": "host", "settings": {"size": "10", "orderBy": "_term", "order": "asc"}}
 
 
-@pytest.fixture(scope="module", params=["elasticsearch", "opensearch"])
-def source(request, node):
+@pytest.fixture(scope="module", params=["elasticsearch", "opensearch2", "opensearch3"])
+def server(request):
     archive = pathlib.Path(os.environ["MDASH_EXTENDED"]) / f"{request.param}.zip"
-    with SearchServer(request.param, archive, os.environ["MDASH_JAVA_HOME"]) as server:
-        now = [{"@timestamp": int(time.time()) * 1000, "host": host, "load": load} for host, load in (("busy", 9), ("calm", 1))]
-        server.load("logs", TYPES, DOCUMENTS + now)
-        kind = "elasticsearch" if request.param == "elasticsearch" else "grafana-opensearch-datasource"
-        yield SourceClient(node, kind, server.url, jsonData={"index": "logs", "timeField": "@timestamp"})
+    with SearchServer(request.param.rstrip("23"), archive, os.environ["MDASH_JAVA_HOME"]) as running:
+        yield running
+
+
+def client_of(node, server, index):
+    kind = "elasticsearch" if server.product == "elasticsearch" else "grafana-opensearch-datasource"
+    return SourceClient(node, kind, server.url, jsonData={"index": index, "timeField": "@timestamp"})
+
+
+@pytest.fixture(scope="module")
+def source(node, server):
+    now = [{"@timestamp": int(time.time()) * 1000, "host": host, "load": load} for host, load in (("busy", 9), ("calm", 1))]
+    server.load("logs", TYPES, DOCUMENTS + now)
+    return client_of(node, server, "logs")
 
 
 def metric(kind, **more):
@@ -78,6 +87,18 @@ def test_regions_that_began_before_the_range_are_found(source):
 
 def test_a_rule_has_an_alert_for_each_term(source):
     assert source.states(metrics=[metric("max")], bucketAggs=[BY_HOST, BY_MINUTE]) == {"busy": "Alerting", "calm": "Normal"}
+
+
+def test_a_rule_fires_after_a_rollover(node, server):
+    errors = [{"@timestamp": (int(time.time()) - 60) * 1000, "host": "web-1", "message": "error"}] * 15
+    server.load("rolled-000001", TYPES, errors)
+    server.send("PUT", "/rolled-000001/_alias/rolled", json={"is_write_index": True})
+    server.send("POST", "/rolled/_rollover", json={"mappings": {"properties": {name: {"type": kind} for name, kind in TYPES.items()}}})
+    for document in errors:
+        server.send("POST", "/rolled/_doc?refresh", json=document)
+    for query in ("", "message:error"):
+        states = client_of(node, server, "rolled-*").states(query=query, metrics=[metric("count")], bucketAggs=[BY_MINUTE])
+        assert list(states.values()) == ["Alerting"]
 
 
 def test_a_query_error_of_the_server_is_reported(source):

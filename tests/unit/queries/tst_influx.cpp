@@ -166,6 +166,17 @@ private Q_SLOTS:
         QVERIFY(result.error && isIncomplete(*result.error));
     }
 
+    void parseInfluxAnswer_partialCountsUnlessALaterChunkCompletesTheSeries()
+    {
+        const auto chunk = [](const std::string &mark) {
+            return jsonText("{'results':[{'series':[{'name':'m','columns':['time','v'],'values':[[1,1]]" + mark + "}]" + mark + "}]}\n");
+        };
+        const std::string continued = chunk(",'partial':true");
+        const Frames whole = parseInfluxAnswer(continued + continued + chunk(""), 200, targetOf("")).value();
+        QVERIFY(whole.size() == 1 && whole[0].rows() == 3 && whole[0].meta.notices.empty());
+        QCOMPARE(parseInfluxAnswer(continued + continued, 200, targetOf(""))->at(0).meta.notices.size(), std::size_t(1));
+    }
+
     void parseFluxAnswer_groupKeyIsLabels_data()
     {
         QTest::addColumn<QString>("columns");

@@ -9,19 +9,12 @@
 
 namespace mdash {
 
-/// A query with the one request that answers it, for backends of which each query needs just one.
-struct SentQuery
-{
-    std::string refId;
-    EgressRequest request;
-    std::function<Result<Frames>(EgressResponse)> read; // runs on the executor
-};
-
 /// The result of a query, or the next request on the way to it.
 struct QueryStep
 {
     using Read = std::function<Result<QueryStep>(EgressResponse)>; // runs on the executor
 
+    QueryStep() = default; // Result needs it to convert from Result<Frames>
     QueryStep(Frames result) : frames(std::move(result)) {} // NOLINT(google-explicit-constructor)
     /// @p reader returns a Result of Frames or of the step after it.
     template<class Reader>
@@ -39,6 +32,14 @@ struct QueryStep
     Frames frames;
     EgressRequest request; // its keepsBeginning applies only to panels
     Read read; // empty once there is a result
+};
+
+/// A query with its first request.
+struct SentQuery
+{
+    std::string refId;
+    EgressRequest request;
+    QueryStep::Read read;
 };
 
 /// Follows the steps of @p query, of which there may be 200.

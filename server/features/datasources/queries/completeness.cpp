@@ -14,6 +14,17 @@ namespace {
 
 constexpr auto incompleteResultId = "query.incomplete"_L1;
 
+/// Removes the parts of a warning or error in which names that a user has chosen can stand.
+QString withoutUsersNames(QString text)
+{
+    static const QRegularExpression parts(uR"(remote query warning \(.*?\): )" // Thanos in distributed mode, with an address
+                                          R"(|warning querying \w+ \S+: )" // Mimir and Cortex, with a tenant
+                                          R"(|(^PromQL |\bPromQL (info|warning): )[\s\S]*)" // hints, which never mean that data is missing
+                                          R"(|"\w+": ?"(\\.|[^"\\])*+"(*SKIP)(*FAIL))" // a string of a JSON response is the message itself
+                                          R"(|"(\\.|[^"\\])*+"|`[^`]*+`|(?<!\w)'[^']*+'(?!\w))"_s);
+    return text.replace(parts, u" "_s);
+}
+
 /// How servers name a part of their storage that did not respond, in warnings and in errors.
 bool namesLostStorage(const QString &text)
 {
@@ -50,7 +61,7 @@ bool hasPartialResultsFlag(const std::string &json)
 UserText missingDataOf(const QueryResult &result)
 {
     if (const auto &error = result.error) {
-        const bool isRefusal = error->messageId == "query.upstream"_L1 && namesLostStorage(error->detail);
+        const bool isRefusal = error->messageId == "query.upstream"_L1 && namesLostStorage(withoutUsersNames(error->detail));
         return isRefusal ? missingDataNotice(error->detail) : UserText();
     }
     static const QString id = missingDataNotice({}).id();
@@ -77,8 +88,8 @@ UserText noticeOfWarning(const QString &warning)
         u"error|fail|unable|cannot|unavailable|refused|reset by|\\bEOF|timeout|timed out|exceeded|cancel|panic"
         "|truncated|incomplete|series .* reached|_limit_applied"_s,
         QRegularExpression::CaseInsensitiveOption);
-    const bool isHarmless = warning.startsWith("PromQL "_L1) || !(namesLostStorage(warning) || warning.contains(failure));
-    return isHarmless ? UserText(warning) : missingDataNotice(warning);
+    const QString words = withoutUsersNames(warning);
+    return namesLostStorage(words) || words.contains(failure) ? missingDataNotice(warning) : UserText(warning);
 }
 
 bool mentionsMissingData(std::string_view message)

@@ -60,12 +60,13 @@ Result<Out> readElastic(const EgressResponse &response, const QString &product, 
 }
 
 /// OpenSearch, and Elasticsearch up to 7.10, do not count an unavailable shard as failed. Skipped shards count as successful.
+/// `terminated_early` means missing data only with `terminate_after`, which queries never send. OpenSearch 3 also sets it when it merely
+/// stops counting hits.
 bool lacksShards(const JsonValue &result)
 {
     const JsonValue shards = result["_shards"], clusters = result["_clusters"];
     const auto total = shards["total"].integer();
     return shards["failed"].integer() > 0 || shards["successful"].integer(total) < total || result["timed_out"].boolean() ||
-           result["terminated_early"].boolean() ||
            clusters["skipped"].integer() + clusters["partial"].integer() + clusters["failed"].integer() > 0;
 }
 
@@ -201,7 +202,9 @@ QFuture<Result<ElasticValues>> ElasticBackend::optionsOfQuery(const DataSourceSe
     if (!sent)
         return readyFuture(Result<ElasticValues>(tl::unexpected(sent.error())));
     return ask<ElasticValues>(sent->request, [model, read = sent->read](EgressResponse response) {
-        return read(std::move(response)).and_then([&](const Frames &frames) { return elasticOptionsIn(frames, model.root()["meta"]); });
+        return read(std::move(response)).and_then([&](const QueryStep &result) {
+            return elasticOptionsIn(result.frames, model.root()["meta"]);
+        });
     });
 }
 

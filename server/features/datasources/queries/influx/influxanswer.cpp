@@ -16,6 +16,7 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t mostBytes = 65u << 20; // also of one that was cut and closed
+constexpr std::size_t influxChunkRows = 10'000;
 
 /// A series of an InfluxQL answer.
 struct InfluxSeries
@@ -24,6 +25,8 @@ struct InfluxSeries
     Labels tags;
     std::vector<std::string> columns;
     std::vector<JsonValue> rows;
+    bool isPartial = false; // no later chunk has continued it
+    bool wasJoinedByServer = false;
 };
 
 InfluxSeries readSeries(const JsonValue &json)
@@ -35,6 +38,8 @@ InfluxSeries readSeries(const JsonValue &json)
     for (const JsonValue &column : json["columns"].elements())
         series.columns.emplace_back(column.string());
     series.rows = json["values"].elements();
+    series.isPartial = json["partial"].boolean();
+    series.wasJoinedByServer = series.rows.size() > influxChunkRows;
     return series;
 }
 
@@ -292,31 +297,75 @@ tl::unexpected<Error> noAnswer(int status)
         u"query.upstream"_s);
 }
 
-} // namespace
-
-Result<Frames> parseInfluxAnswer(const std::string &body, int status, const InfluxTarget &target)
+/// The documents of a response: one, or a line for each chunk. Empty if it is not JSON.
+std::vector<JsonDocument> influxChunks(std::string_view body)
 {
-    const auto document = JsonDocument::parse(body, {.bytes = mostBytes});
-    if (!document)
-        return noAnswer(status);
-    const JsonValue root = document->root();
-    if (root["error"].isString())
-        return refusal(root["error"].string(), status);
-    if (status >= 300 || !root["results"].isArray())
-        return noAnswer(status);
+    if (const auto whole = JsonDocument::parse(body, {.bytes = mostBytes}))
+        return {*whole};
+    std::vector<JsonDocument> chunks;
+    while (!body.empty()) {
+        const std::size_t end = std::min(body.find('\n'), body.size() - 1) + 1;
+        const auto chunk = JsonDocument::parse(body.substr(0, end), {.bytes = mostBytes});
+        if (!chunk)
+            return {};
+        chunks.push_back(*chunk);
+        body.remove_prefix(end);
+    }
+    return chunks;
+}
+
+/// The series of all statements, each joined from its chunks.
+struct InfluxResults
+{
     std::vector<InfluxSeries> all;
-    bool isPartial = false;
-    for (const JsonValue &result : root["results"].elements()) {
-        if (result["error"].isString())
-            return refusal(result["error"].string(), 400);
-        if (all.size() + result["series"].size() > target.mostSeries)
-            return tooManySeries(target.mostSeries);
-        isPartial = isPartial || result["partial"].boolean();
-        for (const JsonValue &series : result["series"].elements()) {
-            all.push_back(readSeries(series));
-            isPartial = isPartial || series["partial"].boolean();
+    std::set<qint64> unfinishedStatements;
+
+    void add(const JsonValue &result)
+    {
+        const qint64 statement = result["statement_id"].integer();
+        const bool continues = unfinishedStatements.erase(statement) > 0;
+        if (result["partial"].boolean())
+            unfinishedStatements.insert(statement);
+        const auto identity = [](const InfluxSeries &series) { return std::tie(series.name, series.tags, series.columns); };
+        for (const JsonValue &json : result["series"].elements()) {
+            InfluxSeries series = readSeries(json);
+            if (continues && !all.empty() && all.back().isPartial && identity(all.back()) == identity(series)) {
+                all.back().rows.insert(all.back().rows.end(), series.rows.begin(), series.rows.end());
+                all.back().isPartial = series.isPartial;
+            } else {
+                all.push_back(std::move(series));
+            }
         }
     }
+};
+
+} // namespace
+
+Result<Frames> parseInfluxAnswer(const std::string &body, int status, const InfluxTarget &target, bool *isInDoubt)
+{
+    const std::vector<JsonDocument> chunks = influxChunks(body);
+    if (chunks.empty())
+        return noAnswer(status);
+    InfluxResults results;
+    const std::vector<InfluxSeries> &all = results.all;
+    for (const JsonDocument &chunk : chunks) {
+        const JsonValue root = chunk.root();
+        if (root["error"].isString())
+            return refusal(root["error"].string(), status);
+        if (status >= 300 || !root["results"].isArray())
+            return noAnswer(status);
+        for (const JsonValue &result : root["results"].elements()) {
+            if (result["error"].isString())
+                return refusal(result["error"].string(), 400);
+            results.add(result);
+            if (all.size() > target.mostSeries)
+                return tooManySeries(target.mostSeries);
+        }
+    }
+    const auto isCut = [&](const InfluxSeries &series) { return series.isPartial && !(isInDoubt && series.wasJoinedByServer); };
+    const bool isPartial = !results.unfinishedStatements.empty() || std::ranges::any_of(all, isCut);
+    if (isInDoubt)
+        *isInDoubt = !isPartial && !all.empty() && all.back().isPartial; // max-row-limit cuts only the last series
     const UserText cut = userText("influxdb.partialResult", u"InfluxDB returned a partial result because of its max-row-limit."_s);
     auto frames = influxSeriesFrames(all, target);
     if (frames && isPartial)

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/influx/influxbackend.h"
 
+#include "base/try.h"
 #include "features/datasources/queries/answeredqueries.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/influx/influxanswer.h"
@@ -8,14 +9,19 @@
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
 
+#include <QVersionNumber>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-Result<EgressRequest> influxQlRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
+Result<EgressRequest> influxQlRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target,
+                                      bool isChunked)
 {
     FormText where, what;
+    if (isChunked)
+        where.add("chunked", "true");
     if (!options.database.empty())
         where.add("db", options.database);
     where.add("epoch", "ms");
@@ -50,23 +56,46 @@ Result<EgressRequest> fluxRequest(const DataSourceSettings &source, const Influx
     return request;
 }
 
-Result<Frames> influxFrames(const EgressResponse &response, const InfluxTarget &target)
+/// InfluxDB marks complete series as partial up to some release of 1.7.
+bool marksOnlyCutSeries(const EgressResponse &response)
 {
-    auto frames = (target.isFlux ? parseFluxAnswer : parseInfluxAnswer)(response.body, response.status, target);
+    return std::ranges::any_of(response.headers, [](const auto &header) {
+        return header.first == "x-influxdb-version" &&
+               QVersionNumber::fromString(QString::fromStdString(header.second).remove(u'v')) >= QVersionNumber(1, 8);
+    });
+}
+
+Result<Frames> influxFrames(const EgressResponse &response, const InfluxTarget &target, bool &isInDoubt)
+{
+    auto frames = target.isFlux
+                      ? parseFluxAnswer(response.body, response.status, target)
+                      : parseInfluxAnswer(response.body, response.status, target, marksOnlyCutSeries(response) ? nullptr : &isInDoubt);
     if (frames && target.lacksFilters)
         addWarning(*frames,
                    userText("influxdb.filtersNeedWhere", u"The filters are only applied to InfluxQL queries that have a WHERE clause."_s));
     return frames;
 }
 
-Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOptions &options, const DataQuery &query)
+/// A result that may have been cut is requested again with @p chunked, if given. The server then sends each chunk with a true mark.
+QueryStep::Read influxReader(const InfluxTarget &target, std::optional<EgressRequest> chunked = {})
 {
-    return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) {
-        return (target.isFlux ? fluxRequest : influxQlRequest)(source, options, target).map([&](EgressRequest request) {
-            return SentQuery{target.refId, std::move(request),
-                             [target](const EgressResponse &response) { return influxFrames(response, target); }};
-        });
-    });
+    return [target, chunked = std::move(chunked)](const EgressResponse &response) -> Result<QueryStep> {
+        bool isInDoubt = false;
+        Frames frames = TRY(influxFrames(response, target, isInDoubt));
+        return isInDoubt && chunked ? QueryStep(*chunked, influxReader(target)) : QueryStep(std::move(frames));
+    };
+}
+
+Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOptions &options, const DataQuery &query,
+                              bool mayRequestAgain = true)
+{
+    const InfluxTarget target = TRY(readInfluxTarget(query, options));
+    EgressRequest request = TRY(target.isFlux ? fluxRequest(source, options, target) : influxQlRequest(source, options, target, false));
+    if (target.isFlux || !mayRequestAgain)
+        return SentQuery{target.refId, std::move(request), influxReader(target)};
+    EgressRequest chunked = TRY(influxQlRequest(source, options, target, true));
+    chunked.keepsBeginning = true;
+    return SentQuery{target.refId, std::move(request), influxReader(target, std::move(chunked))};
 }
 
 Result<SentQuery> rawInfluxQuery(const DataSourceSettings &source, const InfluxOptions &options, const std::string &text, TimeRange range)
@@ -74,7 +103,7 @@ Result<SentQuery> rawInfluxQuery(const DataSourceSettings &source, const InfluxO
     DataQuery query;
     query.range = range;
     JsonWriter(query.model).beginObject().member("query", text).member("rawQuery", true).endObject();
-    return influxQuery(source, options, query);
+    return influxQuery(source, options, query, false);
 }
 
 /// Ad-hoc filters request their keys and values in Prometheus' form.
@@ -108,8 +137,8 @@ QFuture<Result<UserText>> InfluxBackend::checkHealth(const DataSourceSettings &s
         return readyFuture(Result<UserText>(tl::unexpected(sent.error())));
     const std::string thing = options->usesFlux ? "buckets" : "measurements";
     return ask<UserText>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
-        return read(std::move(response)).map([&](const Frames &frames) {
-            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, influxValues(frames).size(), thing);
+        return read(std::move(response)).map([&](const QueryStep &result) {
+            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, influxValues(result.frames).size(), thing);
         });
     });
 }
@@ -121,7 +150,7 @@ QFuture<Result<std::vector<std::string>>> InfluxBackend::variableValues(const Da
     if (!sent)
         return readyFuture(Result<std::vector<std::string>>(tl::unexpected(sent.error())));
     return ask<std::vector<std::string>>(sent->request, [read = sent->read](EgressResponse response) {
-        return read(std::move(response)).map(influxValues);
+        return read(std::move(response)).map([](const QueryStep &result) { return influxValues(result.frames); });
     });
 }
 
