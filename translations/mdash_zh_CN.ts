@@ -31044,6 +31044,11 @@ IP 地址：%2
         <translation>此键没有值，因为冒号后面缺少空格</translation>
     </message>
     <message>
+        <source>the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one</source>
+        <comment>provisioning.directoryUnreadable</comment>
+        <translation>目录 %1 不存在或不可读，因此保留其对象：请恢复该目录，或创建一个空目录</translation>
+    </message>
+    <message>
         <source>A node stopped %1 times while preparing the report, so it is not tried again.</source>
         <comment>reports.abandoned</comment>
         <translation>生成报告时节点已停止 %1 次，因此不再重试。</translation>

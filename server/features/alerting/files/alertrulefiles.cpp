@@ -113,6 +113,11 @@ void AlertRuleFiles::check(const std::vector<ProvisioningFile> &files, UnreadIte
         reader.read(file);
 }
 
+Result<bool> AlertRuleFiles::hasProvisioned()
+{
+    return m_store.fromFiles().map([](const auto &marked) { return !marked.empty(); });
+}
+
 Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
     const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());

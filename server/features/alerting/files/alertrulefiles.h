@@ -21,6 +21,7 @@ public:
     [[nodiscard]] static QStringList sections() { return {QStringLiteral("groups"), QStringLiteral("deleteRules")}; }
     /// Reads the files as apply() does, without a database.
     static void check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
+    [[nodiscard]] Result<bool> hasProvisioned() override;
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:

@@ -125,16 +125,6 @@ private:
         }
     }
 
-    void warnAboutIntegration(const QString &pointName, const IntegrationDraft &draft, const YamlValue &yaml)
-    {
-        const ProvisioningRules &rules = m_unread.rules();
-        for (const UserText &warning : yamlIntegrationWarnings(draft, yaml)) {
-            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
-            (isSent ? rules.publish : rules.report)(
-                withLabel(m_file.path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
-        }
-    }
-
     void readContactPoint(FileNotifications &wanted, const YamlValue &point)
     {
         const auto name = take(point["name"].text(), point);
@@ -153,7 +143,8 @@ private:
             if (draft && !hasUid)
                 draft->integration.uid = isGeneratedUid;
             if (draft)
-                warnAboutIntegration(*name, wanted.integrations.emplace_back(*name, *std::move(draft)).second, receiver);
+                warnAboutFileIntegration(m_file.path, *name, wanted.integrations.emplace_back(*name, *std::move(draft)).second, receiver,
+                                         m_unread.rules());
         }
     }
 
@@ -212,6 +203,16 @@ Result<void> applyFilePolicies(NotificationsService &notifications, const Princi
 
 } // namespace
 
+void warnAboutFileIntegration(const QString &path, const QString &pointName, const IntegrationDraft &draft, const YamlValue &yaml,
+                              const ProvisioningRules &rules)
+{
+    for (const UserText &warning : yamlIntegrationWarnings(draft, yaml)) {
+        const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
+        (isSent ? rules.publish
+                : rules.report)(withLabel(path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
+    }
+}
+
 QStringList NotificationFiles::sections()
 {
     return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s,  u"resetPolicies"_s,
@@ -223,6 +224,20 @@ void NotificationFiles::check(const std::vector<ProvisioningFile> &files, Unread
     AllNotifications all;
     for (const ProvisioningFile &file : files)
         NotificationsReader(file, all, unread).read();
+}
+
+Result<bool> NotificationFiles::hasProvisioned()
+{
+    const QString file = provenanceOf(ChangedBy::File);
+    const auto hasAny = [&](const auto &objects) {
+        return std::ranges::any_of(objects, [&](const auto &each) { return each.provenance == file; });
+    };
+    const auto known = TRY(m_notifications.organisations());
+    return std::ranges::any_of(known, [&](OrgId orgId) {
+        const NotificationDocument document = m_notifications.document(orgId).value_or(NotificationDocument());
+        return document.policiesProvenance == file || hasAny(document.muteTimings) || hasAny(document.templates) ||
+               std::ranges::any_of(document.contactPoints, hasAny, &StoredContactPoint::integrations);
+    });
 }
 
 Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)

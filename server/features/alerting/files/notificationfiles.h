@@ -17,10 +17,15 @@ public:
     [[nodiscard]] static QStringList sections();
     /// Reads the files as apply() does, without a database.
     static void check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
+    [[nodiscard]] Result<bool> hasProvisioned() override;
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:
     NotificationsService &m_notifications;
 };
+
+/// Logs the warnings about @p draft, which was read from @p yaml in the file @p path. Those that keep it from sending count as faults.
+void warnAboutFileIntegration(const QString &path, const QString &pointName, const IntegrationDraft &draft, const YamlValue &yaml,
+                              const ProvisioningRules &rules);
 
 } // namespace mdash

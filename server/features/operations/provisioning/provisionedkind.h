@@ -20,6 +20,8 @@ struct ProvisioningRules
     std::function<void(const QString &)> report = [](const QString &) {};
     /// The same for a whole file.
     std::function<void(const QString &)> reportFile = [](const QString &) {};
+    /// Takes the path of a directory that is missing or unreadable, and whose objects are therefore kept.
+    std::function<void(const QString &)> reportDirectory = [](const QString &) {};
 };
 
 /// The items of one kind that could not be read. They are reported and skipped. Objects that they provisioned earlier must not be deleted.
@@ -72,6 +74,8 @@ public:
     [[nodiscard]] virtual QString folder() const = 0;
     /// The top-level keys that this kind reads. A file is rejected if no kind reads any of its keys.
     [[nodiscard]] virtual QStringList keys() const = 0;
+    /// Whether the database has objects that are marked as coming from its files.
+    [[nodiscard]] virtual Result<bool> hasProvisioned() = 0;
     /// Applies the combined content of all files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
     /// unread, which already lists the unreadable files. Returns false if something could not be saved. That is reported and retried.
     virtual Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) = 0;

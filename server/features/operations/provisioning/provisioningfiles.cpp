@@ -10,6 +10,8 @@
 #include <QDirIterator>
 #include <QRegularExpression>
 
+#include <filesystem>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -160,14 +162,23 @@ void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QStr
 
 } // namespace
 
+bool isReadableDirectory(const QString &path)
+{
+    std::error_code error;
+    const std::filesystem::directory_iterator listing((path + u"/."_s).toStdString(), error); // the dot needs the permission to search
+    return !error;
+}
+
 QStringList yamlFilesIn(const QString &folder)
 {
     QStringList paths;
     QStringList patterns{u"*.yaml"_s, u"*.yml"_s};
     if (!folder.endsWith("/dashboards"_L1) && !folder.endsWith("/datasources"_L1)) // dashboards often lie beside their providers
         patterns.append(u"*.json"_s);
-    for (const QString &name : QDir(folder).entryList(patterns, QDir::Files, QDir::Name))
-        paths.append(QDir(folder).absoluteFilePath(name));
+    for (const QFileInfo &entry : QDir(folder).entryInfoList(patterns, QDir::Files | QDir::System, QDir::Name)) {
+        if (entry.isFile() || !entry.exists()) // a link that leads nowhere is an unreadable file, not a removed one
+            paths.append(QDir(folder).absoluteFilePath(entry.fileName()));
+    }
     return paths;
 }
 

@@ -74,6 +74,9 @@ struct DashboardProvider
                                                                   const QMap<QString, QString> &environment, UnreadItems &unread,
                                                                   const ProvisioningRules &rules = {});
 
+/// False if its files cannot be listed and opened. It must not be taken for empty then.
+[[nodiscard]] bool isReadableDirectory(const QString &path);
+
 /// The files of @p folder that are read, as absolute paths.
 [[nodiscard]] QStringList yamlFilesIn(const QString &folder);
 

@@ -61,6 +61,26 @@ void keepOneDefault(std::vector<DataSourcesFile> &files, const std::function<voi
     }
 }
 
+/// For a @p directory that is not readable. One that is missing and has provisioned nothing is simply not in use.
+Result<bool> keepObjectsOf(const QString &directory, const Result<bool> &hasProvisioned, const ProvisioningRules &rules)
+{
+    return hasProvisioned.map([&](bool hasAny) {
+        if (hasAny || QFileInfo::exists(directory))
+            rules.reportDirectory(directory);
+        return true;
+    });
+}
+
+/// The directory below the provider's path that hides the file @p path, because it exists but is not readable. Empty if there is none.
+QString unreadableParentOf(const DashboardProvider &provider, const QString &path)
+{
+    for (QString parent = path.section(u'/', 0, -2); !parent.isEmpty(); parent = parent.section(u'/', 0, -2)) {
+        if (QString directory = QDir(provider.path).filePath(parent); QFileInfo(directory).isDir() && !isReadableDirectory(directory))
+            return directory;
+    }
+    return {};
+}
+
 } // namespace
 
 /// One dashboard file of a provider.
@@ -104,9 +124,10 @@ Result<bool> ProvisioningService::applyOthers(const Rules &rules)
     std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others)), rules.publish);
     for (ProvisionedKind *kind : m_others) {
         UnreadItems unread(rules);
-        const auto files =
-            readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread, rules);
-        const auto done = kind->apply(files, unread, rules);
+        const QString directory = m_root + u'/' + kind->folder();
+        const auto files = readProvisioningFiles(directory, keysIn(m_others, kind->folder()), m_environment, unread, rules);
+        const bool isUnread = files.empty() && !isReadableDirectory(directory);
+        const auto done = isUnread ? keepObjectsOf(directory, kind->hasProvisioned(), rules) : kind->apply(files, unread, rules);
         if (!done)
             return done;
         isComplete = isComplete && *done;
@@ -126,6 +147,8 @@ Result<void> ProvisioningService::checkOrganisation(OrgId orgId)
 
 Result<bool> ProvisioningService::applyDataSources(const Rules &rules)
 {
+    if (const QString directory = m_root + u"/datasources"_s; !isReadableDirectory(directory))
+        return keepObjectsOf(directory, m_store.hasProvisionedSources(), rules);
     UnreadItems unread(rules);
     auto files = readDataSourceFiles(m_root, m_environment, unread);
     keepOneDefault(files, rules.publish);
@@ -235,6 +258,8 @@ Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, con
 
 Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
 {
+    if (const QString directory = m_root + u"/dashboards"_s; !isReadableDirectory(directory))
+        return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
     const auto providers = readDashboardProviders(m_root, m_environment, unread);
     bool isComplete = true;
@@ -263,10 +288,12 @@ Result<bool> ProvisioningService::applyProvider(const DashboardProvider &provide
     if (!QDir(provider.path).exists())
         return fail(ErrorCode::NotFound,
                     withLabel(u"options.path"_s, userText("provisioning.folderNotFound", u"there is no folder %1"_s, provider.path)));
+    if (!isReadableDirectory(provider.path))
+        return keepObjectsOf(provider.path, true, rules);
     const auto isComplete = applyFiles(provider, rules);
     if (!isComplete || !rules.mayDelete || !rules.continuesOnError())
         return isComplete;
-    return deleteUnnamed(provider, rules.mayDeleteAll).map([&] { return *isComplete; });
+    return deleteUnnamed(provider, rules).map([&] { return *isComplete; });
 }
 
 /// What came from a provider that no file has any more stays, for nothing says whether it may be deleted, and may be changed and
@@ -330,15 +357,19 @@ Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, 
 
 /// Deletes the dashboards whose files are gone, or leaves them to people: if the provider says so, or if its folder was empty when the
 /// node started, for then it was rather not mounted. Asks the database again, for a file that moved gave its dashboard another name.
-Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provider, bool mayDeleteAll)
+Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provider, const Rules &rules)
 {
     const QStringList named = dashboardFilesOf(provider);
-    const bool isDeleted = !provider.disablesDeletion && (mayDeleteAll || !named.isEmpty());
+    const bool isDeleted = !provider.disablesDeletion && (rules.mayDeleteAll || !named.isEmpty());
     const auto known = m_dashboardsStore.provisionedBy(provider.orgId, provider.name);
     if (!known)
         return tl::unexpected(known.error());
     for (const DashboardsStore::Provisioned &each : *known) {
-        const bool isMissing = !named.contains(each.externalId);
+        const bool isNamed = named.contains(each.externalId);
+        const QString hiding = isNamed ? QString() : unreadableParentOf(provider, each.externalId);
+        if (!hiding.isEmpty())
+            rules.reportDirectory(hiding);
+        const bool isMissing = !isNamed && hiding.isEmpty();
         auto done =
             isDeleted || !isMissing ? m_missingFiles.follow(provider, each, isMissing) : m_dashboards.releaseProvisioned(each.id, each.uid);
         if (!done)

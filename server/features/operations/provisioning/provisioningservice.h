@@ -45,7 +45,7 @@ private:
     Result<void> prune(const SourceFiles &files, bool mayDelete);
     Result<bool> applyProvider(const DashboardProvider &provider, const Rules &rules);
     Result<bool> applyFiles(const DashboardProvider &provider, const Rules &rules);
-    Result<void> deleteUnnamed(const DashboardProvider &provider, bool mayDeleteAll);
+    Result<void> deleteUnnamed(const DashboardProvider &provider, const Rules &rules);
     Result<void> releaseOthers(const std::vector<DashboardProvider> &providers);
     Result<File> readFile(const DashboardProvider &provider, const QString &path);
     /// Adds what it saved to @p known, which are the provider's dashboards.

@@ -28,6 +28,14 @@ Result<std::vector<ProvisioningStore::Prunable>> ProvisioningStore::prunable()
                              [](const Row &row) { return Prunable{row.id<DataSourceId>(0), row.id<OrgId>(1)}; });
 }
 
+Result<bool> ProvisioningStore::hasProvisionedSources()
+{
+    return m_database
+        .selectOne(u"SELECT 1 FROM data_source WHERE read_only <> 0 OR id IN (SELECT data_source_id FROM prunable_source) LIMIT 1"_s, {},
+                   [](const Row &) { return true; })
+        .map([](std::optional<bool> row) { return row.has_value(); });
+}
+
 Result<void> ProvisioningStore::setPrunable(const std::vector<Prunable> &sources)
 {
     return m_database.transact([&](Transaction &) {

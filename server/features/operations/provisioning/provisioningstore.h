@@ -30,6 +30,8 @@ public:
     /// In order.
     [[nodiscard]] Result<std::vector<Prunable>> prunable();
     Result<void> setPrunable(const std::vector<Prunable> &sources);
+    /// Whether any data source is prunable or read-only. Other provisioned ones cannot be told from those of users.
+    [[nodiscard]] Result<bool> hasProvisionedSources();
 
 private:
     Database &m_database;

@@ -76,7 +76,10 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     if (!isDeletionDue)
         return tl::unexpected(isDeletionDue.error());
     // Each node tries files with faults once, so that each logs them and raises the cluster warning.
-    const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == m_hash.faults().settledHash;
+    // A directory that returns empty leaves the hash as it is.
+    const ProvisioningHash::Faults faults = m_hash.faults();
+    const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == faults.settledHash &&
+                           std::ranges::none_of(faults.directories, isReadableDirectory);
     const bool isDone = !again && (applied->hash == *kept || isSettled);
     if (isDone && !isSettled)
         m_hash.setFaults({});
@@ -116,12 +119,18 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
         if (faults.ofFile.isEmpty())
             faults.ofFile = text;
     };
+    const auto reportDirectory = [&](const QString &path) {
+        report(userText("provisioning.directoryUnreadable",
+                        u"the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one"_s, path));
+        faults.directories.append(path);
+    };
     const ProvisioningService::Rules rules{.mayDelete = wanted.hasDeleted,
                                            .mayDeleteAll = m_hash.hasChanged(),
                                            .continuesOnError = [&] { return m_leases.isHeld(lease); },
                                            .publish = tell,
                                            .report = report,
-                                           .reportFile = reportFile};
+                                           .reportFile = reportFile,
+                                           .reportDirectory = reportDirectory};
     const auto hasSources = m_provisioning.applyDataSources(rules);
     if (!hasSources)
         return tl::unexpected(hasSources.error());
@@ -134,6 +143,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     const bool isSaved = *hasSources && *hasDashboards && *hasOthers;
     const QString hash = isSaved && faults.texts.isEmpty() ? wanted.hash : hashWithFaults(wanted.hash);
     faults.texts.removeDuplicates();
+    faults.directories.removeDuplicates();
     faults.settledHash = isSaved ? hash : QString();
     m_hash.setFaults(faults);
     if (!isSaved && !rules.continuesOnError())

@@ -40,6 +40,7 @@ public:
     {
         QStringList texts;
         QString ofFile; // the first one about a whole file
+        QStringList directories; // that were not readable
         QString settledHash; // as in provisioning_state, if trying the same files again cannot help
     };
     void setFaults(Faults faults)
