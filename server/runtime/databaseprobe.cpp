@@ -1,11 +1,11 @@
 #include "runtime/databaseprobe.h"
 
+#include "base/runningtime.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
-#include <algorithm>
 #include <filesystem>
 #include <unistd.h>
 
@@ -19,10 +19,7 @@ namespace {
 
 constexpr auto betweenQuestions = 1'000ms; // more than from one round of the cluster thread to the next, so that those suffice
 constexpr auto betweenTries = 50ms; // the connection's own back-off decides when one is made
-// A database that has always been slow is no outage: the time it gets grows with its answers. The first question gets the most,
-// because it also opens the connection, while the starting node opens all its others.
-constexpr auto shortestPatience = 1'000ms;
-constexpr auto longestPatience = 5'000ms;
+constexpr auto shortestConnectTimeout = 1'000ms; // libpq counts its two seconds in whole ones
 
 /// SQLite goes on writing heartbeats into the room that its log has, long after a dashboard would fit.
 bool isDiskFull(const QString &file)
@@ -43,7 +40,7 @@ DatabaseOptions optionsOfProbe(DatabaseOptions options)
 
 DatabaseProbe::DatabaseProbe(const DatabaseOptions &options, QString clusterId, std::function<void()> onAnswered)
     : m_options(optionsOfProbe(options)), m_clusterId(std::move(clusterId)), m_gate(*m_options.gate), m_onAnswered(std::move(onAnswered)),
-      m_patience(longestPatience), m_watching([this] { watch(); }), m_asking([this] { run(); })
+      m_watching([this] { watch(); }), m_asking([this] { run(); })
 {
 }
 
@@ -87,39 +84,46 @@ Result<void> DatabaseProbe::checkCluster()
     return state || m_database->socket() >= 0 ? Result<void>() : tl::unexpected(state.error());
 }
 
-bool DatabaseProbe::ask(quint64 doubts)
+void DatabaseProbe::setTimeout(quint64 doubts, std::chrono::milliseconds timeout)
 {
-    const Instant begun = std::chrono::steady_clock::now();
     {
         const std::lock_guard lock(m_mutex);
         m_doubts = doubts;
-        m_deadline = begun + m_patience;
+        m_timeout = timeout;
+        ++m_step;
     }
     m_wake.notify_one();
+}
+
+Result<void> DatabaseProbe::ping()
+{
     if (!m_database) {
         if (auto opened = Database::open(m_options))
             m_database = *std::move(opened);
     }
-    Result<void> pinged = m_database ? m_database->ping() : tl::unexpected(toError(SqlFailure::ConnectionLost));
+    return m_database ? m_database->ping() : tl::unexpected(toError(SqlFailure::ConnectionLost));
+}
+
+bool DatabaseProbe::ask(quint64 doubts)
+{
+    const auto begun = std::chrono::steady_clock::now();
+    const bool isConnected = m_database && m_gate.isOpen();
+    setTimeout(doubts, (isConnected ? 1 : 2) * DatabaseGate::probeTimeout);
+    Result<void> pinged = ping();
+    // The drivers give up connecting sooner than the probe, and also count time in which this node did not run.
+    if (!pinged && m_gate.isOpen() && std::chrono::steady_clock::now() - begun >= shortestConnectTimeout) {
+        std::this_thread::sleep_for(100ms); // the connection's first back-off
+        pinged = ping();
+    }
     if (pinged && m_options.kind != DatabaseKind::Sqlite && !m_clusterId.isEmpty() &&
         m_checked != std::pair(doubts, m_database->openings())) {
-        {
-            const std::lock_guard lock(m_mutex);
-            m_deadline = std::chrono::steady_clock::now() + 2 * m_patience; // the statement may have to be prepared
-        }
-        m_wake.notify_one();
+        setTimeout(doubts, 2 * DatabaseGate::probeTimeout);
         if ((pinged = checkCluster()))
             m_checked = {doubts, m_database->openings()};
     }
-    const bool answers = pinged.has_value();
-    m_isReadOnly = !answers && pinged.error().detail == toError(SqlFailure::ReadOnly).detail;
-    const std::lock_guard lock(m_mutex);
-    m_deadline.reset();
-    if (answers) {
-        const auto took = std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - begun);
-        m_patience = std::clamp<std::chrono::milliseconds>(4 * took, shortestPatience, longestPatience);
-    }
-    return answers;
+    m_isReadOnly = !pinged && pinged.error().detail == toError(SqlFailure::ReadOnly).detail;
+    setTimeout(doubts, 0ms);
+    return pinged.has_value();
 }
 
 void DatabaseProbe::watchWrites()
@@ -133,14 +137,12 @@ void DatabaseProbe::watch()
 {
     std::unique_lock lock(m_mutex);
     while (!m_isStopping) {
-        const auto deadline = m_deadline;
-        const auto isOver = [&] { return m_isStopping || m_deadline != deadline; };
-        if (!deadline) {
+        const auto isOver = [this, step = m_step] { return m_isStopping || m_step != step; };
+        if (m_timeout == 0ms) {
             m_wake.wait(lock, isOver);
-        } else if (!m_wake.wait_until(lock, *deadline, isOver)) {
-            m_deadline.reset();
+        } else if (!waitWhileRunning(m_wake, lock, m_timeout, isOver)) {
+            m_timeout = 0ms;
             const bool wasOpen = m_gate.isOpen();
-            m_patience = std::min<std::chrono::milliseconds>(2 * m_patience, longestPatience);
             m_gate.silent(m_doubts); // under the lock, so that an answer that comes now opens the gate afterwards
             if (wasOpen)
                 qCWarning(lcProbe) << "closed all database connections, because a health check timed out";

@@ -7,7 +7,6 @@
 #include <condition_variable>
 #include <functional>
 #include <mutex>
-#include <optional>
 #include <thread>
 
 namespace mdash {
@@ -30,9 +29,10 @@ public:
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
 
 private:
-    using Instant = std::chrono::steady_clock::time_point;
     void run();
     [[nodiscard]] bool ask(quint64 doubts);
+    void setTimeout(quint64 doubts, std::chrono::milliseconds timeout);
+    Result<void> ping();
     Result<void> checkCluster();
     void watch();
     void watchWrites();
@@ -48,9 +48,9 @@ private:
     std::mutex m_mutex; // guards what follows
     std::condition_variable m_wake;
     bool m_isStopping = false;
-    std::optional<Instant> m_deadline;
+    std::chrono::milliseconds m_timeout{0}; // of the step in progress; 0 if there is none
+    quint64 m_step = 0; // changes whenever m_timeout is set
     quint64 m_doubts = 0; // known when the question was asked
-    std::chrono::milliseconds m_patience;
 
     std::thread m_watching, m_asking;
     RepeatingThread m_timing{std::chrono::seconds(1), [this] { watchWrites(); }};

@@ -441,7 +441,9 @@ void ServerRuntime::Private::prepareOutageMode(OutageHost host)
 void ServerRuntime::Private::startWorkers()
 {
     auto router = firstRouter.get_future();
-    workers = std::make_unique<WorkerPool>(options.server.workerThreads, QueueLimit, [this](Worker &worker) { return makeGraph(worker); });
+    workers = std::make_unique<WorkerPool>(
+        options.server.workerThreads, QueueLimit, [this](Worker &worker) { return makeGraph(worker); },
+        [this] { return gate->timeWithoutPauses(); }); // requests that queue up during a pause are no overload
     node.workers.attach(*workers);
     features->attach(*workers);
     node.health.setStallProbe([this] { return workers->stalledForMs(); });

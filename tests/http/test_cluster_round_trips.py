@@ -6,7 +6,6 @@ import statistics
 import pytest
 from cluster import Cluster
 from faultproxy import FaultProxy
-from ports import wait_until
 
 NUMBERS = itertools.count()
 
@@ -44,17 +43,10 @@ def round_trips(proxy, request):
     return statistics.median(counts)
 
 
-def once_available(request):
-    """On a busy machine, a node can take its database for unreachable for a moment, and then asks clients to try again."""
-    statuses = []
-    wait_until(lambda: statuses.append(request()) or statuses[-1] != 503, 60, "the node accepts the request", 0.2)
-    return statuses[-1]
-
-
 def concurrently(proxy, *calls):
     proxy.latency = 0.005  # so that all saves read before any of them writes
     with concurrent.futures.ThreadPoolExecutor(len(calls)) as pool:
-        statuses = list(pool.map(once_available, calls))
+        statuses = list(pool.map(lambda request: request(), calls))
     proxy.restore()
     return statuses
 

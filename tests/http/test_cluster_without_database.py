@@ -15,6 +15,7 @@ from person import COOKIE, Person
 from ports import time_limit, wait_until
 
 PATIENCE = 2.3  # s: two, and how often the network looks
+SILENCE = 5.5  # s: until a database that does not respond counts as unavailable
 
 
 @pytest.fixture
@@ -36,7 +37,7 @@ def save(node, uid, **more):
 
 
 def wait_for_outage(node):
-    wait_until(lambda: metric(node, "md_db_up") == 0, 5, "the node notices")
+    wait_until(lambda: metric(node, "md_db_up") == 0, 10, "the node notices")
 
 
 def assert_unavailable(answer):
@@ -81,7 +82,8 @@ def test_everybody_is_asked_to_come_back_and_nobody_is_thrown_out(pair, database
             for name, future in {name: pool.submit(timed, ask) for name, ask in asked.items()}.items():
                 answer, seconds = future.result()
                 assert_unavailable(answer)
-                assert seconds <= time_limit(PATIENCE), f"{name}, turn {turn}: {seconds:.2f} s"
+                limit = SILENCE if (harm, turn) == ("freeze", 0) else PATIENCE
+                assert seconds <= time_limit(limit), f"{name}, turn {turn}: {seconds:.2f} s"
     assert node.status_of("/livez") == 200 and node.status_of("/login") == 200
     assert metric(node, "md_db_up") == 0
 

@@ -22,11 +22,7 @@ def save(person, uid="shared"):
 
 
 def sign_in(url):
-    return sign_in_as(Person(url))
-
-
-def sign_in_as(person):
-    return person.request("POST", "/login", json={"user": "admin", "password": PASSWORD}).status
+    return Person(url).request("POST", "/login", json={"user": "admin", "password": PASSWORD}).status
 
 
 class FaultRun:
@@ -40,10 +36,8 @@ class FaultRun:
         subprocess.run(self.cluster.nodes[0].command("migrate"), check=True, capture_output=True, timeout=300)  # faster without a proxy
         for node, proxy in zip(self.cluster.nodes, self.proxies, strict=True):
             node.settings["database.url"] = server.url(self.cluster.database, proxy.port) + "?sslmode=disable"
-        self.people = [Person(node.url) for node in self.cluster.start().nodes]
-        # On a busy machine, the proxies can stall for so long after the start that the nodes close their connections.
-        wait_until(lambda: all(sign_in_as(person) == 200 for person in self.people) and save(self.people[0]) == 200, 30,
-                   "both nodes work before the fault", 0.5)
+        self.people = [Person(node.url).sign_in("admin", PASSWORD) for node in self.cluster.start().nodes]
+        assert save(self.people[0]) == 200
 
     def during_save(self):
         """Several at once, so that more connections of the lost node wait for the same locks."""

@@ -67,9 +67,6 @@ class OutageCluster(contextlib.ExitStack):
             node.settings |= {"database.url": cluster.server.url(cluster.database, self.links[node].port),
                               "server.advertise_url": f"http://127.0.0.1:{self.inlets[node].port}/"}
         cluster.start()
-        # Under the thread sanitizer, a busy machine can stall a node during its first password check, and it then responds with 503.
-        wait_until(lambda: self.nodes[0].api()("GET", "/api/org").ok, 30, "the first sign-in", 0.2)
-        self.nodes[0].wait_ready()
         self.source.set(**{"vector(4711)": 4711}, **dict.fromkeys(rules, 0))
         self.scenario = AlertScenario(self.nodes[0], self.receiver, prom=source_url or self.source.url)
         self.call = self.scenario.call

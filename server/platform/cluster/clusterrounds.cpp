@@ -97,9 +97,10 @@ Result<void> ClusterRounds::beatAfterOutage(Database &database, Millis outage)
 
 Result<bool> ClusterRounds::run(Database &database)
 {
+    const Millis begun = m_boot.now();
     auto done = runOnce(database);
-    if (!done && !m_failingSince)
-        m_failingSince = m_boot.now();
+    if (!done && !m_failingSince) // a round hangs until the probe gives up; any longer, and it was this node that stood still
+        m_failingSince = std::max(begun, m_boot.now() - DatabaseGate::probeTimeout);
     return done;
 }
 

@@ -21,10 +21,11 @@ bool WriteLimiter::post(WorkerPool::Job job)
         m_free -= isTaken ? 1 : 0;
         return isTaken;
     }
-    const bool isSlow = !m_waiting.empty() && m_waiting.front().due.hasExpired();
+    const auto now = m_workers.waitTime();
+    const bool isSlow = !m_waiting.empty() && now - m_waiting.front().since > slowWriteWait;
     if (m_waiting.size() >= (isSlow ? maxWaitingWritesWhenSlow : maxWaitingWrites))
         return false;
-    m_waiting.push_back({std::move(job), QDeadlineTimer(slowWriteWait)});
+    m_waiting.push_back({std::move(job), now});
     return true;
 }
 

@@ -3,8 +3,6 @@
 #include "platform/http/router.h"
 #include "platform/work/workers.h"
 
-#include <QDeadlineTimer>
-
 namespace mdash {
 
 /// False for reads, and for the data source proxy, whose writes go to another system.
@@ -24,7 +22,7 @@ private:
     struct Waiting
     {
         WorkerPool::Job job;
-        QDeadlineTimer due;
+        std::chrono::milliseconds since; // by WorkerPool::waitTime()
     };
     void run(Worker &worker, WorkerPool::Job job);
     [[nodiscard]] bool postToPool(const WorkerPool::Job &job);

@@ -1,5 +1,7 @@
 #include "platform/storage/databasegate.h"
 
+#include "base/runningtime.h"
+
 #include <algorithm>
 #include <thread>
 
@@ -8,6 +10,7 @@ namespace mdash {
 namespace {
 
 constexpr std::chrono::milliseconds betweenOpenings{10};
+constexpr std::chrono::milliseconds usualSilence{800}; // the cluster thread gets a response every 750 ms
 
 } // namespace
 
@@ -23,6 +26,25 @@ void DatabaseGate::tell(bool isOpen)
         changed(isOpen);
 }
 
+DatabaseGate::Instant::duration DatabaseGate::pauseAt(Instant now) const
+{
+    return m_isOpen ? std::max<Instant::duration>(now - m_answeredAt - usualSilence, {}) : Instant::duration();
+}
+
+void DatabaseGate::recordResponse()
+{
+    const Instant now = std::chrono::steady_clock::now();
+    m_pauses += pauseAt(now);
+    m_answeredAt = now;
+}
+
+std::chrono::milliseconds DatabaseGate::timeWithoutPauses() const
+{
+    const std::lock_guard lock(m_mutex);
+    const Instant now = std::chrono::steady_clock::now();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch() - m_pauses - pauseAt(now));
+}
+
 void DatabaseGate::answered(quint64 doubts)
 {
     const bool opens = !isOpen(); // only the probe changes that
@@ -30,9 +52,9 @@ void DatabaseGate::answered(quint64 doubts)
         tell(true);
     {
         const std::lock_guard lock(m_mutex);
+        recordResponse();
         m_isOpen = true;
         m_settled = doubts;
-        m_answeredAt = std::chrono::steady_clock::now();
     }
     m_answered.notify_all();
 }
@@ -45,6 +67,7 @@ void DatabaseGate::silent(quint64 doubts)
         closes = std::exchange(m_isOpen, false);
         m_settled = doubts;
     }
+    m_answered.notify_all();
     sockets.cutAll();
     if (closes)
         tell(false);
@@ -63,7 +86,7 @@ bool DatabaseGate::waitForDoubt(quint64 doubts, std::chrono::milliseconds pause)
 void DatabaseGate::heard()
 {
     const std::lock_guard lock(m_mutex);
-    m_answeredAt = std::chrono::steady_clock::now();
+    recordResponse();
 }
 
 void DatabaseGate::stop()
@@ -88,6 +111,7 @@ bool DatabaseGate::pass()
     const quint64 mine = ++m_doubts;
     m_asked.notify_all();
     const auto hasAnswer = [&] { return m_isStopping || (m_isOpen && m_settled >= mine); };
+    waitWhileRunning(m_answered, lock, 2 * probeTimeout, [&] { return !m_isOpen || hasAnswer(); }); // a starting node has no probe yet
     m_answered.wait_until(lock, m_answeredAt + patience, hasAnswer);
     return m_isOpen && m_settled >= mine;
 }

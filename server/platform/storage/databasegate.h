@@ -21,6 +21,10 @@ public:
     /// How long a request may wait for a database that is away.
     static constexpr std::chrono::milliseconds patience{2'000};
 
+    /// How long the probe waits for a response, in the node's running time. It outlasts a pause of 3 s, and ends before WriteMonitor would
+    /// blame the commits. Opening the connection or preparing a statement gets twice as long.
+    static constexpr std::chrono::milliseconds probeTimeout{4'000};
+
     static constexpr std::chrono::milliseconds slowWrite{2'000};
 
     // For the probe:
@@ -43,8 +47,11 @@ public:
     // For connections and those who use them:
 
     [[nodiscard]] bool isOpen() const;
-    /// Asks the probe; true as soon as the database answered after this call, false when it has been silent for `patience`.
+    /// Asks the probe; true as soon as the database answered after this call, false when the gate is closed and the database has been
+    /// silent for `patience`.
     [[nodiscard]] bool pass();
+    /// A clock that stands still during a pause of the database or of this node, unless the gate has closed.
+    [[nodiscard]] std::chrono::milliseconds timeWithoutPauses() const;
     /// Waits for this connection's turn to be opened: ten in 100 ms.
     void waitForTurn();
     void countReconnect();
@@ -64,7 +71,11 @@ public:
     std::atomic<bool> freezesAlerting{false};
 
 private:
+    using Instant = std::chrono::steady_clock::time_point;
     void tell(bool isOpen);
+    // Call these two with m_mutex held.
+    [[nodiscard]] Instant::duration pauseAt(Instant now) const;
+    void recordResponse();
 
     std::vector<std::function<void(bool)>> m_onChange;
     mutable std::mutex m_mutex; // guards the rest
@@ -73,6 +84,7 @@ private:
     bool m_isStopping = false;
     quint64 m_doubts = 0, m_settled = 0; // those up to m_settled have their answer
     std::chrono::steady_clock::time_point m_answeredAt = std::chrono::steady_clock::now();
+    Instant::duration m_pauses{}; // in total, up to m_answeredAt
     std::chrono::steady_clock::time_point m_nextTurn{};
     qint64 m_reconnects = 0;
 };

@@ -23,7 +23,7 @@ struct WorkerPool::Shared
     struct Waiting
     {
         Job job;
-        qint64 since; // steadyMs()
+        qint64 since; // ms, by waitTime()
     };
     std::mutex mutex;
     std::deque<Waiting> queue;
@@ -33,16 +33,17 @@ struct WorkerPool::Shared
     qint64 progressAt = steadyMs(); // when a job was finished, or began to wait while none did
     bool isStopping = false;
     MakeGraph makeGraph;
+    WaitClock waitClock;
 
     void run(Worker &worker);
     void runNext(Worker &worker, std::unique_lock<std::mutex> &lock);
     void removeIdle(Worker &worker) { std::erase(idle, &worker); }
-    [[nodiscard]] bool isFull() const;
+    [[nodiscard]] bool isFull(qint64 now) const;
 };
 
-bool WorkerPool::Shared::isFull() const
+bool WorkerPool::Shared::isFull(qint64 now) const
 {
-    const bool isSlow = !queue.empty() && steadyMs() - queue.front().since > longestWait;
+    const bool isSlow = !queue.empty() && now - queue.front().since > longestWait;
     return queue.size() >= (isSlow ? slowQueueLimit : queueLimit);
 }
 
@@ -84,8 +85,9 @@ void WorkerPool::Shared::run(Worker &worker)
     worker.m_graph.reset();
 }
 
-WorkerPool::WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph) : m_shared(std::make_shared<Shared>())
+WorkerPool::WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph, WaitClock waitClock) : m_shared(std::make_shared<Shared>())
 {
+    m_shared->waitClock = std::move(waitClock);
     m_shared->queueLimit = queueLimit;
     m_shared->slowQueueLimit = std::min(queueLimit, static_cast<std::size_t>(threads) * 4);
     m_shared->makeGraph = std::move(makeGraph);
@@ -100,16 +102,22 @@ WorkerPool::~WorkerPool()
     stop();
 }
 
+std::chrono::milliseconds WorkerPool::waitTime() const
+{
+    return m_shared->waitClock ? m_shared->waitClock() : std::chrono::milliseconds(steadyMs());
+}
+
 bool WorkerPool::post(Job job)
 {
+    const qint64 now = waitTime().count();
     Worker *woken = nullptr;
     {
         const std::lock_guard lock(m_shared->mutex);
-        if (m_shared->isStopping || m_shared->isFull())
+        if (m_shared->isStopping || m_shared->isFull(now))
             return false;
         if (m_shared->queue.empty())
             m_shared->progressAt = steadyMs();
-        m_shared->queue.push_back({std::move(job), steadyMs()});
+        m_shared->queue.push_back({std::move(job), now});
         if (!m_shared->idle.empty()) {
             woken = m_shared->idle.back();
             m_shared->idle.pop_back();

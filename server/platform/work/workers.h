@@ -2,6 +2,7 @@
 
 #include "platform/work/continuation.h"
 
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -23,7 +24,11 @@ public:
     /// What a worker owns; made on its thread, destroyed there. If it is null, the worker ends.
     using MakeGraph = std::function<std::shared_ptr<void>(Worker &)>;
 
-    WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph);
+    /// Measures how long jobs wait. Called on any thread.
+    using WaitClock = std::function<std::chrono::milliseconds()>;
+
+    /// Without @p waitClock, the steady clock is used.
+    WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph, WaitClock waitClock = {});
     ~WorkerPool();
     WorkerPool(const WorkerPool &) = delete;
     WorkerPool &operator=(const WorkerPool &) = delete;
@@ -31,6 +36,8 @@ public:
     /// False when the queue is full, or is four times as long as there are workers while its first job waits for more than a
     /// second, as behind a slow database: the caller answers 503.
     [[nodiscard]] bool post(Job job);
+    /// The present reading of the clock for waits.
+    [[nodiscard]] std::chrono::milliseconds waitTime() const;
     /// Milliseconds since a worker last finished a job while others waited; 0 if none waits. For /livez.
     [[nodiscard]] qint64 stalledForMs() const;
     [[nodiscard]] std::size_t queueLength() const;

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!node.asks());
         const qint64 took = timer.elapsed();
         server.thaw();
-        VERIFY_WITHIN(took, 2'500);
+        VERIFY_WITHIN(took, 5'500);
         VERIFY_WITHIN(millisecondsUntil([&] { return node.asks(); }), 4'000);
     }
 
@@ -104,12 +104,35 @@ private Q_SLOTS:
         options.gate->onChange([&](bool isOpen) { closings.release(isOpen ? 0 : 1); });
         std::atomic<bool> hasClosed = false, hasAnswered = false;
         options.currentPassword = [&, password = options.password]() -> Result<Secret> {
-            if (closings.tryAcquire(1, 1'500)) // longer than an open connection gets for an answer
+            if (closings.tryAcquire(1, 4'500)) // longer than an open connection gets for an answer
                 hasClosed = true;
             return password;
         };
 
         const DatabaseProbe probe(options, QString(), [&] { hasAnswered = true; });
+
+        QTRY_VERIFY_WITH_TIMEOUT(hasAnswered, hangLimit);
+        QVERIFY(!hasClosed);
+    }
+
+    void connectionThatTimesOutInAPause_isTriedAgain()
+    {
+        REQUIRE_DATABASE();
+        OwnServer server(TestDatabase::presentKind());
+        DatabaseOptions options = server.options();
+        options.gate = std::make_shared<DatabaseGate>();
+        std::atomic<bool> hasClosed = false, hasAnswered = false;
+        std::atomic<int> attempts = 0;
+        options.gate->onChange([&](bool) { hasClosed = true; });
+        options.currentPassword = [&, password = options.password]() -> Result<Secret> {
+            ++attempts;
+            return password;
+        };
+        server.freeze();
+
+        const DatabaseProbe probe(options, QString(), [&] { hasAnswered = true; });
+        millisecondsUntil([&] { return attempts > 1; });
+        server.thaw();
 
         QTRY_VERIFY_WITH_TIMEOUT(hasAnswered, hangLimit);
         QVERIFY(!hasClosed);

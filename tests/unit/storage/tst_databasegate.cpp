@@ -92,6 +92,19 @@ private Q_SLOTS:
         QVERIFY(passed);
     }
 
+    void timeWithoutPauses_standsStillUntilTheGateCloses()
+    {
+        DatabaseGate gate;
+        const auto steadyTime = [] { return std::chrono::steady_clock::now().time_since_epoch(); };
+        QTRY_VERIFY(steadyTime() - gate.timeWithoutPauses() > 100ms);
+        const auto stoppedAt = gate.timeWithoutPauses();
+        QTRY_VERIFY(steadyTime() - stoppedAt > 200ms);
+        QCOMPARE(gate.timeWithoutPauses(), stoppedAt);
+
+        gate.silent(0);
+        QVERIFY(gate.timeWithoutPauses() >= stoppedAt + 200ms);
+    }
+
     void answer_toAnEarlierQuestionIsNoNews()
     {
         DatabaseGate gate;
