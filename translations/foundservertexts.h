@@ -871,6 +871,7 @@ QT_TRANSLATE_NOOP3("Server", "expected the Prometheus data source that the rules
 QT_TRANSLATE_NOOP3("Server", "expected a name of 1 to %1 characters that is unique in the files, got \"%2\"", "import.invalidName"),
 QT_TRANSLATE_NOOP3("Server", "expected separate, merge or replace, got \"%1\"", "import.invalidPolicyMode"),
 QT_TRANSLATE_NOOP3("Server", "shadow mode is on: this import joins it, and sends nothing until it is promoted", "import.joinsShadow"),
+QT_TRANSLATE_NOOP3("Server", "the rule records its series, but does not write their metadata", "import.metadataUnwritten"),
 QT_TRANSLATE_NOOP3("Server", "it has been edited since it was imported", "import.modifiedSinceImport"),
 QT_TRANSLATE_NOOP3("Server", "expected either alert or record, got neither", "import.neitherAlertNorRecord"),
 QT_TRANSLATE_NOOP3("Server", "expected a mapping, got text with a no-break space (U+00A0)", "import.noBreakSpace"),

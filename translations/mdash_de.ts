@@ -31105,6 +31105,11 @@ Browser: %3</translation>
         <translation>dieser Schlüssel hat keinen Wert, weil auf seinen Doppelpunkt kein Leerzeichen folgt</translation>
     </message>
     <message>
+        <source>the rule records its series, but does not write their metadata</source>
+        <comment>import.metadataUnwritten</comment>
+        <translation>die Regel zeichnet ihre Serien auf, schreibt aber deren Metadaten nicht</translation>
+    </message>
+    <message>
         <source>the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one</source>
         <comment>provisioning.directoryUnreadable</comment>
         <translation>das Verzeichnis %1 fehlt oder ist nicht lesbar, daher bleiben seine Objekte erhalten: Stellen Sie es wieder her, oder legen Sie ein leeres an</translation>

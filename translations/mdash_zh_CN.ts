@@ -31044,6 +31044,11 @@ IP 地址：%2
         <translation>此键没有值，因为冒号后面缺少空格</translation>
     </message>
     <message>
+        <source>the rule records its series, but does not write their metadata</source>
+        <comment>import.metadataUnwritten</comment>
+        <translation>该规则会记录其序列，但不会写入序列的元数据</translation>
+    </message>
+    <message>
         <source>the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one</source>
         <comment>provisioning.directoryUnreadable</comment>
         <translation>目录 %1 不存在或不可读，因此保留其对象：请恢复该目录，或创建一个空目录</translation>

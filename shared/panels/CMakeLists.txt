@@ -24,7 +24,7 @@ mdash_add_library(mdash_panels HOT
         variables/scope.cpp variables/variablechoice.cpp variables/variableoptions.cpp variables/variableresolver.cpp
         queries/datasourcelist.cpp queries/labelfilters.cpp queries/missingsources.cpp queries/querylexer.cpp queries/querytext.cpp
         queries/promqlfilters.cpp queries/promqltokens.cpp queries/sourcereferences.cpp variables/properties.cpp fields/sourcehistograms.cpp
-        queries/graphitetarget.cpp queries/logqlfilters.cpp queries/sqlscanner.cpp queries/sqlvariables.cpp
+        queries/promqlselectors.cpp queries/graphitetarget.cpp queries/logqlfilters.cpp queries/sqlscanner.cpp queries/sqlvariables.cpp
         upgrade/dashboardfile.cpp upgrade/fieldconfigtree.cpp upgrade/graphparts.cpp upgrade/jsontree.cpp upgrade/modelreader.cpp upgrade/upgrade.cpp
         upgrade/upgradedashboard.cpp upgrade/upgradeexport.cpp upgrade/upgradegraph.cpp upgrade/upgrademappings.cpp
         upgrade/upgradepanel.cpp upgrade/upgradeplugins.cpp upgrade/upgraderows.cpp upgrade/upgradeshapes.cpp

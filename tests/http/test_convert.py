@@ -57,6 +57,21 @@ def client(scenario):
     return Client(scenario.api)
 
 
+@on_sqlite
+def test_only_a_recording_rule_can_have_metadata(client):
+    metadata = {"metadata": {"type": "gauge", "help": "Targets that are up", "unit": "targets"}}
+    group = group_of(SUM | metadata)
+    assert client("POST", "/prod", group).status_code == 202
+    assert yaml.safe_load(client("GET", "/prod/hosts").text) == group
+    for rule in (FULL | metadata, SUM | {"metadata": "gauge"}):
+        refused = client("POST", "/prod", group_of(rule))
+        assert refused.status_code == 400 and "metadata" in refused.text
+
+    files = [{"name": "rules.yml", "content": yaml.safe_dump({"groups": [group]})}]
+    report = client.api("POST", "/api/alerting/import", json={"files": files, "datasourceUid": "prom", "dryRun": True}).text
+    assert "does not write their metadata" in report and "not imported" not in report
+
+
 def test_a_group_is_read_back_as_posted_and_a_repeat_changes_nothing(client):
     group = group_of(DOWN, SUM, name="a/b c")
     assert yaml.safe_load(client("GET").text) == {}

@@ -45,6 +45,9 @@ private Q_SLOTS:
         row("http.server.count / größe + a\\-b * .5", "http.server.count{~~} / größe{~~} + a\\-b{~~} * .5");
         row("sum by (\"a)b\", c) ({\"my.metric\"})", "sum by (\"a)b\", c) ({\"my.metric\",~~})");
         row("a default 0 if b ifnot default", "a{~~} default 0 if b{~~} ifnot default{~~}");
+        row("flags bitand 4 BITOR (a) bitxor on (b) bitand", "flags{~~} bitand 4 BITOR (a{~~}) bitxor on (b) bitand{~~}");
+        row("sum(a) by (b) bitand max(bitor[5m] offset 1m) bitxor 0x10",
+            "sum(a{~~}) by (b) bitand max(bitor{~~}[5m] offset 1m) bitxor 0x10");
         row("sum(limit) by (a) limit 5", "sum(limit{~~}) by (a) limit 5");
         row("rate(a) keep_metric_names default b", "rate(a{~~}) keep_metric_names default b{~~}");
         row("a * on(x) group_left(*) prefix \"p\" limit", "a{~~} * on(x) group_left(*) prefix \"p\" limit{~~}");

@@ -35,6 +35,11 @@ Labels prometheusLabels(const ImportReader &reader, const YamlValue &yaml)
     return labels;
 }
 
+UserText unwrittenMetadataNote()
+{
+    return userText("import.metadataUnwritten", u"the rule records its series, but does not write their metadata"_s);
+}
+
 Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue &yaml, const PrometheusGroupDefaults &group)
 {
     const bool records = yaml["record"].exists();
@@ -42,7 +47,7 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
         return fail(ErrorCode::InvalidInput,
                     records ? userText("import.alertAndRecord", u"expected either alert or record, got both"_s)
                             : userText("import.neitherAlertNorRecord", u"expected either alert or record, got neither"_s));
-    reader.skipOthers(yaml, records ? u"record expr labels"_s : u"alert expr for keep_firing_for labels annotations"_s);
+    reader.skipOthers(yaml, records ? u"record expr labels metadata"_s : u"alert expr for keep_firing_for labels annotations"_s);
     YamlFields fields(yaml);
     AlertRule rule;
     rule.title = fields.required(records ? "record" : "alert");
@@ -55,6 +60,8 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
     setPrometheusQuery(rule, fields.required("expr").trimmed(), group.offset);
     if (group.allowsPartialResults)
         rule.data.front().model = withMembersOfObject(rule.data.front().model, {{allowPartialResultsFlag, "true"}});
+    if (records && !fields.mapping("metadata").empty())
+        reader.record(yaml["metadata"], unwrittenMetadataNote());
     if (records)
         return fields.finish(std::move(rule));
     rule.annotations = prometheusLabels(reader, yaml["annotations"]);
@@ -142,8 +149,9 @@ bool readPrometheusDocument(const ImportReader &reader, const YamlValue &root)
 Result<ImportedGroup> readWholePrometheusGroup(const YamlValue &yaml)
 {
     ImportedAlerting all;
-    const auto &problems = all.report.files.emplace_back().notes;
+    auto &problems = all.report.files.emplace_back().notes;
     readPrometheusGroup({all, 0, {}}, yaml);
+    std::erase_if(problems, [](const AlertImportNote &note) { return note.text == unwrittenMetadataNote(); });
     if (problems.empty())
         return std::move(all.groups.front().value);
     const AlertImportNote &first = problems.front();

@@ -193,6 +193,8 @@ private Q_SLOTS:
             {R"({"my.rec", "a.b"="c"} or {job="x", __name__="ALERTS"})", "ALERTS my.rec "},
             {R"(a unless {__name__=~"b.*"})", "a *"},
             {"{a=`", "*"},
+            {"a bitand 4 bitor b{c='d'} bitxor bitand", "a b bitand "},
+            {"rate(a[5m] anchored) + fill(0) b", "a b "},
         };
         for (const auto &[expression, expected] : cases) {
             const SelectedMetrics selected = selectedMetricsOf(std::string_view(expression));

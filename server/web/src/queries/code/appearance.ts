@@ -8,7 +8,7 @@ import { SQL_WORDS } from '../languages/sql'
 const KINDS = ['comment', 'string', 'keyword', 'function', 'number']
 const MARKS = KINDS.map((kind) => Decoration.mark({ class: kind }))
 
-const PROMQL_KEYWORDS = 'by without on ignoring group_left group_right and or unless offset bool'
+const PROMQL_KEYWORDS = 'by without on ignoring group_left group_right and or unless atan2 bitand bitor bitxor offset bool'
 const SYNTAX: Partial<Record<CodeLanguage, { comment: string; keywords: string }>> = {
   promql: { comment: '#', keywords: PROMQL_KEYWORDS },
   logql: { comment: '#', keywords: `${PROMQL_KEYWORDS} ${LOG_STAGES}` },
