@@ -31105,6 +31105,26 @@ Browser: %3</translation>
         <translation>dieser Schlüssel hat keinen Wert, weil auf seinen Doppelpunkt kein Leerzeichen folgt</translation>
     </message>
     <message>
+        <source>No node evaluates alert rules, because [alerting] execute_alerts is false.</source>
+        <comment>cluster.evaluationOff</comment>
+        <translation>Kein Knoten wertet Alarmregeln aus, weil [alerting] execute_alerts auf false steht.</translation>
+    </message>
+    <message>
+        <source>Remove that setting on at least one node, and restart that node.</source>
+        <comment>cluster.evaluationOffAdvice</comment>
+        <translation>Entfernen Sie diese Einstellung auf mindestens einem Knoten, und starten Sie ihn neu.</translation>
+    </message>
+    <message>
+        <source>Only the legacy alerts of panels run. Alert rules that are not evaluated: %1.</source>
+        <comment>cluster.rulesSkipped</comment>
+        <translation>Nur die Legacy-Alarme der Panels laufen. Nicht ausgewertete Alarmregeln: %1.</translation>
+    </message>
+    <message>
+        <source>Set [unified_alerting] enabled = true, or pause or delete those rules.</source>
+        <comment>cluster.rulesSkippedAdvice</comment>
+        <translation>Setzen Sie [unified_alerting] enabled = true, oder pausieren oder löschen Sie diese Regeln.</translation>
+    </message>
+    <message>
         <source>the rule records its series, but does not write their metadata</source>
         <comment>import.metadataUnwritten</comment>
         <translation>die Regel zeichnet ihre Serien auf, schreibt aber deren Metadaten nicht</translation>

@@ -31044,6 +31044,26 @@ IP 地址：%2
         <translation>此键没有值，因为冒号后面缺少空格</translation>
     </message>
     <message>
+        <source>No node evaluates alert rules, because [alerting] execute_alerts is false.</source>
+        <comment>cluster.evaluationOff</comment>
+        <translation>没有节点在评估告警规则，因为 [alerting] execute_alerts 为 false。</translation>
+    </message>
+    <message>
+        <source>Remove that setting on at least one node, and restart that node.</source>
+        <comment>cluster.evaluationOffAdvice</comment>
+        <translation>请在至少一个节点上移除该设置，并重启该节点。</translation>
+    </message>
+    <message>
+        <source>Only the legacy alerts of panels run. Alert rules that are not evaluated: %1.</source>
+        <comment>cluster.rulesSkipped</comment>
+        <translation>仅运行面板的旧版告警。未被评估的告警规则：%1。</translation>
+    </message>
+    <message>
+        <source>Set [unified_alerting] enabled = true, or pause or delete those rules.</source>
+        <comment>cluster.rulesSkippedAdvice</comment>
+        <translation>请设置 [unified_alerting] enabled = true，或者暂停或删除这些规则。</translation>
+    </message>
+    <message>
         <source>the rule records its series, but does not write their metadata</source>
         <comment>import.metadataUnwritten</comment>
         <translation>该规则会记录其序列，但不会写入序列的元数据</translation>

@@ -2,6 +2,7 @@
 
 #include "features/alerting/files/alertrulefiles.h"
 #include "features/alerting/files/notificationfiles.h"
+#include "features/alerting/legacy/notifierfiles.h"
 #include "features/datasources/datasources/settingwarnings.h"
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "features/operations/provisioning/unusedfiles.h"
@@ -81,7 +82,10 @@ void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings)
                                              settings.environment(), unread, unread.rules());
     NotificationFiles::check(files, unread);
     AlertRuleFiles::check(files, unread);
-    for (const QString &warning : unusedFileWarnings(root, settings.environment(), {u"alerting"_s})) {
+    const QString notifiers = root + u'/' + NotifierFiles::directory;
+    NotifierFiles::check(readProvisioningFiles(notifiers, NotifierFiles::sections(), settings.environment(), unread, unread.rules()),
+                         unread);
+    for (const QString &warning : unusedFileWarnings(root, settings.environment(), {u"alerting"_s, NotifierFiles::directory})) {
         const bool isDocumentation = warning.contains(".md is not read"_L1) || warning.contains("/README is not read"_L1);
         notices.push_back({isDocumentation ? ConfigNotice::Level::Note : ConfigNotice::Level::LostFunction, {}, warning});
     }

@@ -75,3 +75,20 @@ def test_a_node_that_cannot_reach_a_source_hands_its_rules_to_one_that_can(make_
     assert message["commonAnnotations"]["summary"].startswith("Data source PROM is unreachable from 1 of 2 nodes since")
     changes = scenario.call("GET", "/api/alerting/history")["transitions"]
     assert {each["to"] for each in changes if each["ruleUid"] in NAMES} == {"Alerting"}
+
+
+@pytest.mark.once_on("postgres")
+def test_nodes_with_grafanas_legacy_settings_leave_the_rules_to_a_node_that_evaluates_all(make_cluster, watch):
+    cluster = make_cluster(balancer=None, start=False)
+    only_panels, idle, whole = cluster.nodes
+    only_panels.settings |= {"alerting.enabled": "true", "unified_alerting.enabled": "false"}
+    idle.settings["alerting.execute_alerts"] = "false"
+    whole.settings["alerting.enabled"] = "false"
+    cluster.start()
+    scenario = watch(cluster)
+    wait_until(lambda: metric(whole, "md_alert_shards_held") == 64, 30, "one node has all shards", 0.2)
+
+    def alert_warnings():
+        return [each for each in scenario.call("GET", "/api/cluster")["findings"] if each["kind"].startswith("alert-")]
+
+    wait_until(lambda: not alert_warnings(), 20, "no warning about alerts", 0.2)

@@ -7,8 +7,8 @@ namespace mdash {
 /// Settings of Grafana that have no effect here, and what their users lose.
 struct GrafanaSettingGroup
 {
-    /// Separated by spaces. A final * matches any rest. The longest match of all groups applies. Nothing is lost if the value is the one
-    /// after "=", or without "=" if it is false or 0.
+    /// Separated by spaces. A final * matches any rest. The longest match of all groups applies. Nothing is lost if the value is one of
+    /// those after "=", which are separated by "|", or without "=" if it is false or 0.
     const char *names;
     const char *loss = nullptr; // null if the settings are harmless
     ConfigNotice::Level level = ConfigNotice::Level::LostFunction;
@@ -51,8 +51,12 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"users.login_default_org_id=-1", "users start in the organisation that they used last"},
     {"sso_settings.configurable_providers", "server administrators can configure every provider through the API"},
     {"auth.sigv4_auth_enabled"}, // a data source's own sigV4Auth is enough
-    {"auth.azure_auth_enabled azure.managed_identity_enabled azure.workload_identity_enabled azure.user_identity_enabled",
+    {"auth.azure_auth_enabled azure.managed_identity_enabled azure.workload_identity_enabled azure.user_identity_enabled "
+     "azure.azure_entra_password_credentials_enabled",
      "data sources cannot authenticate with Azure identities"},
+    {"aws.profiles", "AWS credential profiles are not read"},
+    {"grafana_net.url=https://grafana.com grafana_com.api_url=https://grafana.com/api",
+     "dashboards are not imported from this address; use [grafana_com] url"},
     {"auth.id_response_header_enabled", "responses have no header that identifies the user"},
     {"security.disable_brute_force_login_protection security.disable_username_login_protection", "wrong passwords are always rate limited"},
     {"security.content_security_policy_report_only", "no report-only Content-Security-Policy is sent"},
@@ -61,7 +65,7 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"date_formats.use_browser_locale date_formats.date_format_use_browser_locale", "dates follow full_date and the interval formats"},
     {"date_formats.interval_millisecond", "labels of less than a second use the built-in format"},
     {"time_picker.quick_ranges", "the time picker offers its built-in ranges"},
-    {"dataproxy.logging database.log_queries", "these requests are not logged"},
+    {"dataproxy.logging database.log_queries plugins.log_backend_requests", "these requests are not logged"},
     {"dataproxy.response_limit", "[memory] request_limit_mb limits responses instead"},
     {"dataproxy.user_agent dataproxy.forward_user_agent", "data sources receive the built-in User-Agent"},
     {"database.max_open_conn", "the number of connections follows from [server] worker_threads instead"},
@@ -72,12 +76,21 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     {"external_image_storage.provider=local", "alert images are not uploaded; the cluster serves them"},
     {"analytics.google_* analytics.rudderstack_* analytics.application_insights_connection_string analytics.posthog_token log.frontend.enabled",
      "browsers send no usage or error reports"},
-    {"tracing.jaeger.address tracing.opentelemetry.jaeger.address tracing.opentelemetry.otlp.address", "the node exports no traces"},
+    {"tracing.jaeger.address tracing.opentelemetry.jaeger.address tracing.opentelemetry.otlp.address tracing.opentelemetry.file.path",
+     "the node exports no traces"},
     {"metrics.graphite.address", "metrics are not pushed to Graphite; scrape /metrics"},
     {"metrics.environment_info.*", "/metrics has no environment labels"},
     {"smtp.static_headers.*", "e-mails do not get these headers"},
-    {"unified_alerting.state_history.loki_* unified_alerting.state_history.prometheus_target_datasource_uid",
+    {"unified_alerting.state_history.loki_remote_* unified_alerting.state_history.prometheus_target_datasource_uid",
      "alert state history is kept only in the database"},
+    {"unified_alerting.state_history.enabled=true unified_alerting.state_history.annotations.* alerting.max_annotation_age "
+     "alerting.max_annotations_to_keep",
+     "alert state history is always kept, for 30 days"},
+    {"alerting.evaluation_timeout_seconds=30", "use [unified_alerting] evaluation_timeout, which also applies to legacy alerts"},
+    {"alerting.notification_timeout_seconds=30", "use [unified_alerting] notification_timeout, which also applies to legacy alerts"},
+    {"alerting.max_attempts=3", "use [unified_alerting] max_attempts, which also applies to legacy alerts"},
+    {"alerting.min_interval_seconds=1|5|10", "use [unified_alerting] min_interval, which also applies to legacy alerts"},
+    {"alerting.nodata_or_nullvalues alerting.error_or_timeout"}, // defaults of Grafana's editor, which each alert has stored
     {"unified_alerting.notification_history.enabled", "the notification log is kept only in the database"},
     {"unified_alerting.allowed_integrations", "every type of contact point can be used"},
     {"unified_alerting.limit_email_to_org_members", "contact points can send e-mail to any address"},
@@ -105,7 +118,7 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
      "unified_alerting.state_history.* recording_rules.basic_auth_* users.verification_email_max_lifetime_duration "
      "unified_alerting.notification_history.* remote.alertmanager.*"},
     // Connections to Grafana's services, and its plugin system. The plugins to install are checked one by one elsewhere.
-    {"analytics.* news.* help.* grafana_net.* grafana_com.api_url security.disable_gravatar security.gravatar_url support_bundles.* "
+    {"analytics.* news.* help.* security.disable_gravatar security.gravatar_url support_bundles.* "
      "cloud_migration.* plugins.* plugin.* install_plugins* panels.enable_alpha paths.plugins paths.bundled_plugins paths.home"},
     // Tuning of components that work differently here.
     {"database.wal database.cache_mode database.max_idle_conn database.conn_max_lifetime database.query_retries database.transaction_retries "
@@ -114,7 +127,8 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
      "dataproxy.tls_handshake_timeout_seconds dataproxy.expect_continue_timeout_seconds dataproxy.max_idle_connections sql_datasources.* "
      "datasources.datasource_limit datasources.concurrent_query_count server.read_timeout paths.temp_data_lifetime recording_rules.timeout "
      "rendering.server_url rendering.callback_url rendering.renderer_token rendering.render_key_lifetime metrics.interval_seconds "
-     "metrics.disable_total_stats security.encryption.* security.x_xss_protection rbac.permission_* dashboard_cleanup.* session.* alerting.* "
+     "metrics.disable_total_stats security.encryption.* security.x_xss_protection rbac.permission_* dashboard_cleanup.* session.* "
+     "alerting.concurrent_render_limit "
      "annotations.cleanupjob_batchsize unified_alerting.admin_config_poll_interval unified_alerting.alertmanager_config_poll_interval "
      "unified_alerting.initialization_timeout unified_alerting.initial_retry_delay unified_alerting.max_retry_delay "
      "unified_alerting.randomization_factor unified_alerting.max_state_save_concurrency unified_alerting.state_periodic_save_* "

@@ -67,6 +67,11 @@ public:
     [[nodiscard]] const QMap<QString, QString> &environment() const { return m_environment; }
     /// True unless the value is the built-in default.
     [[nodiscard]] bool isConfigured(const QString &section, const QString &key) const { return at(section, key).origin != QLatin1StringView("default"); }
+    /// True if `cfg:section.key=` has set the value.
+    [[nodiscard]] bool isOnCommandLine(const QString &section, const QString &key) const
+    {
+        return at(section, key).origin == QLatin1StringView("command line");
+    }
     /// The keys of a free section, such as server.custom_response_headers, in the order of the file.
     [[nodiscard]] std::vector<std::pair<QString, QString>> freeSection(const QString &section) const;
     /// Those of all free sections.

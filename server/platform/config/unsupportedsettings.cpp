@@ -1,5 +1,6 @@
 #include "platform/config/unsupportedsettings.h"
 
+#include "platform/config/alertingswitches.h"
 #include "platform/config/grafanasettings.h"
 
 #include <QFileInfo>
@@ -16,7 +17,7 @@ namespace {
 struct UnsupportedPattern
 {
     QString variable; // may end with *
-    QString harmlessValue;
+    QStringList harmlessValues;
     const GrafanaSettingGroup *group;
 
     [[nodiscard]] bool matches(const QString &name) const
@@ -26,8 +27,8 @@ struct UnsupportedPattern
     [[nodiscard]] bool isHarmless(const QString &value) const
     {
         const auto truth = settingBoolean(value);
-        return !group->loss || value.isEmpty() || value.compare(harmlessValue, Qt::CaseInsensitive) == 0 ||
-               (truth && truth == settingBoolean(harmlessValue));
+        return !group->loss || value.isEmpty() || harmlessValues.contains(value, Qt::CaseInsensitive) ||
+               (truth && truth == settingBoolean(harmlessValues.front()));
     }
 };
 
@@ -38,7 +39,7 @@ std::vector<UnsupportedPattern> readUnsupportedPatterns()
     for (const GrafanaSettingGroup &group : grafanaSettingGroups) {
         for (const QString &name : QString::fromLatin1(group.names).split(u' ')) {
             const QStringList parts = name.split(u'=');
-            patterns.push_back({settingVariable(parts.front()), parts.value(1, u"false"_s), &group});
+            patterns.push_back({settingVariable(parts.front()), parts.value(1, u"false"_s).split(u'|'), &group});
         }
     }
     std::ranges::sort(patterns, std::greater(), [](const UnsupportedPattern &pattern) { return pattern.variable.size(); });
@@ -94,6 +95,24 @@ void addUnsupportedValues(ConfigNotices &notices, const Settings &settings)
         notices.push_back({Level::Note, u"server.protocol"_s, u"the node serves HTTPS with HTTP/1.1 instead of HTTP/2"_s});
     if (settings.text(u"remote_cache"_s, u"type"_s) == "memcached"_L1)
         notices.push_back({Level::Note, u"remote_cache.type"_s, u"memcached is not used, because shared state is in the database"_s});
+    for (const IgnoredSetting &setting : settings.ignored()) {
+        if (setting.variable == "AWS_ALLOWED_AUTH_PROVIDERS"_L1 && !setting.value.isEmpty() && !setting.value.contains("keys"_L1))
+            notices.push_back({Level::Error, setting.name, u"data sources can still use static AWS keys"_s});
+    }
+}
+
+void addAlertingNotice(ConfigNotices &notices, const Settings &settings)
+{
+    const AlertingSwitches alerting = AlertingSwitches::of(settings);
+    const auto add = [&](const QString &name, const QString &text) { notices.push_back({ConfigNotice::Level::Note, name, text}); };
+    if (!alerting.isOn && settings.isOnCommandLine(u"unified_alerting"_s, u"enabled"_s))
+        add(u"unified_alerting.enabled"_s, u"switched off on the command line, so no alerts run, including legacy alerts"_s);
+    else if (!alerting.isOn)
+        add(u"unified_alerting.enabled"_s, u"no alerts run; to run the legacy alerts of panels, set [alerting] enabled = true"_s);
+    else if (alerting.isStoppedByLegacyKey)
+        add(u"alerting.execute_alerts"_s, u"this node evaluates no alerts"_s);
+    else if (alerting.isOnlyForPanels)
+        add(u"alerting.enabled"_s, u"only the legacy alerts of panels run, because unified alerting is off"_s);
 }
 
 void addMistakes(ConfigNotices &notices, const Settings &settings)
@@ -143,6 +162,7 @@ ConfigNotices unsupportedSettingNotices(const Settings &settings)
     ConfigNotices notices;
     addGroupNotices(notices, settings);
     addUnsupportedValues(notices, settings);
+    addAlertingNotice(notices, settings);
     addMistakes(notices, settings);
     return notices;
 }

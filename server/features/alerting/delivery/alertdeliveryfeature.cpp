@@ -3,6 +3,7 @@
 #include "features/alerting/delivery/notificationhistory.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/identity/people/authproxyheaders.h"
+#include "platform/config/alertingswitches.h"
 #include "platform/net/awsidentity.h"
 #include "platform/storage/schemastore.h"
 
@@ -66,7 +67,7 @@ void AlertDeliveryNode::journalTo(const QString &folder, AttemptListener listene
 
 Result<void> AlertDeliveryNode::start()
 {
-    if (!m_node.settings->boolean(u"unified_alerting"_s, u"enabled"_s))
+    if (!AlertingSwitches::of(*m_node.settings).isOn)
         return {};
     EgressOptions egress;
     egress.ownPorts = {static_cast<int>(m_node.settings->integer(u"server"_s, u"http_port"_s))};
@@ -128,7 +129,8 @@ std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
                    .configOf = [&created](OrgId orgId, qint64 version) { return created.configOf(orgId, version); },
                    .unsendableReason = {},
                    .takeSlot = {},
-                   .imageUrlOf = std::bind_front(&AlertImagesNode::urlOf, &m_images, std::ref(created.images))};
+                   .imageUrlOf = std::bind_front(&AlertImagesNode::urlOf, &m_images, std::ref(created.images)),
+                   .isOnlyForPanels = AlertingSwitches::of(*m_node.settings).isOnlyForPanels};
     context->notifier = std::make_unique<Notifier>(
         *context->database, *m_sender,
         NotifierDependencies{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics, .control = m_node.outage});

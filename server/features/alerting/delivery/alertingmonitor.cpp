@@ -2,7 +2,9 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/overduework.h"
+#include "features/alerting/evaluation/evaluators.h"
 #include "features/alerting/routing/alertoriginstore.h"
+#include "features/alerting/routing/provenance.h"
 #include "platform/cluster/lostcommits.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -49,6 +51,22 @@ Finding shadowModeWarning(const std::vector<QString> &organisations)
             .advice = userText("cluster.shadowModeAdvice", u"When you stop Grafana, click Promote under Alerting, Shadow mode."_s)};
 }
 
+Finding noEvaluatorWarning()
+{
+    return {.kind = u"alert-evaluation-off"_s,
+            .level = FindingLevel::Red,
+            .text = userText("cluster.evaluationOff", u"No node evaluates alert rules, because [alerting] execute_alerts is false."_s),
+            .advice = userText("cluster.evaluationOffAdvice", u"Remove that setting on at least one node, and restart that node."_s)};
+}
+
+Finding skippedRulesWarning(qint64 rules)
+{
+    return {.kind = u"alert-rules-skipped"_s,
+            .text =
+                userText("cluster.rulesSkipped", u"Only the legacy alerts of panels run. Alert rules that are not evaluated: %1."_s, rules),
+            .advice = userText("cluster.rulesSkippedAdvice", u"Set [unified_alerting] enabled = true, or pause or delete those rules."_s)};
+}
+
 } // namespace
 
 AlertingMonitor::AlertingMonitor(Options options, OwnFindings &warnings, prometheus::Registry &registry, const BootClock &boot)
@@ -68,8 +86,10 @@ Result<void> AlertingMonitor::check(Database &database)
     const Millis since = std::exchange(m_connectedSince, std::nullopt).value_or(m_boot.now());
     TRY(checkLostCommits(database));
     TRY(checkShadowMode(database));
-    if (m_options.isAlertingEnabled)
+    if (m_options.alerting.isOn) {
+        TRY(checkLegacySwitches(database));
         TRY(checkOverdueWork(database, m_boot.now() - since >= catchUpTime));
+    }
     m_connectedSince = since;
     return {};
 }
@@ -91,9 +111,23 @@ Result<void> AlertingMonitor::checkShadowMode(Database &database)
     return {};
 }
 
+Result<void> AlertingMonitor::checkLegacySwitches(Database &database)
+{
+    const AlertingSwitches &alerting = m_options.alerting;
+    if (!alerting.isStoppedByLegacyKey && !alerting.isOnlyForPanels)
+        return {};
+    const Evaluators evaluators = TRY(findEvaluators(database));
+    m_warnings.set(noEvaluatorWarning(), alerting.isStoppedByLegacyKey && evaluators == Evaluators::None);
+    return database.forEach(u"SELECT COUNT(*) FROM alert_rule WHERE is_paused = 0 AND provenance <> ?"_s, {QString(dashboardProvenance)},
+                            [&](const Row &row) {
+                                const qint64 rules = row.integer(0);
+                                m_warnings.set(skippedRulesWarning(rules), rules > 0 && evaluators == Evaluators::OnlyForPanels);
+                            });
+}
+
 Result<void> AlertingMonitor::checkOverdueWork(Database &database, bool mayWarn)
 {
-    const OverdueFlushes flushes = TRY(findOverdueFlushes(database));
+    const OverdueFlushes flushes = TRY(findOverdueFlushes(database, m_options.alerting.isOnlyForPanels));
     // A result may have to wait for the previous evaluation, and then for its own.
     const Millis evaluationDelay = TRY(findEvaluationDelay(database, std::max<Millis>(1min, 2 * m_options.evaluationTimeout)));
     m_overdueFlushes.Set(static_cast<double>(flushes.groups));

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/finding.h"
+#include "platform/config/alertingswitches.h"
 #include "platform/storage/database.h"
 
 #include <prometheus/gauge.h>
@@ -10,8 +11,8 @@
 
 namespace mdash {
 
-/// Reports overdue flushes, overdue evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics. One call at a
-/// time.
+/// Reports overdue flushes, overdue or switched off evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics.
+/// One call at a time.
 class AlertingMonitor
 {
 public:
@@ -20,7 +21,7 @@ public:
 
     struct Options
     {
-        bool isAlertingEnabled = true;
+        AlertingSwitches alerting{};
         Millis evaluationTimeout{30'000};
     };
     AlertingMonitor(Options options, OwnFindings &warnings, prometheus::Registry &registry, const BootClock &boot);
@@ -33,6 +34,7 @@ public:
 private:
     Result<void> checkLostCommits(Database &database);
     Result<void> checkShadowMode(Database &database);
+    Result<void> checkLegacySwitches(Database &database);
     Result<void> checkOverdueWork(Database &database, bool mayWarn);
 
     const Options m_options;

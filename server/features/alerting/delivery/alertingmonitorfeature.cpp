@@ -5,7 +5,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 AlertingMonitorNode::AlertingMonitorNode(NodeBase &node)
-    : m_health(node.health), m_monitor({.isAlertingEnabled = node.settings->boolean(u"unified_alerting"_s, u"enabled"_s),
+    : m_health(node.health), m_monitor({.alerting = AlertingSwitches::of(*node.settings),
                                         .evaluationTimeout = node.settings->duration(u"unified_alerting"_s, u"evaluation_timeout"_s)},
                                        node.warnings, *node.registry, node.boot)
 {}

@@ -27,6 +27,7 @@ struct FlushNode
     std::function<std::string(const AlertInstance &)> imageUrlOf{};
     /// Must not change during a flush.
     std::function<NotifyMode()> mode = [] { return NotifyMode::Normal; };
+    bool isOnlyForPanels = false; // see isGroupOfPanelsSql()
 };
 
 /// The result of a flush.

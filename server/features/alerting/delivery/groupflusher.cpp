@@ -45,7 +45,7 @@ const NotificationRoute *findRoute(const NotificationRoute &root, std::string_vi
 Result<DueGroups> GroupFlusher::findDue()
 {
     m_inhibiting.clear();
-    return findDueGroups(m_database);
+    return findDueGroups(m_database, m_node.isOnlyForPanels);
 }
 
 /// Returns the groups in the given order.

@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/overduework.h"
 
 #include "base/try.h"
+#include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/rules/evaluationschedule.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -15,11 +16,12 @@ QString isFlushOverdueSql()
                .arg(flushOverdueAfter.count());
 }
 
-Result<OverdueFlushes> findOverdueFlushes(Database &database)
+Result<OverdueFlushes> findOverdueFlushes(Database &database, bool isOnlyForPanels)
 {
     OverdueFlushes overdue;
-    TRY(database.forEach(u"SELECT COUNT(*), COALESCE(SCANNOW - MIN(g.next_flush_at), 0) FROM alert_group g WHERE "_s + isFlushOverdueSql(),
-                         {}, [&](const Row &row) { overdue = {row.integer(0), Millis(std::max<qint64>(0, row.integer(1)))}; }));
+    const QString isOverdue = isFlushOverdueSql() + (isOnlyForPanels ? u" AND "_s + isGroupOfPanelsSql(u"g"_s) : QString());
+    TRY(database.forEach(u"SELECT COUNT(*), COALESCE(SCANNOW - MIN(g.next_flush_at), 0) FROM alert_group g WHERE "_s + isOverdue, {},
+                         [&](const Row &row) { overdue = {row.integer(0), Millis(std::max<qint64>(0, row.integer(1)))}; }));
     return overdue;
 }
 

@@ -17,7 +17,7 @@ struct OverdueFlushes
     qint64 groups = 0;
     Millis longestDelay{0};
 };
-[[nodiscard]] Result<OverdueFlushes> findOverdueFlushes(Database &database);
+[[nodiscard]] Result<OverdueFlushes> findOverdueFlushes(Database &database, bool isOnlyForPanels);
 
 /// How long the oldest evaluation whose result is not stored has been due, or zero if that is less than @p tolerance. Also zero if no node
 /// is meant to evaluate rules.

@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/alertevaluation.h"
 
+#include "features/alerting/evaluation/evaluators.h"
+
 namespace mdash {
 namespace {
 
@@ -100,8 +102,13 @@ void AlertEvaluation::keep()
 {
     if (!m_coordinatorContext)
         m_coordinatorContext = connect(m_environment.database.statementTimeout);
-    if (m_coordinatorContext)
-        static_cast<void>(m_coordinator.run(*m_coordinatorContext, mayHold())); // the next poll retries
+    if (!m_coordinatorContext)
+        return;
+    if (m_options.isOnlyForPanels) {
+        if (const auto evaluators = findEvaluators(*m_coordinatorContext->database))
+            m_isStandingBack = *evaluators == Evaluators::ForAllRules;
+    }
+    static_cast<void>(m_coordinator.run(*m_coordinatorContext, mayHold())); // the next poll retries
 }
 
 void AlertEvaluation::leave()

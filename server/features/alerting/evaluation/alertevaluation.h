@@ -16,6 +16,7 @@ struct EvaluationOptions
     int threads = 2;
     std::string recordingTarget{};
     bool hasOverloadAlerts = true;
+    bool isOnlyForPanels = false; // see AlertingSwitches
 };
 
 /// What evaluation needs from its node. Must outlive the evaluation.
@@ -51,6 +52,8 @@ public:
     /// Call when data source settings have changed or the database has lost its latest commits. Callable from any thread.
     void forget();
 
+    /// A node that runs only the alerts of panels leaves all shards to nodes that evaluate every rule, whose other rules it would skip.
+    [[nodiscard]] bool isStandingBack() const { return m_isStandingBack; }
     [[nodiscard]] int shardsHeld() const { return m_shards.heldCount(); }
     [[nodiscard]] const RuleRegistry &rules() const { return m_ruleRegistry; }
     [[nodiscard]] EvaluationReport report() const { return m_coordinator.report(); }
@@ -64,20 +67,20 @@ private:
     void keep();
     void leave();
     [[nodiscard]] std::shared_ptr<EvaluationContext> connect(Millis statementTimeout);
-    [[nodiscard]] bool mayHold() const { return m_options.executes && m_environment.isReady(); }
+    [[nodiscard]] bool mayHold() const { return m_options.executes && !m_isStandingBack && m_environment.isReady(); }
 
     const EvaluationOptions m_options;
     const EvaluationEnvironment m_environment;
     IdleWorker m_idle; // parses data source responses
     EvaluationSharedState m_shared;
-    RuleRegistry m_ruleRegistry{m_options.minInterval, m_environment.copy != nullptr};
+    RuleRegistry m_ruleRegistry{m_options.minInterval, m_environment.copy != nullptr, m_options.isOnlyForPanels};
     AlertShards m_shards;
     DatabaseTime m_time;
     EvaluationMetrics m_metrics;
     AlertScheduler m_scheduler;
     ShardCoordinator m_coordinator;
     std::shared_ptr<EvaluationContext> m_coordinatorContext; // used by the coordinator's thread
-    std::atomic<bool> m_isStopping{false}, m_heldLast{false};
+    std::atomic<bool> m_isStopping{false}, m_heldLast{false}, m_isStandingBack{false};
     std::optional<Millis> m_nextCheckAt; // of the connections, while one fails; used by the scheduling thread
     const std::shared_ptr<int> m_checks = std::make_shared<int>(); // each check in progress holds it
     std::mutex m_mutex; // guards m_spare

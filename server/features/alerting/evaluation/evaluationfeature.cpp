@@ -1,9 +1,12 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 
+#include "api/describedjson.h"
+#include "features/alerting/evaluation/evaluators.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/templates/templateprint.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/config/alertingswitches.h"
 #include "platform/feature/registeredmetrics.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -17,7 +20,9 @@ const QString alertingSection = u"unified_alerting"_s;
 EvaluationOptions evaluationOptions(const Settings &settings)
 {
     EvaluationOptions options;
-    options.executes = settings.boolean(alertingSection, u"execute_alerts"_s);
+    const AlertingSwitches switches = AlertingSwitches::of(settings);
+    options.executes = switches.executes;
+    options.isOnlyForPanels = switches.isOnlyForPanels;
     options.mode = evaluationModeOf(settings);
     options.limits.timeout = settings.duration(alertingSection, u"evaluation_timeout"_s);
     options.minInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
@@ -62,8 +67,8 @@ QString evaluationModeName(EvaluationMode mode)
 
 EvaluationNode::EvaluationNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_sourceSettings(deps.get<DataSourcesNode>().settings),
-      m_queries(deps.get<QueriesNode>()), m_shards(deps.get<NodesNode>().shards),
-      m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings)),
+      m_queries(deps.get<QueriesNode>()), m_shards(deps.get<NodesNode>().shards), m_isEnabled(AlertingSwitches::of(*node.settings).isOn),
+      m_options(evaluationOptions(*node.settings)),
       m_skippedOnCopy(registeredCounter(*node.registry, "md_outage_evaluations_skipped_total", "Evaluations that outage mode has skipped."))
 {
     peers.sharesShards = m_options.mode != EvaluationMode::All;
@@ -108,8 +113,10 @@ void EvaluationNode::follow(EventBus &bus)
 
 void EvaluationNode::report(JsonWriter &heartbeat) const
 {
-    heartbeat.member("evaluates", m_isEnabled && m_options.executes);
     const std::lock_guard lock(m_mutex);
+    heartbeat.member("evaluates", m_isEnabled && m_options.executes && !(m_evaluation && m_evaluation->isStandingBack()));
+    if (m_options.isOnlyForPanels)
+        heartbeat.member(onlyPanelAlertsField, true);
     if (const auto report = m_evaluation ? m_evaluation->report() : EvaluationReport(); report.othersEvaluatedTo > 0)
         heartbeat.rawMember("evaluation", jsonOf(report));
 }

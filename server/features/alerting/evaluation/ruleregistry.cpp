@@ -58,7 +58,7 @@ Result<QHash<RuleRegistry::Key, PreparedRulePtr>> RuleRegistry::loadChanged(Data
 Result<bool> RuleRegistry::update(Database &database, ShardSet shards, const BeforePage &beforePage)
 {
     constexpr std::size_t maxNewRules = 25'000;
-    auto [stamps, hash] = TRY(readRuleStamps(database, shards));
+    auto [stamps, hash] = TRY(readRuleStamps(database, shards, m_isOnlyForPanels));
     std::size_t newRules = 0;
     std::erase_if(stamps,
                   [&](const RuleStamp &each) { return !m_byUid.contains({each.orgId.value, each.uid}) && ++newRules > maxNewRules; });

@@ -14,8 +14,9 @@ public:
     using Rules = std::vector<std::shared_ptr<TrackedRule>>;
 
     /// Rules with an interval below @p minimum are evaluated at that interval. On the local copy, the shipped heartbeat counts as paused.
-    explicit RuleRegistry(std::chrono::seconds minimum = {}, bool isOnCopy = false)
-        : m_minimum(minimum), m_isOnCopy(isOnCopy), m_rules(std::make_shared<const Rules>())
+    /// With @p isOnlyForPanels, rules other than the legacy alerts of panels are not loaded, so their states stay as they are.
+    explicit RuleRegistry(std::chrono::seconds minimum = {}, bool isOnCopy = false, bool isOnlyForPanels = false)
+        : m_minimum(minimum), m_isOnCopy(isOnCopy), m_isOnlyForPanels(isOnlyForPanels), m_rules(std::make_shared<const Rules>())
     {}
 
     /// Rules and their states are read this many at a time.
@@ -42,7 +43,7 @@ private:
                                                                   const BeforePage &beforePage) const;
 
     const std::chrono::seconds m_minimum;
-    const bool m_isOnCopy;
+    const bool m_isOnCopy, m_isOnlyForPanels;
     std::atomic<quint32> m_hash{0};
     mutable std::mutex m_mutex; // guards the members below; the updating thread reads them without it
     QHash<Key, Entry> m_byUid;

@@ -2,6 +2,7 @@
 
 #include "base/epochtime.h"
 #include "base/try.h"
+#include "features/alerting/routing/provenance.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
 
@@ -37,7 +38,7 @@ Result<std::map<StampedFolderKey, QStringList>> readFolderTitleChains(Database &
 
 } // namespace
 
-Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards)
+Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOnlyForPanels)
 {
     const Behaviour behaviour = TRY(CompatibilityStore(database).behaviour());
     const bool ignoresPending = TRY(CompatibilityStore(database).ignoresPending());
@@ -54,11 +55,11 @@ Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards)
         }
         versions.append(QByteArray::number(orgId.value)).append(' ').append(QByteArrayView(row.utf8(1))).append(' ');
         versions.append(QByteArray::number(row.integer(6))).append('\n');
-        if (isWanted)
+        if (isWanted && (!isOnlyForPanels || row.text(7) == dashboardProvenance))
             stamps.ofShards.push_back({orgId, row.text(1), row.integer(2), fromEpochMillis(row.integer(3)),
                                        chains[{orgId, group.folderUid}], behaviour, ignoresPending});
     };
-    TRY(database.forEach(u"SELECT org_id, uid, change_no, updated_at, folder_uid, rule_group, version FROM alert_rule"
+    TRY(database.forEach(u"SELECT org_id, uid, change_no, updated_at, folder_uid, rule_group, version, provenance FROM alert_rule"
                          " ORDER BY org_id, folder_uid, rule_group, group_index, id"_s,
                          {}, read));
     stamps.hash = crc32(versions);

@@ -26,6 +26,6 @@ struct RuleStamps
     std::vector<RuleStamp> ofShards; // ordered by organisation, folder, group and position
     quint32 hash = 0; // of the versions of all rules
 };
-[[nodiscard]] Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards);
+[[nodiscard]] Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOnlyForPanels);
 
 } // namespace mdash

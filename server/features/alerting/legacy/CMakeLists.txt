@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE alertchannelsstore.cpp panelalertsstore.cpp
-    SERVICE alertchannelsservice.cpp channelrouting.cpp legacyalertsservice.cpp panelalert.cpp panelalertrules.cpp
+    SERVICE alertchannelsservice.cpp channelrouting.cpp legacyalertsservice.cpp notifierfiles.cpp panelalert.cpp panelalertrules.cpp
     ROUTES alertchannelsroutes.cpp legacyalertingfeature.cpp legacyalertsroutes.cpp panelalerttest.cpp)

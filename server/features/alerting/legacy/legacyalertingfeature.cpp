@@ -2,6 +2,7 @@
 
 #include "features/alerting/legacy/alertchannelsroutes.h"
 #include "features/alerting/legacy/legacyalertsroutes.h"
+#include "features/alerting/legacy/notifierfiles.h"
 #include "features/alerting/legacy/panelalerttest.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,6 +13,7 @@ struct LegacyAlertingWorker::Components
 {
     Components(WorkerBase &worker, Dependencies deps, AlertingWorker &alerting)
         : rules(worker.database), channelsStore(worker.database), channels(channelsStore, alerting.notifications, rules),
+          notifierFiles(worker.database, channels, alerting.notifications),
           alerts(worker.database, alerting.states, alerting.rules, alerting.folders, deps.get<ContentNode>().catalogue,
                  deps.get<QuotasWorker>().service),
           channelsRoutes(channels, deps.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),
@@ -21,6 +23,7 @@ struct LegacyAlertingWorker::Components
     PanelAlertRules rules;
     AlertChannelsStore channelsStore;
     AlertChannelsService channels;
+    NotifierFiles notifierFiles;
     LegacyAlertsService alerts;
     AlertChannelsRoutes channelsRoutes;
     LegacyAlertsRoutes alertsRoutes;
@@ -31,6 +34,7 @@ LegacyAlertingWorker::LegacyAlertingWorker(WorkerBase &worker, Dependencies deps
     : m_components(std::make_unique<Components>(worker, deps, deps.get<AlertingWorker>()))
 {
     deps.get<DashboardsWorker>().service.add(m_components->rules);
+    deps.get<ProvisioningWorker>().add(m_components->notifierFiles);
 }
 
 LegacyAlertingWorker::~LegacyAlertingWorker() = default;

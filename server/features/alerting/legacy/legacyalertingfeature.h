@@ -11,7 +11,8 @@ namespace mdash {
 class LegacyAlertingWorker final : public WorkerPart, public HasJobs
 {
 public:
-    using Dependencies = Uses<QuotasWorker, ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
+    using Dependencies =
+        Uses<QuotasWorker, ContentNode, DashboardsWorker, QueriesWorker, ProvisioningWorker, AlertingWorker, IntegrationsWorker>;
     LegacyAlertingWorker(WorkerBase &worker, Dependencies deps);
     ~LegacyAlertingWorker() override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);

@@ -20,7 +20,11 @@ struct DueGroups
     std::optional<Millis> nextPostedIn; // until the first flush of a group of posted alerts, if that may come before the next poll
 };
 
-[[nodiscard]] Result<DueGroups> findDueGroups(Database &database);
+[[nodiscard]] Result<DueGroups> findDueGroups(Database &database, bool isOnlyForPanels);
+
+/// An SQL condition on alert_group under the name @p group: it is notified while only legacy alerts run. That leaves out posted alerts and
+/// those of other rules, but not the built-in alerts about data sources and the database.
+[[nodiscard]] QString isGroupOfPanelsSql(const QString &group);
 
 /// An SQL condition on alert_group: its last flush had to wait for notifications in flight, which have now finished.
 [[nodiscard]] QString hasFinishedWaitingSql();

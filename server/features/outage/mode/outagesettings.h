@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "platform/config/settings.h"
+#include "platform/config/alertingswitches.h"
 
 namespace mdash {
 
@@ -9,13 +9,14 @@ struct OutageSettings
 {
     [[nodiscard]] static OutageSettings of(const Settings &settings)
     {
-        const QString database = QStringLiteral("database"), alerting = QStringLiteral("unified_alerting");
+        const QString database = QStringLiteral("database");
+        const AlertingSwitches alerting = AlertingSwitches::of(settings);
         return {.beginsAfter = settings.duration(database, QStringLiteral("outage_after")),
                 .readLimit = settings.duration(database, QStringLiteral("outage_read_limit")),
                 .pagingLimit = settings.duration(database, QStringLiteral("outage_paging_limit")),
                 .servesStale = settings.boolean(database, QStringLiteral("serve_stale")),
-                .hasAlerting = settings.boolean(alerting, QStringLiteral("enabled")),
-                .evaluates = settings.boolean(alerting, QStringLiteral("execute_alerts")),
+                .hasAlerting = alerting.isOn,
+                .evaluates = alerting.executes,
                 .dataDirectory = settings.path(QStringLiteral("paths"), QStringLiteral("data")),
                 .nodeName = settings.text(QStringLiteral("DEFAULT"), QStringLiteral("instance_name"))};
     }

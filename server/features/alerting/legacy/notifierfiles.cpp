@@ -1,0 +1,129 @@
+#include "features/alerting/legacy/notifierfiles.h"
+
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/files/notificationfiles.h"
+#include "features/operations/provisioning/yamlfields.h"
+
+#include <map>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+using NotifierEntry = NotifierFiles::Entry;
+
+Result<NotifierEntry> readNotifierIdentity(const QString &path, const YamlValue &yaml)
+{
+    YamlFields fields(yaml);
+    yaml.accept("name");
+    const qint64 orgId = fields.integer("org_id", 0);
+    const QString orgName = fields.text("org_name");
+    return fields.finish(NotifierEntry{path, fields.required("uid"), OrgId{orgId > 0 ? orgId : orgName.isEmpty() ? 1 : 0}, orgName});
+}
+
+Result<NotifierEntry> readNotifier(const QString &path, const YamlValue &yaml)
+{
+    NotifierEntry entry = TRY(readNotifierIdentity(path, yaml));
+    YamlFields fields(yaml);
+    ChannelDraft draft{.name = fields.required("name"), .isDefault = fields.boolean("is_default")};
+    yaml.accept("frequency"); // counts only with reminders
+    if (fields.boolean("send_reminder")) {
+        draft.reminder = TRY(readYamlDuration(yaml["frequency"], Millis(0)));
+        if (draft.reminder < std::chrono::seconds(1))
+            return yaml["frequency"].failExpecting(userText("expected.duration1m", u"a duration such as 1m"_s));
+    }
+    std::string integration;
+    JsonWriter json(integration);
+    json.beginObject().member("uid", entry.uid).member("type", fields.required("type"));
+    json.member("disableResolveMessage", fields.boolean("disable_resolve_message")).rawMember("settings", fields.object("settings"));
+    json.key("secureSettings").beginObject();
+    for (const auto &[name, secret] : fields.mapping("secure_settings"))
+        json.member(name.toStdString(), fields.take(secret.text(), QString()));
+    json.endObject().endObject();
+    draft.integration = TRY(fields.finish(integration).and_then(readIntegrationText));
+    entry.draft = std::move(draft);
+    return entry;
+}
+
+/// The deletions come first, because a new channel may take the name of a deleted one.
+std::vector<NotifierEntry> readNotifierEntries(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
+{
+    std::vector<NotifierEntry> entries;
+    for (const auto &[path, content] : files) {
+        for (const YamlValue &yaml : unread.list(path, content["delete_notifiers"])) {
+            if (auto entry = unread.take(readNotifierIdentity(path, yaml), path, yaml, "uid"))
+                entries.push_back(*std::move(entry));
+        }
+        for (const YamlValue &yaml : unread.list(path, content["notifiers"])) {
+            if (auto entry = unread.take(readNotifier(path, yaml), path, yaml, "uid")) {
+                const ChannelDraft &draft = *entries.emplace_back(*std::move(entry)).draft;
+                warnAboutFileIntegration(path, draft.name, draft.integration, yaml, unread.rules());
+            }
+        }
+        for (const QString &section : NotifierFiles::sections())
+            unread.warnAboutKeys(path, content[qPrintable(section)]);
+    }
+    std::ranges::stable_partition(entries, [](const NotifierEntry &entry) { return !entry.draft; });
+    return entries;
+}
+
+} // namespace
+
+void NotifierFiles::check(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
+{
+    readNotifierEntries(files, unread);
+}
+
+Result<OrgId> NotifierFiles::organisationOf(const Entry &entry)
+{
+    const auto found = TRY(entry.orgId.isSet() ? m_organisations.find(entry.orgId) : m_organisations.findByName(entry.orgName));
+    if (found)
+        return found->id;
+    return fail(ErrorCode::NotFound, userText("provisioning.orgNotFound", u"there is no organisation %1"_s,
+                                              entry.orgId.isSet() ? QString::number(entry.orgId.value) : entry.orgName));
+}
+
+Result<void> NotifierFiles::applyEntry(OrgId orgId, const Entry &entry, const ProvisioningRules &rules)
+{
+    const Principal caller = provisioner(orgId);
+    const auto channels = TRY(m_channels.list(orgId));
+    const auto stored = std::ranges::find(channels, entry.uid, [](const AlertChannel &each) { return each.integration.uid; });
+    if (stored == channels.end())
+        return entry.draft ? m_channels.save(caller, *entry.draft, nullptr).map([](const AlertChannel &) {}) : Result<void>();
+    if (!stored->integration.provenance.isEmpty()) { // Grafana's migration gives a channel's uid to the contact point that replaces it
+        rules.publish(u"%1: %2 is skipped, because a provisioned contact point has that uid"_s.arg(entry.path, entry.uid));
+        return {};
+    }
+    if (!entry.draft)
+        return m_channels.remove(caller, *stored);
+    const ChannelDraft &draft = *entry.draft;
+    if (std::tie(draft.name, draft.isDefault, draft.reminder) == std::tie(stored->name, stored->isDefault, stored->reminder))
+        return m_notifications.replaceIntegration(caller, draft.name, draft.integration, ChangedBy::User); // writes only a change
+    return m_channels.save(caller, draft, &*stored).map([](const AlertChannel &) {});
+}
+
+Result<bool> NotifierFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
+{
+    const std::vector<Entry> entries = readNotifierEntries(files, unread);
+    std::vector<Result<OrgId>> organisations;
+    std::map<std::pair<OrgId, QString>, const Entry *> last; // of several entries for one channel, this one counts
+    for (const Entry &entry : entries)
+        last[{organisations.emplace_back(organisationOf(entry)).value_or(OrgId()), entry.uid}] = &entry;
+    bool isComplete = true;
+    for (std::size_t i = 0; const Entry &entry : entries) {
+        const auto done = organisations[i++].and_then([&](OrgId orgId) {
+            const bool counts = last.at({orgId, entry.uid}) == &entry && (entry.draft || !unread.mayInclude(entry.uid));
+            return counts ? applyEntry(orgId, entry, rules) : Result<void>();
+        });
+        if (!done)
+            rules.report(
+                withLabel(entry.path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, entry.uid, done.error().detail)));
+        isComplete = isComplete && done;
+    }
+    return isComplete;
+}
+
+} // namespace mdash
