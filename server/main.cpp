@@ -90,6 +90,7 @@ mdash::Result<int> serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOpt
                              mdash::StopSignals &signals)
 {
     runtime.onMessage([](const QString &text) { print(text); });
+    QObject::connect(&runtime, &mdash::ServerRuntime::aboutToServe, &signals, &mdash::StopSignals::watch);
     if (const auto started = runtime.start(sockets); !started)
         return started.error().messageId == mdash::databaseMigratedAway ? mdash::Result<int>(startsAgain) : tl::unexpected(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
@@ -101,11 +102,12 @@ mdash::Result<int> serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOpt
         if (signals.unwatch())
             QCoreApplication::exit(startsAgain);
     });
-    signals.watch();
-    if (const QString reason = runtime.waitsFor(); !reason.isEmpty())
+    if (const QString reason = runtime.waitsFor(); !reason.isEmpty()) {
+        signals.watch();
         QTextStream(stderr) << "metrics-dashboard-server: the node cannot become ready: " << reason << '\n';
-    else
+    } else {
         print(u"node is ready: %1"_s.arg(addressOf(options.server, runtime.port())));
+    }
     return QCoreApplication::exec();
 }
 

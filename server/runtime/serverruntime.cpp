@@ -521,6 +521,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->startWorkers();
     if (auto done = d->features->start(); !done)
         return done;
+    Q_EMIT aboutToServe();
     d->node.health.setState(NodeState::Ready);
     d->followDrainOrder();
     d->isStarted = true;

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] bool isRestarting() const;
 
 Q_SIGNALS:
+    /// Emitted by a start() that succeeds, before a load balancer can see the node as ready.
+    void aboutToServe();
     void drained();
     /// Another process runs as this node now: end at once, with status 5.
     void identityTaken();

@@ -53,6 +53,17 @@ private Q_SLOTS:
         QVERIFY(nodes[0]->port() != nodes[1]->port());
     }
 
+    void start_letsStopSignalsBeWatchedBeforeTheNodeIsReady()
+    {
+        const QTemporaryDir folder;
+        ServerRuntime node(nodeIn(folder.path()));
+        std::vector<int> statuses;
+        connect(&node, &ServerRuntime::aboutToServe, this, [&] { statuses.push_back(get(node, "/readyz").status); });
+        QVERIFY(node.start());
+        statuses.push_back(get(node, "/readyz").status);
+        QCOMPARE(statuses, (std::vector{503, 200}));
+    }
+
     void start_twiceFindsItsData()
     {
         const QTemporaryDir folder;
