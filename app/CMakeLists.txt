@@ -27,6 +27,16 @@ qt_add_resources(mdash_console_widgets mdash_console_logo PREFIX / BASE ${PROJEC
     FILES ${PROJECT_SOURCE_DIR}/resources/packaging/metrics-dashboard-console.svg)
 mdash_add_console_library(mdash_console_shell shell LINKS mdash_console_widgets mdash_languages Qt6::DBus)
 
+# The headers that most pages include.
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+add_library(mdash_console_headers STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+target_link_libraries(mdash_console_headers PRIVATE mdash_console_widgets)
+get_target_property(headers mdash_base PRECOMPILE_HEADERS)
+mdash_precompile(mdash_console_headers OURS ${headers} <QAction> <QBoxLayout> <QCheckBox> <QComboBox> <QFormLayout> <QKeyEvent>
+    <QLabel> <QLineEdit> <QPlainTextEdit> <QPushButton> <QSplitter> <QTabWidget> <client/clusterclient.h> <models/jobs.h>
+    <models/offthread.h> <models/texts.h> <models/writerequests.h> <widgets/banner.h> <widgets/buttons.h> <widgets/card.h>
+    <widgets/filterbar.h> <widgets/icons.h> <widgets/page.h> <widgets/rowsview.h>)
+
 # Each page is a separate library, so that no page can depend on another.
 file(GLOB pages RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/pages CONFIGURE_DEPENDS pages/*)
 foreach(page IN LISTS pages)
@@ -36,6 +46,7 @@ target_link_libraries(mdash_console_page_settings PUBLIC mdash_console_shell)
 list(TRANSFORM pages PREPEND mdash_console_page_)
 
 mdash_add_console_library(mdash_console_windows ${CMAKE_CURRENT_SOURCE_DIR} LINKS ${pages} mdash_console_shell)
+set_target_properties(${pages} mdash_console_shell mdash_console_windows PROPERTIES PRECOMPILE_HEADERS_REUSE_FROM mdash_console_headers)
 
 add_executable(metrics-dashboard-console main.cpp commandline.cpp)
 target_link_libraries(metrics-dashboard-console PRIVATE mdash_console_windows)

@@ -16,7 +16,7 @@ function(mdash_batches out name)
         if(EXISTS ${header})
             file(STRINGS ${header} hasMoc REGEX "Q_OBJECT" LIMIT_COUNT 1)
         endif()
-        if(NOT CMAKE_UNITY_BUILD OR isSkipped OR hasMoc OR NOT source MATCHES "\\.cpp$" OR NOT place MATCHES "^(server|shared|app)/")
+        if(NOT CMAKE_UNITY_BUILD OR isSkipped OR hasMoc OR NOT source MATCHES "\\.cpp$" OR NOT place MATCHES "^(server/|shared/|app/|tests/simulator)")
             list(APPEND alone ${source})
             continue()
         endif()
@@ -62,15 +62,19 @@ function(mdash_batches out name)
     set(${out} ${alone} ${batches} PARENT_SCOPE)
 endfunction()
 
-# mdash_precompile(<target> <headers>…): a precompiled header that other targets share. Clang's names the folder that it was made in,
-# so each build makes its own, and the compiler cache knows it by a checksum that is equal for all.
+# mdash_precompile(<target> [OURS] <headers>…): a precompiled header that other targets share. Clang's names the folder that it was made
+# in, so each build makes its own, and the compiler cache knows it by a checksum that is equal for all. That would miss a change in a
+# header of this project, so with OURS the cache reads the precompiled header itself.
 function(mdash_precompile target)
-    target_precompile_headers(${target} PRIVATE ${ARGN})
+    cmake_parse_arguments(ARG "OURS" "" "" ${ARGN})
+    target_precompile_headers(${target} PRIVATE ${ARG_UNPARSED_ARGUMENTS})
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
         set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx)
         string(MD5 folder ${CMAKE_BINARY_DIR})
         set_source_files_properties(${header}.cxx PROPERTIES COMPILE_FLAGS -frandom-seed=${folder})
-        file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
+        if(NOT ARG_OURS)
+            file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
+        endif()
     endif()
 endfunction()
 

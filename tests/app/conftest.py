@@ -18,15 +18,19 @@ CONSOLE = os.environ.get("MDASH_CONSOLE", str(ROOT / "build/release/app/metrics-
 BUILD = pathlib.Path(CONSOLE).parents[1]
 
 
+def pytest_configure(config):
+    config.pluginmanager.import_plugin("pytestreport")
+
+
 def environment_in(home):
     """A headless environment, isolated from the settings, keychain and system tray of the user who runs the tests."""
     return {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(home), "XDG_CONFIG_HOME": str(home / "config"),
             "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
 
 
-def begin_step(program, step, node, home, **environment):
-    """Starts one function of tst_<program>.cpp. If the program has several test classes, `step` is "tst_<topic> <function>"."""
-    return subprocess.Popen([BUILD / f"tests/app/console-{program}", *step.split()],
+def begin_step(topic, step, node, home, **environment):
+    """Starts the function `step` of tst_<topic>.cpp."""
+    return subprocess.Popen([BUILD / "tests/app/console-steps", f"tst_{topic}", *step.split()],
                             env={**environment_in(home), "MDASH_NODE": node.url, **environment},
                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 

@@ -36,33 +36,33 @@ def own_node():
     one.remove()
 
 
-@pytest.mark.parametrize("step", [
-    "tst_flow",
-    "tst_navigation pageUrlsRoundTrip",
-    "tst_tables copiedRowsContainNoFormulaOrMarkup",
-    "tst_tables aFilterOverManyRowsSignalsWhenItClearsTheSelection",
-    "tst_navigation searchNeedsNoPrefix",
-    "tst_safeguards closingWarnsAboutUnsavedChanges_andJobsOpenOnlyForFailures",
-    "tst_signin theStartScreenAsksOnlyForAddressAndCredentials",
-    "tst_navigation navigationTabsAndSearch",
-    "tst_preferences preferencesSurviveARestart",
-    "tst_preferences shortcutsCanBeChanged_andTheKeychainIsChecked",
-    "tst_safeguards aReadOnlyWindowDisablesWriteActions_andFetchesBadges",
-    "tst_navigation aPageUrlOpensNeitherProductionNorAHost",
-    "tst_keyboard everyControlIsReachableByKeyboard",
-    "tst_keyboard reservedShortcutWorksInATextField_andTabScrollsToTheNextControl",
-    "tst_safeguards deletingInProductionRequiresTypingTheName",
-    "tst_errors errorDetailsShowNodeAndTime_andTheSupportBundleHasNoSecret",
-    "tst_navigation aBadgeLinksToTheCountedItems_andAllClustersAreListed",
-    "tst_signin aPasswordMissingFromTheKeychainIsPromptedFor",
+@pytest.mark.parametrize("topic, step", [
+    ("flow", ""),
+    ("navigation", "pageUrlsRoundTrip"),
+    ("tables", "copiedRowsContainNoFormulaOrMarkup"),
+    ("tables", "aFilterOverManyRowsSignalsWhenItClearsTheSelection"),
+    ("navigation", "searchNeedsNoPrefix"),
+    ("safeguards", "closingWarnsAboutUnsavedChanges_andJobsOpenOnlyForFailures"),
+    ("signin", "theStartScreenAsksOnlyForAddressAndCredentials"),
+    ("navigation", "navigationTabsAndSearch"),
+    ("preferences", "preferencesSurviveARestart"),
+    ("preferences", "shortcutsCanBeChanged_andTheKeychainIsChecked"),
+    ("safeguards", "aReadOnlyWindowDisablesWriteActions_andFetchesBadges"),
+    ("navigation", "aPageUrlOpensNeitherProductionNorAHost"),
+    ("keyboard", "everyControlIsReachableByKeyboard"),
+    ("keyboard", "reservedShortcutWorksInATextField_andTabScrollsToTheNextControl"),
+    ("safeguards", "deletingInProductionRequiresTypingTheName"),
+    ("errors", "errorDetailsShowNodeAndTime_andTheSupportBundleHasNoSecret"),
+    ("navigation", "aBadgeLinksToTheCountedItems_andAllClustersAreListed"),
+    ("signin", "aPasswordMissingFromTheKeychainIsPromptedFor"),
 ])
-def test_step(own_node, tmp_path, step):
-    finish(begin_step("shell", step, own_node, tmp_path, TZ="Asia/Tokyo"))
+def test_step(own_node, tmp_path, topic, step):
+    finish(begin_step(topic, step, own_node, tmp_path, TZ="Asia/Tokyo"))
 
 
 def test_browser_sign_in_returns_a_code(own_node, tmp_path):
     code = own_node.api()("POST", "/api/login/code", auth=("kim", PASSWORD)).json()["code"]
-    finish(begin_step("shell", "tst_signin browserSignInReturnsACode", own_node, tmp_path, MDASH_CODE=code))
+    finish(begin_step("signin", "browserSignInReturnsACode", own_node, tmp_path, MDASH_CODE=code))
 
 
 def test_an_encrypted_key_passes_a_load_balancer_that_requires_a_client_certificate(own_node, tmp_path):
@@ -72,7 +72,7 @@ def test_an_encrypted_key_passes_a_load_balancer_that_requires_a_client_certific
     with (tmp_path / "huge.key").open("wb") as huge:
         huge.truncate(50 << 20)
     with mutual_tls_balancer(own_node, tmp_path) as url:
-        finish(begin_step("shell", "tst_signin anEncryptedKeyPromptsForItsPassphrase", types.SimpleNamespace(url=url), tmp_path,
+        finish(begin_step("signin", "anEncryptedKeyPromptsForItsPassphrase", types.SimpleNamespace(url=url), tmp_path,
                           MDASH_FILES=str(tmp_path)))
 
 
@@ -96,7 +96,7 @@ def test_a_node_of_another_release(own_node, tmp_path):
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), OtherRelease) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
-            finish(begin_step("shell", "tst_errors versionMismatchIsReported_andNoPageHangs",
+            finish(begin_step("errors", "versionMismatchIsReported_andNoPageHangs",
                               types.SimpleNamespace(url=f"http://127.0.0.1:{server.server_port}"), tmp_path))
         finally:
             server.shutdown()
@@ -107,7 +107,7 @@ def test_settings_are_compared_and_stay_when_their_node_dies(tmp_path):
         first, second = cluster.nodes
         second.settings["smtp.from_name"] = "Second"
         cluster.start()
-        steps = begin_step("shell", "tst_tables settingsAreComparedBetweenNodes", first, tmp_path, MDASH_KILL=str(tmp_path / "kill"))
+        steps = begin_step("tables", "settingsAreComparedBetweenNodes", first, tmp_path, MDASH_KILL=str(tmp_path / "kill"))
         wait_until(lambda: (tmp_path / "kill").exists() or steps.poll() is not None, 60, "the difference seen")
         first.kill()
         finish(steps)

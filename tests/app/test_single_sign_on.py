@@ -16,7 +16,7 @@ def site():
 
 def run_step(step, cluster, home, browse=None):
     """Calls `browse` with the first URL that the console opens."""
-    steps = begin_step("shell", f"tst_singlesignon {step}", cluster, home, MDASH_CA=str(cluster.balancer.authority))
+    steps = begin_step("singlesignon", step, cluster, home, MDASH_CA=str(cluster.balancer.authority))
     try:
         for line in steps.stdout if browse else []:
             print(line, end="")
@@ -64,6 +64,6 @@ def test_a_membership_that_the_next_sign_in_removes_is_a_warning(site, tmp_path)
 def test_a_disabled_password_form_is_explained(site, tmp_path):
     node = Node(settings=site[1].settings() | {"auth.disable_login_form": "true"})
     try:
-        finish(begin_step("shell", "tst_singlesignon aDisabledPasswordFormIsExplained", node.start(), tmp_path))
+        finish(begin_step("singlesignon", "aDisabledPasswordFormIsExplained", node.start(), tmp_path))
     finally:
         node.remove()

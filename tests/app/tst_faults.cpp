@@ -77,9 +77,9 @@ bool hasGreen(QWidget &widget)
 }
 
 /// A window that does not store its password, so that it cannot renew its session.
-struct Opened
+struct UserConsole
 {
-    explicit Opened(const QString &user, const QString &settings, const QString &profile = throughBalancer)
+    explicit UserConsole(const QString &user, const QString &settings, const QString &profile = throughBalancer)
         : windowManager({.profile = profile, .credentials = {.user = user, .secret = Secret(password.toUtf8()), .signsInAgain = false}},
                         settings),
           cluster(*windowManager.start().value())
@@ -87,7 +87,7 @@ struct Opened
         cluster.window().resize(1280, 720);
         cluster.window().pageRegistry().createAll();
     }
-    ~Opened() { windowManager.signOut(); }
+    ~UserConsole() { windowManager.signOut(); }
 
     WindowManager windowManager;
     OpenCluster &cluster;
@@ -220,7 +220,7 @@ private Q_SLOTS:
         const QString name = QString::fromLatin1(QTest::currentDataTag());
         QVERIFY(request(u"heal before "_s + name));
         QVERIFY(!fault.precedesWindow || request(name));
-        const Opened console(fault.user, m_settings.path(), fault.profile);
+        const UserConsole console(fault.user, m_settings.path(), fault.profile);
         MainWindow &window = console.cluster.window();
         if (fault.denied.isEmpty())
             WAIT_TO_SEE(window, u"3 of 3 up"_s);
@@ -256,7 +256,7 @@ private Q_SLOTS:
     /// Runs after the faults above. The console is given only the address of the killed node.
     void discoveredNodesAreRemembered_andEachOutageIsListedOnce()
     {
-        const Opened console(u"operator"_s, m_settings.path(), toFirstNode);
+        const UserConsole console(u"operator"_s, m_settings.path(), toFirstNode);
         MainWindow &window = console.cluster.window();
         expectPage(window, *window.page(u"overview"_s), Shown::Current);
         WAIT_TO_SEE(window, u"The database was unavailable for "_s);
@@ -271,7 +271,7 @@ private Q_SLOTS:
     void failoverNeedsPermissionForPlainHttp_andEndsWhenTheBalancerIsBack()
     {
         QVERIFY(request(u"heal before the question"_s));
-        const Opened console(u"operator"_s, m_settings.path(), withoutPlainHttp);
+        const UserConsole console(u"operator"_s, m_settings.path(), withoutPlainHttp);
         MainWindow &window = console.cluster.window();
         QTRY_VERIFY_WITH_TIMEOUT(unfoldedText(window).contains(u"The console cannot fail over."_s), hangLimit);
         window.go(u"nodes"_s);
@@ -294,7 +294,7 @@ private Q_SLOTS:
 
     void hiddenPagesRespondToBadgeRequests()
     {
-        const Opened console(u"operator"_s, m_settings.path());
+        const UserConsole console(u"operator"_s, m_settings.path());
         MainWindow &window = console.cluster.window();
         for (const QString &id : {u"dashboards"_s, u"settings"_s}) {
             Page &page = *window.page(id);
@@ -309,7 +309,7 @@ private Q_SLOTS:
     void outageModeIsShownWithItsSender_andDashboardsStayAvailable()
     {
         QVERIFY(request(u"enable-outage-mode"_s));
-        const Opened console(u"operator"_s, m_settings.path());
+        const UserConsole console(u"operator"_s, m_settings.path());
         MainWindow &window = console.cluster.window();
         WAIT_TO_SEE(window, u"3 of 3 up"_s);
         saveScreenshots(window, u"outage-before"_s);

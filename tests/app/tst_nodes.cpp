@@ -32,7 +32,7 @@ void watchModelsOf(QWidget &page)
         new QAbstractItemModelTester(view->model(), view);
 }
 
-void showTab(QWidget &page, int number)
+void showTabAt(QWidget &page, int number)
 {
     part<QTabWidget>(page, [](const QTabWidget &) { return true; }).setCurrentIndex(number);
     watchModelsOf(page);
@@ -73,13 +73,13 @@ private Q_SLOTS:
         expectOneCrosshairAndZoom(page);
         saveScreenshots(window, u"nodes-metrics"_s);
 
-        showTab(page, 1);
+        showTabAt(page, 1);
         press(page, u"Only differences"_s);
         WAIT_LONG_TO_SEE(page, u"instance_name|<b>two|Command line|node-1: node-1|"_s);
         QVERIFY(!visibleText(page).contains(u"http_addr"_s));
         saveScreenshots(window, u"nodes-configuration"_s);
 
-        showTab(page, 3);
+        showTabAt(page, 3);
         WAIT_LONG_TO_SEE(page, u"<b>two|–|Connected|"_s);
         WAIT_LONG_TO_SEE(page, u"<i>Source|Connected|Connected|"_s);
         WAIT_LONG_TO_SEE(page, QRegularExpression(uR"(<u>ops \(webhook\)\|(The receiver could not be reached[^|]*\|){2})"_s));
@@ -87,7 +87,7 @@ private Q_SLOTS:
                                  45'000);
         saveScreenshots(window, u"nodes-reach"_s);
 
-        showTab(page, 4);
+        showTabAt(page, 4);
         WAIT_LONG_TO_SEE(page, u"Ready nodes|<b>two, node-1|<b>two, node-1|"_s);
         press(page, u"Drain…"_s);
         WAIT_TO_SEE(page, u"Drain &lt;b&gt;two?"_s);
@@ -99,7 +99,7 @@ private Q_SLOTS:
         WAIT_LONG_TO_SEE(page, u"State|Draining|Ready|"_s);
         WAIT_LONG_TO_SEE(page, u"<b>two|Drained, safe to stop|"_s);
 
-        showTab(page, 2);
+        showTabAt(page, 2);
         WAIT_LONG_TO_SEE(page, u"|Information|"_s);
         saveScreenshots(window, u"nodes-log"_s);
         part<QComboBox>(page, u"Minimum level"_s).setCurrentText(u"Errors"_s);

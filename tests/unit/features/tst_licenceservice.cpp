@@ -10,15 +10,15 @@ using namespace mdash;
 
 namespace {
 
-const SigningKey key = SigningKey::create();
-const std::vector<VerifyingKey> trusted{key.verifyingKey()};
+const SigningKey issuerKey = SigningKey::create();
+const std::vector<VerifyingKey> issuers{issuerKey.verifyingKey()};
 const QString rootUrl = u"https://metrics.example.org/"_s;
-constexpr qint64 day = 86'400; // s
+constexpr qint64 dayMs = 86'400; // s
 
 /// One node, with its own connection to the shared database.
-struct Node
+struct LicensedNode
 {
-    explicit Node(Database &database, const QString &url = rootUrl) : store(database), licences(store, cache, url, trusted) {}
+    explicit LicensedNode(Database &database, const QString &url = rootUrl) : store(database), licences(store, cache, url, issuers) {}
     LicenceStore store;
     TestClock clock;
     LicenceCache cache{clock};
@@ -35,7 +35,7 @@ struct Node
 /// Valid from an hour before @p issuedAt, for 30 days.
 QString token(const QString &customer, qint64 issuedAt, const QString &url = rootUrl)
 {
-    return QString::fromStdString(writeLicence({customer, customer, url, issuedAt, issuedAt - 3'600, issuedAt + 30 * day}, key));
+    return QString::fromStdString(writeLicence({customer, customer, url, issuedAt, issuedAt - 3'600, issuedAt + 30 * dayMs}, issuerKey));
 }
 
 } // namespace
@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         TEST_DATABASE(database);
         const auto elsewhere = database.connect();
-        Node one(database), other(*elsewhere);
+        LicensedNode one(database), other(*elsewhere);
         QCOMPARE(other.customer(), QString());
         QVERIFY(!other.licences.current()->licence);
         const qint64 now = one.store.find()->now / 1'000;
@@ -68,12 +68,12 @@ private Q_SLOTS:
     void install_ofAnInvalidLicence_keepsTheCurrentOne()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         const qint64 now = node.store.find()->now / 1'000;
         QVERIFY(node.licences.install(token(u"held"_s, now), {}));
         const auto rejection = [&](const QString &text) { return node.licences.install(text, {}).error(); };
         QVERIFY(rejection(token(u"B"_s, now + 1, u"https://example.org/"_s)).detail.contains("is for https://example.org/"_L1));
-        QVERIFY(rejection(token(u"B"_s, now - 31 * day)).detail.startsWith("The licence expired on"_L1));
+        QVERIFY(rejection(token(u"B"_s, now - 31 * dayMs)).detail.startsWith("The licence expired on"_L1));
         QVERIFY(rejection(token(u"B"_s, now + 1).chopped(1)).detail.contains("is incomplete"_L1));
         const auto older = rejection(token(u"B"_s, now - 1));
         QCOMPARE(older.code, ErrorCode::Conflict);
@@ -84,15 +84,15 @@ private Q_SLOTS:
     void install_inAdvance_takesOverWhenTheCurrentOneHasEnded()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         const qint64 now = node.store.find()->now / 1'000;
         QVERIFY(node.licences.install(token(u"held"_s, now), {})->expiresSoon());
-        QVERIFY(node.licences.install(token(u"after a gap"_s, now + 31 * day), {})->expiresSoon());
-        QVERIFY(!node.licences.install(token(u"next"_s, now + 30 * day), u"ana"_s)->expiresSoon());
+        QVERIFY(node.licences.install(token(u"after a gap"_s, now + 31 * dayMs), {})->expiresSoon());
+        QVERIFY(!node.licences.install(token(u"next"_s, now + 30 * dayMs), u"ana"_s)->expiresSoon());
         QCOMPARE(node.customer(), u"held"_s);
 
         QVERIFY(database->execute(u"UPDATE licence SET token = ?, next_token = ?"_s,
-                                  {token(u"held"_s, now - 31 * day), token(u"next"_s, now - day)})); // as 31 days later
+                                  {token(u"held"_s, now - 31 * dayMs), token(u"next"_s, now - dayMs)})); // as 31 days later
         QCOMPARE(node.customer(), u"next"_s);
         QCOMPARE(node.store.find()->installedBy, u"ana"_s);
         QVERIFY(!node.licences.fresh()->next);
@@ -101,8 +101,8 @@ private Q_SLOTS:
     void offer_neverRestoresARemovedNextLicence()
     {
         TEST_DATABASE(database);
-        Node node(database);
-        const QString next = token(u"next"_s, node.store.find()->now / 1'000 + day);
+        LicensedNode node(database);
+        const QString next = token(u"next"_s, node.store.find()->now / 1'000 + dayMs);
         QVERIFY(node.licences.installIfNewer(next, u"node-1"_s));
         QVERIFY(node.licences.fresh()->next);
         QCOMPARE(node.customer(), QString());
@@ -114,7 +114,7 @@ private Q_SLOTS:
     void offer_neverRestoresAReplacedLicence()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         const qint64 now = node.store.find()->now / 1'000;
         const QString ofFile = token(u"file"_s, now - 100), uploaded = token(u"uploaded"_s, now);
         QVERIFY(*node.licences.installIfNewer(ofFile, u"node-1"_s));
@@ -135,7 +135,7 @@ private Q_SLOTS:
     void remove_namesTheInstallation()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         QCOMPARE(node.licences.remove(u"https://example.org/"_s, {}).error().code, ErrorCode::Unprocessable);
         QCOMPARE(node.licences.remove({}, {}).error().code, ErrorCode::Unprocessable);
         QCOMPARE(node.licences.remove(rootUrl, {}).error().code, ErrorCode::NotFound);
@@ -144,11 +144,11 @@ private Q_SLOTS:
     void clockThatGoesBack_doesNotExtendTheLicence()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         const qint64 now = node.store.find()->now / 1'000;
         QVERIFY(node.licences.install(token(u"A"_s, now), {}));
         const auto showLater = [&](qint64 days) { // as if the clock had since been set back by that many days
-            return database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {days * day * 1'000}).has_value();
+            return database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {days * dayMs * 1'000}).has_value();
         };
         QVERIFY(showLater(1) && node.customer() == "A"_L1);
         QVERIFY(node.licences.current()->warning.isEmpty());
@@ -164,11 +164,11 @@ private Q_SLOTS:
     {
         TEST_DATABASE(database);
         const QString newUrl = u"https://new.example.org/"_s;
-        Node old(database), renamed(database, newUrl), again(database, u"https://third.example.org/"_s);
+        LicensedNode old(database), renamed(database, newUrl), again(database, u"https://third.example.org/"_s);
         const qint64 now = old.store.find()->now / 1'000;
-        const QString held = QString::fromStdString(writeLicence({u"a"_s, u"A"_s, rootUrl, now, now, now + 365 * day}, key));
+        const QString held = QString::fromStdString(writeLicence({u"a"_s, u"A"_s, rootUrl, now, now, now + 365 * dayMs}, issuerKey));
         const auto pass = [&](qint64 days) {
-            return database->execute(u"UPDATE licence_rename SET renamed_at = renamed_at - ?"_s, {days * day * 1'000}).has_value();
+            return database->execute(u"UPDATE licence_rename SET renamed_at = renamed_at - ?"_s, {days * dayMs * 1'000}).has_value();
         };
         QVERIFY2(!renamed.licences.install(held, {}), "it has never held here");
         QVERIFY(old.licences.install(held, {}));
@@ -188,10 +188,10 @@ private Q_SLOTS:
     void renamedHost_gainsNoTimeFromAStoppedClock()
     {
         TEST_DATABASE(database);
-        Node old(database), renamed(database, u"https://new.example.org/"_s);
+        LicensedNode old(database), renamed(database, u"https://new.example.org/"_s);
         QVERIFY(old.licences.install(token(u"A"_s, old.store.find()->now / 1'000), {}));
         QCOMPARE(renamed.customer(), u"A"_s);
-        QVERIFY(database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {2 * day * 1'000}));
+        QVERIFY(database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {2 * dayMs * 1'000}));
         QCOMPARE(renamed.customer(), QString());
         QCOMPARE(old.customer(), u"A"_s);
     }
@@ -200,7 +200,7 @@ private Q_SLOTS:
     {
         TEST_DATABASE(database);
         LicenceUsageStore usage(database);
-        const qint64 today = usage.today()->day / (day * 1'000);
+        const qint64 today = usage.today()->day / (dayMs * 1'000);
         for (const qint64 age : {2, 402})
             QVERIFY(database->execute(u"INSERT INTO licence_usage (day_no, active_users) VALUES (?, ?)"_s, {today - age, age}));
         QVERIFY(usage.record() && usage.record());
@@ -212,7 +212,7 @@ private Q_SLOTS:
     void current_queriesTheDatabaseOnceASecond()
     {
         TEST_DATABASE(database);
-        Node node(database);
+        LicensedNode node(database);
         const qint64 before = database->statementCount();
         for (int i = 0; i < 100; ++i)
             QVERIFY(node.licences.current());

@@ -22,7 +22,7 @@ bool makeCertificate(const QString &folder, const QString &name)
     return openssl.waitForFinished(30'000) && openssl.exitCode() == 0;
 }
 
-void declare(Router &router)
+void declareTlsRoutes(Router &router)
 {
     router.add({Method::Get, "/secure", Access::everyone(), 0, answering([](const Request &request, const Principal &) {
         return Response::text(request.isSecure ? "secure" : "plain");
@@ -88,7 +88,7 @@ private Q_SLOTS:
 
     void answer_comesEncrypted()
     {
-        HttpFixture fixture(declare, options());
+        HttpFixture fixture(declareTlsRoutes, options());
         QVERIFY(fixture.isStarted());
         Client client;
         QVERIFY(client.open(fixture.port()));
@@ -99,7 +99,7 @@ private Q_SLOTS:
 
     void oldVersions_areRefused()
     {
-        HttpFixture fixture(declare, options(u"TLS1.3"_s));
+        HttpFixture fixture(declareTlsRoutes, options(u"TLS1.3"_s));
         Client old, current;
         QVERIFY(!old.open(fixture.port(), QSsl::TlsV1_2));
         QVERIFY(current.open(fixture.port(), QSsl::TlsV1_3));
@@ -107,7 +107,7 @@ private Q_SLOTS:
 
     void plainText_isToldTheProtocol()
     {
-        HttpFixture fixture(declare, options());
+        HttpFixture fixture(declareTlsRoutes, options());
         const auto answer = fixture.get("/secure");
         QCOMPARE(answer.status, 400);
         QVERIFY2(answer.body.find("https://") != std::string::npos, answer.body.c_str());
@@ -115,7 +115,7 @@ private Q_SLOTS:
 
     void reload_servesTheNewCertificateToNewConnections()
     {
-        HttpFixture fixture(declare, options());
+        HttpFixture fixture(declareTlsRoutes, options());
         Client before, after;
         QVERIFY(before.open(fixture.port()));
         QCOMPARE(before.certificateName(), u"first"_s);
@@ -129,7 +129,7 @@ private Q_SLOTS:
 
     void reload_keepsTheOldCertificateIfTheNewOneIsBroken()
     {
-        HttpFixture fixture(declare, options());
+        HttpFixture fixture(declareTlsRoutes, options());
         QFile::remove(file(u"in-use.pem"_s));
         QVERIFY(QFile::copy(file(u"second.pem"_s), file(u"in-use.pem"_s)));
 

@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr qint64 day = 86'400'000;
-constexpr qint64 hour = 3'600'000;
+constexpr qint64 hourMs = 3'600'000;
 
 qint64 count(Database &database, const QString &table)
 {
@@ -81,12 +81,12 @@ private Q_SLOTS:
                                       " VALUES (?, 1, 1, DBNOW - ?, DBNOW - ?, 0, CASE WHEN ? < 0 THEN NULL ELSE DBNOW - ? END, '', '')"_s,
                                       {sid.repeated(64).left(64), created, rotated, revoked.value_or(-1), revoked.value_or(-1)}));
         };
-        add(u"1"_s, hour, hour, std::nullopt);
-        add(u"2"_s, 2 * day, hour, day + hour);   // revoked
-        add(u"3"_s, 2 * day, hour, day - hour);   // revoked too recently
-        add(u"4"_s, 31 * day + hour, hour, std::nullopt); // too old
-        add(u"5"_s, 9 * day, 8 * day + hour, std::nullopt); // idle for too long
-        add(u"6"_s, 9 * day, 8 * day - hour, std::nullopt);
+        add(u"1"_s, hourMs, hourMs, std::nullopt);
+        add(u"2"_s, 2 * day, hourMs, day + hourMs); // revoked
+        add(u"3"_s, 2 * day, hourMs, day - hourMs); // revoked too recently
+        add(u"4"_s, 31 * day + hourMs, hourMs, std::nullopt); // too old
+        add(u"5"_s, 9 * day, 8 * day + hourMs, std::nullopt); // idle for too long
+        add(u"6"_s, 9 * day, 8 * day - hourMs, std::nullopt);
         QCOMPARE(run(database, u"sessions"_s), 3);
         QCOMPARE(count(database, u"user_session"_s), 3);
     }
@@ -106,9 +106,9 @@ private Q_SLOTS:
             QVERIFY(database->execute(u"INSERT INTO login_throttle (bucket, failures, window_until, next_try_at) VALUES (?, 1, DBNOW + ?, DBNOW + ?)"_s,
                                       {bucket.repeated(44), window, next}));
         };
-        add(u"a"_s, -hour, -hour);
-        add(u"b"_s, hour, -hour);
-        add(u"c"_s, -hour, hour);
+        add(u"a"_s, -hourMs, -hourMs);
+        add(u"b"_s, hourMs, -hourMs);
+        add(u"c"_s, -hourMs, hourMs);
         QCOMPARE(run(database, u"login-throttles"_s), 1);
         QCOMPARE(count(database, u"login_throttle"_s), 2);
     }
@@ -122,10 +122,10 @@ private Q_SLOTS:
                                       {id, age}));
         };
         add(1, 0);
-        add(5, 2 * hour);
+        add(5, 2 * hourMs);
         add(100'002, 0);
         QCOMPARE(run(database, u"cluster-events"_s), 2); // 1 is beyond the last 100,000, 5 is too old
-        add(100'003, 2 * hour);
+        add(100'003, 2 * hourMs);
         QCOMPARE(run(database, u"cluster-events"_s), 0);
         QCOMPARE(count(database, u"cluster_event"_s), 2);
     }
@@ -155,8 +155,8 @@ private Q_SLOTS:
                                       {id, age}));
             QVERIFY(database->execute(u"INSERT INTO cluster_node_config (node_id, settings, updated_at) VALUES (?, '[]', 0)"_s, {id}));
         };
-        add(u"old"_s, 7 * day + hour);
-        add(u"young"_s, 7 * day - hour);
+        add(u"old"_s, 7 * day + hourMs);
+        add(u"young"_s, 7 * day - hourMs);
         QCOMPARE(run(database, u"gone-nodes"_s), 1);
         QCOMPARE(count(database, u"cluster_node"_s), 1);
         QCOMPARE(count(database, u"cluster_node_config"_s), 1);
@@ -173,7 +173,7 @@ private Q_SLOTS:
     void selfMetrics_areKeptForADay()
     {
         TEST_DATABASE(database);
-        for (const qint64 age : {25 * hour, 23 * hour})
+        for (const qint64 age : {25 * hourMs, 23 * hourMs})
             QVERIFY(database->execute(u"INSERT INTO self_sample (taken_at, node, figures) VALUES (DBNOW - ?, 'n', '')"_s, {age}));
         QCOMPARE(run(database, u"self-metrics"_s), 1);
     }

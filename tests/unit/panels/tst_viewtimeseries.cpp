@@ -12,16 +12,16 @@ using namespace mdash::test;
 
 namespace {
 
-const double none = std::nan("");
+const double noValue = std::nan("");
 
-const view::TimeSeriesBody &bodyOf(const PanelView &view)
+const view::TimeSeriesBody &chartOf(const PanelView &view)
 {
     return std::get<view::TimeSeriesBody>(view.body);
 }
 
 std::vector<std::int64_t> timesOf(const PanelView &view)
 {
-    return std::get<std::vector<std::int64_t>>(bodyOf(view).x);
+    return std::get<std::vector<std::int64_t>>(chartOf(view).x);
 }
 
 bool same(const view::Numbers &a, const view::Numbers &b)
@@ -42,19 +42,19 @@ private Q_SLOTS:
         const PanelView view = PanelFixture("{}").view({series("a", {1, 2, 3}), series("b", {4, 5, 6})});
         QCOMPARE(view.state, view::PanelState::Done);
         QCOMPARE(*view.count, std::size_t(2));
-        const auto &even = std::get<view::EvenTimes>(bodyOf(view).x);
+        const auto &even = std::get<view::EvenTimes>(chartOf(view).x);
         QCOMPARE(even.start, start);
         QCOMPARE(even.step, 60'000);
-        QCOMPARE(bodyOf(view).series[1].values, (view::Numbers{4, 5, 6}));
-        QCOMPARE(bodyOf(view).series[0].name, std::string("a"));
-        QCOMPARE(bodyOf(view).series[1].colour, std::string("series-2"));
-        QVERIFY(!std::get<bool>(bodyOf(view).series[0].spanNulls));
+        QCOMPARE(chartOf(view).series[1].values, (view::Numbers{4, 5, 6}));
+        QCOMPARE(chartOf(view).series[0].name, std::string("a"));
+        QCOMPARE(chartOf(view).series[1].colour, std::string("series-2"));
+        QVERIFY(!std::get<bool>(chartOf(view).series[0].spanNulls));
     }
 
     void links_leaveThePointToThePage()
     {
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"links":[{"title":"At ${__value.text}","url":"/d/x?from=${__value.time}&s=${__series.name}"}]}}})json");
-        const view::Links links = bodyOf(panel.view({series("a b", {1, 2})})).series[0].links;
+        const view::Links links = chartOf(panel.view({series("a b", {1, 2})})).series[0].links;
         QCOMPARE(links[0].text, std::string("At ${__value.text}"));
         QCOMPARE(links[0].url, std::string("/d/x?from=${__value.time}&s=a%20b"));
     }
@@ -75,9 +75,9 @@ private Q_SLOTS:
     void build_joinsDifferentTimes()
     {
         const PanelView view = PanelFixture("{}").view({series("fast", {1, 2, 3, 4}, 15'000), series("slow", {7, 8}, 30'000)});
-        QVERIFY(same(bodyOf(view).series[1].values, {7, none, 8, none}));
-        QCOMPARE(std::get<double>(bodyOf(view).series[1].spanNulls), 30'000.0); // its points still belong together
-        QVERIFY(!std::get<bool>(bodyOf(view).series[0].spanNulls));
+        QVERIFY(same(chartOf(view).series[1].values, {7, noValue, 8, noValue}));
+        QCOMPARE(std::get<double>(chartOf(view).series[1].spanNulls), 30'000.0); // its points still belong together
+        QVERIFY(!std::get<bool>(chartOf(view).series[0].spanNulls));
     }
 
     void build_breaksLinesAtGaps()
@@ -86,7 +86,7 @@ private Q_SLOTS:
         gap.fields[0].values = Column::times({start, start + 300'000});
         const PanelView view = PanelFixture("{}").view({gap});
         QCOMPARE(timesOf(view), (std::vector<std::int64_t>{start, start + 60'000, start + 300'000}));
-        QVERIFY(same(bodyOf(view).series[0].values, {1, none, 2}));
+        QVERIFY(same(chartOf(view).series[0].values, {1, noValue, 2}));
     }
 
     void build_toleratesDisorderAndRepeatedTimes()
@@ -95,16 +95,16 @@ private Q_SLOTS:
         mixed.fields[0].values = Column::times({start + 2, start, start + 1, start + 1});
         mixed.fields[0].config.intervalMs.reset();
         const PanelView view = PanelFixture("{}").view({mixed});
-        QCOMPARE(bodyOf(view).series[0].values, (view::Numbers{1, 9, 3}));
+        QCOMPARE(chartOf(view).series[0].values, (view::Numbers{1, 9, 3}));
     }
 
     void build_turnsNotFiniteIntoNone()
     {
         const double infinity = std::numeric_limits<double>::infinity();
         Frame frame = series("a", {1, 2, 3});
-        frame.fields[1].values = Column::numbers({1, infinity, none});
+        frame.fields[1].values = Column::numbers({1, infinity, noValue});
         const PanelView view = PanelFixture("{}").view({frame});
-        QVERIFY(same(bodyOf(view).series[0].values, {1, none, none}));
+        QVERIFY(same(chartOf(view).series[0].values, {1, noValue, noValue}));
         QCOMPARE(view.notices.size(), std::size_t(1));
         QVERIFY(view.notices[0].text.toStdString().starts_with("2 values"));
     }
@@ -117,13 +117,13 @@ private Q_SLOTS:
         ViewContext context = PanelFixture::context();
         context.width = 100;
         const PanelView view = PanelFixture("{}").view({series("a", values, 1000)}, context);
-        const view::Numbers &shown = bodyOf(view).series[0].values;
+        const view::Numbers &shown = chartOf(view).series[0].values;
         QVERIFY(shown.size() <= 200);
         QCOMPARE(std::ranges::max(shown), 99.0);
         QCOMPARE(std::ranges::min(shown), -99.0);
         QVERIFY(!view.notices.empty());
         context.inspect = true;
-        QCOMPARE(bodyOf(PanelFixture("{}").view({series("a", values, 1000)}, context)).series[0].values.size(), values.size());
+        QCOMPARE(chartOf(PanelFixture("{}").view({series("a", values, 1000)}, context)).series[0].values.size(), values.size());
     }
 
     void build_takesASeriesOutOfTheStackOfTheOthers()
@@ -131,7 +131,7 @@ private Q_SLOTS:
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"custom":{"stacking":{"mode":"normal","group":"A"}}},)json"
             R"json("overrides":[{"matcher":{"id":"byName","options":"Total"},"properties":[{"id":"custom.stacking","value":{"group":false,"mode":"normal"}}]}]}})json");
         const PanelView view = panel.view({series("Total", {3, 3}), series("Used", {1, 2}), series("Free", {2, 1})});
-        const auto &all = bodyOf(view).series;
+        const auto &all = chartOf(view).series;
         QVERIFY(all[0].stack->group != all[1].stack->group);
         QCOMPARE(all[1].stack->group, all[2].stack->group);
     }
@@ -141,7 +141,7 @@ private Q_SLOTS:
         const auto stops = [](const std::string &mode) {
             const PanelFixture panel(R"({"fieldConfig":{"defaults":{"min":0,"max":160,"color":{"mode":")" + mode + R"("},"custom":{"gradientMode":"scheme"},)"
                                      R"("thresholds":{"mode":"percentage","steps":[{"color":"green","value":null},{"color":"red","value":50}]}}}})");
-            return bodyOf(panel.view({series("a", {1, 2})})).series[0].stops;
+            return chartOf(panel.view({series("a", {1, 2})})).series[0].stops;
         };
         QCOMPARE(stops("thresholds"), (std::vector<view::ColourStop>{{{}, "green"}, {80, "red"}}));
         QCOMPARE(stops("continuous-GrYlRd").size(), std::size_t(16));
@@ -152,15 +152,16 @@ private Q_SLOTS:
     void ticks_haveTheWordsOfSingleValues()
     {
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"mappings":[{"type":"value","options":{"0":{"text":"Down"},"1":{"text":"Up"}}}]}}})json");
-        QCOMPARE(bodyOf(panel.view({series("a", {0, 1})})).axes[0].words, (std::map<std::string, std::string>{{"0", "Down"}, {"1", "Up"}}));
+        QCOMPARE(chartOf(panel.view({series("a", {0, 1})})).axes[0].words,
+                 (std::map<std::string, std::string>{{"0", "Down"}, {"1", "Up"}}));
     }
 
     void axisOfSharesOfAHundred_isInPercent()
     {
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"unit":"bytes","custom":{"stacking":{"mode":"percent"}}}}})json");
         const PanelView view = panel.view({series("a", {1, 2})});
-        QCOMPARE(bodyOf(view).axes[0].unit.id, std::string("percentunit"));
-        QCOMPARE(bodyOf(view).series[0].unit.id, std::string("bytes"));
+        QCOMPARE(chartOf(view).axes[0].unit.id, std::string("percentunit"));
+        QCOMPARE(chartOf(view).series[0].unit.id, std::string("bytes"));
     }
 
     void build_readsStyles()
@@ -172,7 +173,7 @@ private Q_SLOTS:
             R"json("thresholds":{"mode":"absolute","steps":[{"color":"green","value":null},{"color":"red","value":5}]}},)json"
             R"json("overrides":[{"matcher":{"id":"byName","options":"b"},"properties":[{"id":"custom.transform","value":"negative-Y"},{"id":"custom.hideFrom","value":{"legend":true,"viz":false}},{"id":"custom.fillBelowTo","value":"a"}]}]}})json");
         const PanelView view = panel.view({series("a", {1, 2}), series("b", {3, 4})});
-        const view::Series &first = bodyOf(view).series[0];
+        const view::Series &first = chartOf(view).series[0];
         QCOMPARE(first.draw, std::string("bars"));
         QCOMPARE(first.width, 2.0);
         QCOMPARE(first.fill, 0.4);
@@ -185,44 +186,44 @@ private Q_SLOTS:
         QCOMPARE(first.dash, (std::vector<double>{4, 2}));
         QCOMPARE(first.colour, std::string("#0000ff"));
         QCOMPARE(first.unit.kernel, std::string("binary"));
-        QVERIFY(bodyOf(view).series[1].negate);
-        QVERIFY(bodyOf(view).series[1].hidden.legend);
-        QCOMPARE(bodyOf(view).series[1].fillBelowTo, std::string("a"));
-        QCOMPARE(bodyOf(view).axes.size(), std::size_t(1));
-        const view::Axis &axis = bodyOf(view).axes[0];
+        QVERIFY(chartOf(view).series[1].negate);
+        QVERIFY(chartOf(view).series[1].hidden.legend);
+        QCOMPARE(chartOf(view).series[1].fillBelowTo, std::string("a"));
+        QCOMPARE(chartOf(view).axes.size(), std::size_t(1));
+        const view::Axis &axis = chartOf(view).axes[0];
         QCOMPARE(axis.side, std::string("right"));
         QCOMPARE(axis.label, std::string("Memory"));
         QCOMPARE(*axis.softMax, 10.0);
         QCOMPARE(axis.scale.kind, std::string("log"));
-        QCOMPARE(bodyOf(view).thresholds.size(), std::size_t(2));
-        QVERIFY(bodyOf(view).thresholds[1].dashed);
-        QCOMPARE(bodyOf(view).thresholds[1].mode, std::string("line+area"));
-        QCOMPARE(*bodyOf(view).thresholds[1].value, 5.0);
+        QCOMPARE(chartOf(view).thresholds.size(), std::size_t(2));
+        QVERIFY(chartOf(view).thresholds[1].dashed);
+        QCOMPARE(chartOf(view).thresholds[1].mode, std::string("line+area"));
+        QCOMPARE(*chartOf(view).thresholds[1].value, 5.0);
     }
 
     void build_givesEachUnitItsAxis()
     {
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"unit":"bytes"},"overrides":[{"matcher":{"id":"byRegexp","options":"/^b/"},"properties":[{"id":"unit","value":"percent"}]}]}})json");
         const PanelView view = panel.view({series("a", {1}), series("b", {2}), series("bb", {2})});
-        QCOMPARE(bodyOf(view).axes.size(), std::size_t(2));
-        QCOMPARE(bodyOf(view).axes[0].side, std::string("left"));
-        QCOMPARE(bodyOf(view).axes[1].side, std::string("right"));
-        QCOMPARE(bodyOf(view).series[2].axis, bodyOf(view).axes[1].id);
+        QCOMPARE(chartOf(view).axes.size(), std::size_t(2));
+        QCOMPARE(chartOf(view).axes[0].side, std::string("left"));
+        QCOMPARE(chartOf(view).axes[1].side, std::string("right"));
+        QCOMPARE(chartOf(view).series[2].axis, chartOf(view).axes[1].id);
     }
 
     void build_fillsTheLegend()
     {
         const PanelFixture panel(R"json({"options":{"legend":{"displayMode":"table","placement":"right","calcs":["max","lastNotNull","nonsense"],"sortBy":"Last *","sortDesc":true}},)json"
             R"json("fieldConfig":{"defaults":{"unit":"s"}}})json");
-        const PanelView view = panel.view({series("a", {1, 90, none})});
-        const view::Legend &legend = bodyOf(view).legend;
+        const PanelView view = panel.view({series("a", {1, 90, noValue})});
+        const view::Legend &legend = chartOf(view).legend;
         QCOMPARE(legend.mode, std::string("table"));
         QCOMPARE(legend.columns.size(), std::size_t(2));
         QCOMPARE(legend.columns[1].title, std::string("Last *"));
         QCOMPARE(legend.sortBy, std::string("lastNotNull"));
         QVERIFY(legend.sortDesc);
-        QCOMPARE(bodyOf(view).series[0].legend, (std::vector<std::string>{"1.50 mins", "1.50 mins"}));
-        QCOMPARE(bodyOf(view).series[0].legendNumbers, (view::Numbers{90, 90}));
+        QCOMPARE(chartOf(view).series[0].legend, (std::vector<std::string>{"1.50 mins", "1.50 mins"}));
+        QCOMPARE(chartOf(view).series[0].legendNumbers, (view::Numbers{90, 90}));
     }
 
     void build_splitsLongFrames()
@@ -231,10 +232,10 @@ private Q_SLOTS:
         frame.fields = {field("time", Column::times({start, start, start + 1000, start + 1000})), field("host", Column::strings({"x", "y", "x", "y"})),
                         field("load", Column::numbers({1, 2, 3, 4}))};
         const PanelView view = PanelFixture("{}").view({frame});
-        QCOMPARE(bodyOf(view).series.size(), std::size_t(2));
-        QCOMPARE(bodyOf(view).series[1].name, std::string("load y"));
-        QCOMPARE(bodyOf(view).series[1].values, (view::Numbers{2, 4}));
-        QCOMPARE(bodyOf(view).series[1].colour, std::string("series-2"));
+        QCOMPARE(chartOf(view).series.size(), std::size_t(2));
+        QCOMPARE(chartOf(view).series[1].name, std::string("load y"));
+        QCOMPARE(chartOf(view).series[1].values, (view::Numbers{2, 4}));
+        QCOMPARE(chartOf(view).series[1].colour, std::string("series-2"));
     }
 
     void build_hasNoDataWithoutTimesOrNumbers()
@@ -264,15 +265,15 @@ private Q_SLOTS:
             {"matcher":{"id":"byName","options":"first"},"properties":[{"id":"color","value":{"mode":"fixed","fixedColor":"red"}}]},
             {"matcher":{"id":"byName","options":"b"},"properties":[{"id":"displayName","value":"second"}]}]}})json");
         const PanelView view = panel.view({series("a", {1}), series("b", {1})});
-        QCOMPARE(bodyOf(view).series[0].name, std::string("first"));
-        QCOMPARE(bodyOf(view).series[0].colour, std::string("red"));
-        QCOMPARE(bodyOf(view).series[1].name, std::string("host b"));
+        QCOMPARE(chartOf(view).series[0].name, std::string("first"));
+        QCOMPARE(chartOf(view).series[0].colour, std::string("red"));
+        QCOMPARE(chartOf(view).series[1].name, std::string("host b"));
     }
 
     void seriesHiddenByVersionSeven_stayHidden()
     {
         const PanelFixture panel(R"json({"fieldConfig":{"defaults":{"custom":{"hideFrom":{"legend":false,"tooltip":false,"graph":true}}}}})json");
-        QVERIFY(bodyOf(panel.view({series("a", {1})})).series[0].hidden.viz);
+        QVERIFY(chartOf(panel.view({series("a", {1})})).series[0].hidden.viz);
     }
 
     void build_placesTimeRegions()
@@ -280,15 +281,15 @@ private Q_SLOTS:
         // Tuesday 22:13 to 23:13 UTC
         const PanelFixture panel(R"json({"options":{"timeRegions":[{"op":"time","fromDayOfWeek":2,"from":"22:30","toDayOfWeek":2,"to":"23:00","colorMode":"red"},{"op":"time","fromDayOfWeek":5,"from":"00:00","toDayOfWeek":5,"to":"01:00"}]}})json");
         const PanelView view = panel.view({series("a", {1, 2})});
-        QCOMPARE(bodyOf(view).timeRegions.size(), std::size_t(1));
-        QCOMPARE(bodyOf(view).timeRegions[0].to - bodyOf(view).timeRegions[0].from, 1'800'000);
-        QCOMPARE(bodyOf(view).timeRegions[0].colour, std::string("red"));
+        QCOMPARE(chartOf(view).timeRegions.size(), std::size_t(1));
+        QCOMPARE(chartOf(view).timeRegions[0].to - chartOf(view).timeRegions[0].from, 1'800'000);
+        QCOMPARE(chartOf(view).timeRegions[0].colour, std::string("red"));
     }
 
     void build_isTheSameTwice()
     {
         const PanelFixture panel(R"json({"options":{"legend":{"calcs":["mean"]}},"transformations":[{"id":"renameByRegex","options":{"regex":"(.*)","renamePattern":"x $1"}}]})json");
-        const Frames frames{series("a", {1, 2, none}), series("b", {3})};
+        const Frames frames{series("a", {1, 2, noValue}), series("b", {3})};
         QCOMPARE(jsonOf(panel.view(frames)), jsonOf(panel.view(frames)));
         QCOMPARE(frames[0].fields[1].config.displayName, std::string());
     }

@@ -1,4 +1,5 @@
 #include "features/datasources/queries/expressions/expressionengine.h"
+#include "support/jsontext.h"
 
 #include <QTest>
 
@@ -9,18 +10,12 @@ using namespace mdash;
 
 namespace {
 
-std::string json(std::string text)
-{
-    std::replace(text.begin(), text.end(), '\'', '"');
-    return text;
-}
-
 DataQuery expression(const std::string &refId, const std::string &model)
 {
     DataQuery query;
     query.refId = refId;
     query.datasourceUid = "__expr__";
-    query.model = json(model);
+    query.model = jsonText(model);
     query.range = {TimePoint(Millis(0)), TimePoint(Millis(60'000))};
     return query;
 }
@@ -219,14 +214,14 @@ private Q_SLOTS:
         const auto results = evaluateExpressions({expression("B", classicAbove2)}, data({seriesOf({value}, Labels{{"job", "a"}})}), {});
         QCOMPARE(numbers(results.at("B")), std::vector<double>{expected});
         QCOMPARE(results.at("B").frames[0].meta.customJson,
-                 expected == 1 ? json("[{'value':'3','metric':'value','labels':{'job':'a'}}]") : std::string("[]"));
+                 expected == 1 ? jsonText("[{'value':'3','metric':'value','labels':{'job':'a'}}]") : std::string("[]"));
     }
 
     void classic_withoutDataHasNoValue()
     {
         const auto results = evaluateExpressions({expression("B", classicAbove2)}, data({}), {});
         QVERIFY(results.at("B").frames.at(0).fields[0].values.isNull(0));
-        QCOMPARE(results.at("B").frames.at(0).meta.customJson, json("[{'value':'','metric':'NoData','labels':null}]"));
+        QCOMPARE(results.at("B").frames.at(0).meta.customJson, jsonText("[{'value':'','metric':'NoData','labels':null}]"));
     }
 
     void classic_joinsFromLeftToRight()

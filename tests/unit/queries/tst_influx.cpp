@@ -15,11 +15,12 @@ namespace {
 
 const std::string twoHosts = jsonText("{'results':[{'statement_id':0,'series':[{'name':'cpu.load','tags':{'host':'a'},'columns':['time','mean','state'],'values':[[1000,1.5,'up'],[2000,null,'down']]},"
                                       "{'name':'cpu.load','tags':{'host':'b'},'columns':['time','mean','state'],'values':[[1000,2,'up']]}]}]}");
-const std::string csv = "#datatype,string,long,dateTime:RFC3339,double,string,string,string\r\n#group,false,false,false,false,true,true,true\r\n"
-                        "#default,_result,,,,,,\r\n,result,table,_time,_value,_field,_measurement,host\r\n"
-                        ",,0,2023-11-14T22:13:20Z,1.5,usage,cpu,\"a,b\"\r\n,,0,2023-11-14T22:13:21Z,,usage,cpu,\"a,b\"\r\n,,1,2023-11-14T22:13:20Z,3,usage,cpu,c\r\n\r\n";
+const std::string flux =
+    "#datatype,string,long,dateTime:RFC3339,double,string,string,string\r\n#group,false,false,false,false,true,true,true\r\n"
+    "#default,_result,,,,,,\r\n,result,table,_time,_value,_field,_measurement,host\r\n"
+    ",,0,2023-11-14T22:13:20Z,1.5,usage,cpu,\"a,b\"\r\n,,0,2023-11-14T22:13:21Z,,usage,cpu,\"a,b\"\r\n,,1,2023-11-14T22:13:20Z,3,usage,cpu,c\r\n\r\n";
 
-DataQuery queryOf(const std::string &model)
+DataQuery influxQuery(const std::string &model)
 {
     DataQuery query;
     query.model = jsonText(model);
@@ -68,14 +69,14 @@ QString outlineOf(const Frames &frames)
     return QString::fromStdString(text);
 }
 
-struct Fixture
+struct InfluxFixture
 {
-    Fixture()
+    InfluxFixture()
     {
         source.url = upstream.url();
         source.jsonData = jsonText("{'dbName':'demo'}");
     }
-    QueryResult ask(const std::string &model) { return backend.query(source, {queryOf(model)}).result().at("A"); }
+    QueryResult ask(const std::string &model) { return backend.query(source, {influxQuery(model)}).result().at("A"); }
 
     FakeUpstream upstream;
     Egress egress{EgressOptions{}};
@@ -124,7 +125,7 @@ private Q_SLOTS:
 
     void query_refusesWhatItDoesNotUnderstand()
     {
-        Fixture f;
+        InfluxFixture f;
         for (const auto &[part, path] : {std::pair{"'tags':[{'key':'m','operator':'Contains','value':'2'}]", "tags.operator"},
                                          {"'tags':[{'key':'a'},{'key':'b','condition':'OR 1=1 OR'}]", "tags.condition"},
                                          {"'tags':{'key':'a'}", "tags"},
@@ -143,7 +144,7 @@ private Q_SLOTS:
 
     void query_hasThePasswordInTheUrlOnlyIfTheHeaderIsTaken()
     {
-        Fixture f;
+        InfluxFixture f;
         f.upstream.answer("/query", twoHosts);
         f.source.type = "influxdb";
         f.source.user = "u";
@@ -284,7 +285,7 @@ private Q_SLOTS:
 
     void parseFluxAnswer_aSeriesForEachTable()
     {
-        const auto frames = parseFluxAnswer(csv, 200, targetOf(""));
+        const auto frames = parseFluxAnswer(flux, 200, targetOf(""));
         QVERIFY(frames);
         QCOMPARE(frames->size(), std::size_t(2));
         QCOMPARE(frames->at(0).name, std::string("cpu"));
@@ -310,9 +311,9 @@ private Q_SLOTS:
 
     void query_asksInTheRightLanguage()
     {
-        Fixture f;
+        InfluxFixture f;
         f.upstream.answer("/query", twoHosts);
-        f.upstream.answer("/api/v2/query", csv);
+        f.upstream.answer("/api/v2/query", flux);
         QVERIFY(!f.ask("{'query':'SELECT 1 WHERE $timeFilter','rawQuery':true}").error);
         QCOMPARE(f.upstream.last().query, std::string("db=demo&epoch=ms&q=SELECT%201%20WHERE%20time%20%3E%3D%201700000000000ms%20and%20time%20%3C%3D%201700000060000ms"));
         f.source.secureJsonData["token"] = Secret("t0k"_ba);
@@ -324,7 +325,7 @@ private Q_SLOTS:
 
     void variableValues_ofBothLanguages()
     {
-        Fixture f;
+        InfluxFixture f;
         f.upstream.answer("/query", jsonText("{'results':[{'series':[{'name':'cpu','columns':['key','value'],'values':[['host','a'],['host','b'],['host','a']]}]}]}"));
         f.upstream.answer("/api/v2/query", "#datatype,string,long,string\n#group,false,false,false\n#default,_result,,\n,result,table,_value\n,,0,x\n,,0,y\n");
         const auto values = [&](const char *query) { return f.backend.variableValues(f.source, query, {}).result().value_or(std::vector<std::string>{"failed"}); };

@@ -13,9 +13,10 @@ namespace {
 
 const std::string lines = jsonText("{'status':'success','data':{'resultType':'streams','result':[{'stream':{'job':'a'},'values':[['1700000002000000000','second'],"
                                    "['1700000001500000000','first']]},{'stream':{'job':'b'},'values':[['1700000003000000000','third']]}]}}");
-const std::string numbers = jsonText("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'job':'a'},'values':[[1700000000,'1']]}]}}");
+const std::string logCounts =
+    jsonText("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'job':'a'},'values':[[1700000000,'1']]}]}}");
 
-DataQuery queryOf(const std::string &model)
+DataQuery lokiQuery(const std::string &model)
 {
     DataQuery query;
     query.model = jsonText(model);
@@ -24,10 +25,10 @@ DataQuery queryOf(const std::string &model)
     return query;
 }
 
-struct Fixture
+struct LokiFixture
 {
-    Fixture() { source.url = upstream.url(); }
-    QueryResult ask(const std::string &model) { return backend.query(source, {queryOf(model)}).result().at("A"); }
+    LokiFixture() { source.url = upstream.url(); }
+    QueryResult ask(const std::string &model) { return backend.query(source, {lokiQuery(model)}).result().at("A"); }
 
     FakeUpstream upstream;
     Egress egress{EgressOptions{}};
@@ -44,7 +45,7 @@ class tst_Loki : public QObject
 private Q_SLOTS:
     void query_linesAreOneFrameLatestFirst()
     {
-        Fixture f;
+        LokiFixture f;
         f.upstream.answer("/loki/api/v1/query_range", lines);
         const auto result = f.ask("{'expr':'{job=~\\'.+\\'}','maxLines':50}");
         QVERIFY(!result.error);
@@ -58,19 +59,19 @@ private Q_SLOTS:
 
     void query_forwardGoesTheOtherWay()
     {
-        Fixture f;
+        LokiFixture f;
         f.upstream.answer("/loki/api/v1/query_range", lines);
         QCOMPARE(f.ask("{'expr':'{}','direction':'forward'}").frames.at(0).fields[2].values.strings().front(), std::string("first"));
     }
 
     void query_numbersAreSeries()
     {
-        Fixture f;
-        f.upstream.answer("/loki/api/v1/query_range", numbers);
+        LokiFixture f;
+        f.upstream.answer("/loki/api/v1/query_range", logCounts);
         const auto result = f.ask("{'expr':'sum by (job) (rate({job=\\'a\\'}[$__interval]))','legendFormat':'{{job}}'}");
         QCOMPARE(result.frames.at(0).name, std::string("a"));
         QVERIFY(f.upstream.last().query.find("%5B15s%5D") != std::string::npos);
-        f.upstream.answer("/loki/api/v1/query", numbers);
+        f.upstream.answer("/loki/api/v1/query", logCounts);
         QVERIFY(!f.ask("{'expr':'x','queryType':'instant'}").error);
         QVERIFY(f.upstream.last().query.find("time=1700000060000000000") != std::string::npos);
     }
@@ -78,10 +79,10 @@ private Q_SLOTS:
     /// The range is 60 s, the interval 15 s.
     void query_macrosAndSettingsAreLokis()
     {
-        Fixture f;
+        LokiFixture f;
         f.source.jsonData = jsonText("{'maxLines':'50'}");
-        f.upstream.answer("/loki/api/v1/query_range", numbers);
-        f.upstream.answer("/loki/api/v1/query", numbers);
+        f.upstream.answer("/loki/api/v1/query_range", logCounts);
+        f.upstream.answer("/loki/api/v1/query", logCounts);
         for (const auto &[model, sent] :
              {std::pair{"'expr':'$__auto','queryType':'instant'", "query=60s&direction=backward&limit=50&time="},
               {"'expr':'$__auto','instant':'true'", "query=60s&"},
@@ -98,7 +99,7 @@ private Q_SLOTS:
 
     void query_refusesWhatItDoesNotUnderstand()
     {
-        Fixture f;
+        LokiFixture f;
         for (const std::string field : {"queryType", "direction", "step", "maxLines", "resolution", "instant"}) {
             const auto result = f.ask("{'expr':'x','" + field + "':'odd'}");
             QVERIFY2(result.error && result.error->detail.startsWith(QString::fromStdString("Query A: " + field + ": expected")),
@@ -108,7 +109,7 @@ private Q_SLOTS:
 
     void query_errorsAreLokisWords()
     {
-        Fixture f;
+        LokiFixture f;
         f.upstream.answer("/loki/api/v1/query_range", "parse error at line 1, col 2: syntax error\n", 400);
         QCOMPARE(f.ask("{'expr':'{'}").error->detail, u"parse error at line 1, col 2: syntax error"_s);
         f.upstream.answer("/loki/api/v1/query_range", "<html>", 200);
@@ -118,7 +119,7 @@ private Q_SLOTS:
 
     void variableValues_knowsTheForms()
     {
-        Fixture f;
+        LokiFixture f;
         f.upstream.answer("/loki/api/v1/labels", jsonText("{'status':'success','data':['job']}"));
         f.upstream.answer("/loki/api/v1/label/job/values", jsonText("{'status':'success','data':['a','b']}"));
         const auto values = [&](const std::string &query) { return f.backend.variableValues(f.source, jsonText(query), {}).result().value_or(std::vector<std::string>{"failed"}); };

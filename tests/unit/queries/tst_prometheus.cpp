@@ -1,6 +1,7 @@
 #include "features/datasources/queries/prometheus/promframes.h"
 #include "features/datasources/queries/prometheus/promvariable.h"
 #include "frames/fieldnames.h"
+#include "support/jsontext.h"
 
 #include <QTest>
 
@@ -12,22 +13,16 @@ using namespace std::chrono_literals;
 
 namespace {
 
-std::string json(std::string text)
-{
-    std::replace(text.begin(), text.end(), '\'', '"');
-    return text;
-}
-
-DataQuery queryOf(const std::string &model, Millis length = 1h)
+DataQuery queryFor(const std::string &model, Millis length = 1h)
 {
     DataQuery query;
-    query.model = json(model);
+    query.model = jsonText(model);
     query.range = {TimePoint(Millis(1'700'000'007'000)), TimePoint(Millis(1'700'000'007'000) + length)};
     query.interval = Millis(0);
     return query;
 }
 
-PromSeries series(Labels metric, std::vector<std::int64_t> times, std::vector<double> values)
+PromSeries promSeries(Labels metric, std::vector<std::int64_t> times, std::vector<double> values)
 {
     return {std::move(metric), std::move(times), std::move(values)};
 }
@@ -59,7 +54,7 @@ class tst_Prometheus : public QObject
 private Q_SLOTS:
     void readPromTarget_defaultsToARange()
     {
-        const auto target = readPromTarget(queryOf("{'expr':'up'}"), {});
+        const auto target = readPromTarget(queryFor("{'expr':'up'}"), {});
         QVERIFY(target);
         QVERIFY(target->range && !target->instant);
         QCOMPARE(target->step, Millis(30s)); // an hour by 100 points
@@ -70,16 +65,16 @@ private Q_SLOTS:
 
     void readPromTarget_instantIsNotAligned()
     {
-        const auto target = readPromTarget(queryOf("{'expr':'up','instant':true}"), {});
+        const auto target = readPromTarget(queryFor("{'expr':'up','instant':true}"), {});
         QVERIFY(target->instant && !target->range);
         QCOMPARE(promSeconds(target->instantTime.time_since_epoch().count()), std::string("1700003607"));
-        const auto both = readPromTarget(queryOf("{'expr':'up','instant':true,'range':true,'exemplar':true}"), {});
+        const auto both = readPromTarget(queryFor("{'expr':'up','instant':true,'range':true,'exemplar':true}"), {});
         QVERIFY(both->instant && both->range && both->exemplars);
     }
 
     void readPromTarget_alignsToTheZonesDay()
     {
-        auto query = queryOf("{'expr':'up','interval':'1d','utcOffsetSec':3600}", 24h * 10);
+        auto query = queryFor("{'expr':'up','interval':'1d','utcOffsetSec':3600}", 24h * 10);
         const auto target = readPromTarget(query, {});
         QCOMPARE(target->step, Millis(24h));
         QCOMPARE((target->start.time_since_epoch().count() + 3'600'000) % 86'400'000, 0);
@@ -99,7 +94,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, model);
         QFETCH(qint64, seconds);
-        const auto target = readPromTarget(queryOf(model.toStdString()), {});
+        const auto target = readPromTarget(queryFor(model.toStdString()), {});
         QVERIFY(target);
         QCOMPARE(qint64(target->step.count()), seconds * 1000);
     }
@@ -125,7 +120,7 @@ private Q_SLOTS:
         QFETCH(QString, fields);
         QFETCH(int, requestedSeconds);
         QFETCH(QString, window);
-        auto query = queryOf("{'expr':'$__rate_interval'," + fields.toStdString() + '}');
+        auto query = queryFor("{'expr':'$__rate_interval'," + fields.toStdString() + '}');
         query.interval = std::chrono::seconds(requestedSeconds);
         const auto target = readPromTarget(query, {.scrapeInterval = "30s"});
         QCOMPARE(QString::fromStdString(target->expr), window);
@@ -134,13 +129,13 @@ private Q_SLOTS:
 
     void readPromTarget_namesAMinStepThatIsNoDuration()
     {
-        const Frames frames = promFrames(matrix({}), *readPromTarget(queryOf("{'expr':'up','interval':'$gone'}"), {}));
+        const Frames frames = promFrames(matrix({}), *readPromTarget(queryFor("{'expr':'up','interval':'$gone'}"), {}));
         QVERIFY(frames.at(0).meta.notices.at(0).text.toStdString().starts_with("Min step (interval) \"$gone\" is ignored"));
     }
 
     void readPromTarget_withoutAnIntervalKeepsToTheSources()
     {
-        auto query = queryOf("{'expr':'up'}", 5min);
+        auto query = queryFor("{'expr':'up'}", 5min);
         query.interval = 1s;
         QCOMPARE(readPromTarget(query, {})->step, Millis(2s));
         query.hasInterval = false;
@@ -153,11 +148,11 @@ private Q_SLOTS:
     void readPromTarget_needsAnExpression()
     {
         for (const char *model : {"{}", "{'expr':''}", "{'expr':'  '}", "{'expr':5}"}) {
-            const auto target = readPromTarget(queryOf(model), {});
+            const auto target = readPromTarget(queryFor(model), {});
             QVERIFY(!target);
             QCOMPARE(target.error().code, ErrorCode::InvalidInput);
         }
-        QVERIFY(!readPromTarget(queryOf("not json"), {}));
+        QVERIFY(!readPromTarget(queryFor("not json"), {}));
     }
 
     void replacePromMacros_knowsAllForms()
@@ -173,10 +168,11 @@ private Q_SLOTS:
 
     void parsePromAnswer_matrix()
     {
-        const auto answer = parsePromAnswer(json("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'__name__':'up','job':'a'},"
-                                                 "'values':[[1641889530.5,'1'],[1641889531,'NaN'],[1641889532,'+Inf'],[1641889533,'-Inf'],[1641889534,'2.5e-7']]}]},"
-                                                 "'warnings':['partial answer'],'infos':['slow']}"),
-                                            200);
+        const auto answer = parsePromAnswer(
+            jsonText("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'__name__':'up','job':'a'},"
+                     "'values':[[1641889530.5,'1'],[1641889531,'NaN'],[1641889532,'+Inf'],[1641889533,'-Inf'],[1641889534,'2.5e-7']]}]},"
+                     "'warnings':['partial answer'],'infos':['slow']}"),
+            200);
         QVERIFY(answer);
         QCOMPARE(answer->series.size(), std::size_t(1));
         QCOMPARE(answer->series[0].metric, (Labels{{"__name__", "up"}, {"job", "a"}}));
@@ -189,34 +185,39 @@ private Q_SLOTS:
 
     void parsePromAnswer_otherTypes()
     {
-        const auto vector = parsePromAnswer(json("{'data':{'result':[{'metric':{},'value':[1,'3']}],'resultType':'vector'},'status':'success'}"), 200);
+        const auto vector =
+            parsePromAnswer(jsonText("{'data':{'result':[{'metric':{},'value':[1,'3']}],'resultType':'vector'},'status':'success'}"), 200);
         QVERIFY(vector);
         QCOMPARE(vector->series[0].values, std::vector<double>{3});
-        const auto scalar = parsePromAnswer(json("{'status':'success','data':{'resultType':'scalar','result':[1.5,'2']}}"), 200);
+        const auto scalar = parsePromAnswer(jsonText("{'status':'success','data':{'resultType':'scalar','result':[1.5,'2']}}"), 200);
         QCOMPARE(scalar->series[0].times, std::vector<std::int64_t>{1500});
-        const auto text = parsePromAnswer(json("{'status':'success','data':{'resultType':'string','result':[1,'hello']}}"), 200);
+        const auto text = parsePromAnswer(jsonText("{'status':'success','data':{'resultType':'string','result':[1,'hello']}}"), 200);
         QCOMPARE(text->text, std::string("hello"));
-        const auto histogram = parsePromAnswer(json("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},"
-                                                    "'histograms':[[1,{'count':'3','sum':'4','buckets':[[0,'1','2','3'],[0,'2','4','5']]}]]}]}}"),
-                                               200);
+        const auto histogram =
+            parsePromAnswer(jsonText("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},"
+                                     "'histograms':[[1,{'count':'3','sum':'4','buckets':[[0,'1','2','3'],[0,'2','4','5']]}]]}]}}"),
+                            200);
         QVERIFY(histogram);
         QCOMPARE(histogram->histograms[0].buckets.size(), std::size_t(2));
         QCOMPARE(histogram->histograms[0].buckets[1].high, 4.0);
-        const auto exemplars = parsePromAnswer(json("{'status':'success','data':[{'seriesLabels':{'job':'x'},'exemplars':[{'labels':{'trace':'t'},"
-                                                    "'value':'0.2','timestamp':5}]}]}"),
-                                               200);
+        const auto exemplars =
+            parsePromAnswer(jsonText("{'status':'success','data':[{'seriesLabels':{'job':'x'},'exemplars':[{'labels':{'trace':'t'},"
+                                     "'value':'0.2','timestamp':5}]}]}"),
+                            200);
         QCOMPARE(exemplars->exemplars[0].labels, (Labels{{"job", "x"}, {"trace", "t"}}));
     }
 
     void parsePromAnswer_acceptsWhatOtherProgramsWriteForNothing()
     {
-        const auto none = parsePromAnswer(json("{'status':'success','data':{'resultType':'matrix','result':null},'warnings':null,'infos':null}"), 200);
+        const auto none = parsePromAnswer(
+            jsonText("{'status':'success','data':{'resultType':'matrix','result':null},'warnings':null,'infos':null}"), 200);
         QVERIFY(none);
         QVERIFY(none->series.empty() && none->notices.empty());
-        const auto histograms = parsePromAnswer(json("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},'histograms':["
-                                                     "[1,{'count':'0','sum':'0'}],[2,{'count':'3','sum':'4','buckets':[[0,'1','2','3']]}]]},"
-                                                     "{'metric':{'a':'c'},'values':[[1,'5']]}]}}"),
-                                                200);
+        const auto histograms =
+            parsePromAnswer(jsonText("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{'a':'b'},'histograms':["
+                                     "[1,{'count':'0','sum':'0'}],[2,{'count':'3','sum':'4','buckets':[[0,'1','2','3']]}]]},"
+                                     "{'metric':{'a':'c'},'values':[[1,'5']]}]}}"),
+                            200);
         QVERIFY(histograms);
         QCOMPARE(histograms->histograms.at(0).buckets.size(), std::size_t(1));
         QCOMPARE(histograms->series.at(0).metric, (Labels{{"a", "c"}}));
@@ -257,7 +258,7 @@ private Q_SLOTS:
         QFETCH(int, status);
         QFETCH(int, code);
         QFETCH(QString, text);
-        const auto answer = parsePromAnswer(json(body.toStdString()), status);
+        const auto answer = parsePromAnswer(jsonText(body.toStdString()), status);
         QVERIFY(!answer);
         QCOMPARE(static_cast<int>(answer.error().code), code);
         QVERIFY2(answer.error().detail.contains(text), qPrintable(answer.error().detail));
@@ -278,7 +279,7 @@ private Q_SLOTS:
 
     void promFrames_matrix()
     {
-        auto answer = matrix({series({{"job", "a"}}, {1000, 2000}, {1, 2})});
+        auto answer = matrix({promSeries({{"job", "a"}}, {1000, 2000}, {1, 2})});
         answer.notices = {{"warning", QStringLiteral("partial")}};
         const Frames frames = promFrames(answer, named("{{job}}"));
         QCOMPARE(frames.size(), std::size_t(1));
@@ -306,7 +307,8 @@ private Q_SLOTS:
 
     void promTable_hasAColumnPerLabel()
     {
-        const Frames frames = promFrames(matrix({series({{"job", "a"}, {"le", "0.5"}}, {1000}, {1}), series({{"zone", "eu"}}, {2000}, {2})}), named(""));
+        const Frames frames = promFrames(
+            matrix({promSeries({{"job", "a"}, {"le", "0.5"}}, {1000}, {1}), promSeries({{"zone", "eu"}}, {2000}, {2})}), named(""));
         const Frames table = promTable(frames, "Value #A");
         QCOMPARE(table.size(), std::size_t(1));
         std::vector<std::string> names;
@@ -321,9 +323,9 @@ private Q_SLOTS:
 
     void promTable_isOrderedByTime_withLabelsInTheOrderFound()
     {
-        const Frames frames = promFrames(
-            matrix({series({{"version", "1.10"}}, {2000, 3000}, {1, 2}), series({{"job", "a"}, {"version", "1.9"}}, {1000, 2000}, {3, 4})}),
-            named(""));
+        const Frames frames = promFrames(matrix({promSeries({{"version", "1.10"}}, {2000, 3000}, {1, 2}),
+                                                 promSeries({{"job", "a"}, {"version", "1.9"}}, {1000, 2000}, {3, 4})}),
+                                         named(""));
         const Frame table = promTable(frames, "Value").at(0);
         QCOMPARE(table.fields[1].values.strings(), (std::vector<std::string>{"1.9", "1.10", "1.9", "1.10"}));
         QCOMPARE(table.fields[3].values.numbers(), (std::vector<double>{3, 1, 4, 2}));
@@ -333,7 +335,7 @@ private Q_SLOTS:
     void promHeatmap_keepsHistogramsApart_andNamesBucketsByTheirBound()
     {
         const auto bucket = [](const char *pod, const char *le, double count) {
-            return series({{"pod", pod}, {"le", le}}, {1000}, {count});
+            return promSeries({{"pod", pod}, {"le", le}}, {1000}, {count});
         };
         const Frames heatmaps = promHeatmap(
             promFrames(matrix({bucket("a", "0.5", 100), bucket("b", "+Inf", 60), bucket("a", "+Inf", 300), bucket("b", "0.5", 10)}),
@@ -351,23 +353,24 @@ private Q_SLOTS:
         const auto lastName = [](const std::vector<Labels> &metrics) {
             PromAnswer answer = matrix({});
             for (const Labels &metric : metrics)
-                answer.series.push_back(series(metric, {1000}, {1}));
+                answer.series.push_back(promSeries(metric, {1000}, {1}));
             Frames frames = promFrames(answer, named("__auto"));
             namePromSeries(frames, "__auto");
             return fieldDisplayNames(frames).back().at(1);
         };
         const auto up = [](const char *pod) { return Labels{{"__name__", "up"}, {"job", "api"}, {"pod", pod}}; };
-        QCOMPARE(lastName({up("a"), up("b")}), json("{pod='b'}"));
-        QCOMPARE(lastName({up("a")}), json("{__name__='up', job='api', pod='a'}"));
+        QCOMPARE(lastName({up("a"), up("b")}), jsonText("{pod='b'}"));
+        QCOMPARE(lastName({up("a")}), jsonText("{__name__='up', job='api', pod='a'}"));
         QCOMPARE(lastName({Labels{{"__name__", "up"}}}), std::string("up"));
         QCOMPARE(lastName({Labels{{"pod", "a"}}, Labels{{"pod", "b"}}}), std::string("b"));
     }
 
     void promHeatmap_sortsAndSeparatesBuckets()
     {
-        const Frames frames = promFrames(matrix({series({{"le", "+Inf"}}, {1000, 2000, 3000}, {10, 30, 35}), series({{"le", "10"}}, {1000, 2000, 3000}, {10, 10, 0}),
-                                                 series({{"le", "20"}}, {1000, 3000}, {10, 30})}),
-                                         named("{{le}}"));
+        const Frames frames = promFrames(
+            matrix({promSeries({{"le", "+Inf"}}, {1000, 2000, 3000}, {10, 30, 35}),
+                    promSeries({{"le", "10"}}, {1000, 2000, 3000}, {10, 10, 0}), promSeries({{"le", "20"}}, {1000, 3000}, {10, 30})}),
+            named("{{le}}"));
         const Frames heatmap = promHeatmap(frames);
         QCOMPARE(heatmap.size(), std::size_t(1));
         QCOMPARE(heatmap[0].meta.type, std::string("heatmap-rows"));
@@ -375,7 +378,7 @@ private Q_SLOTS:
         QCOMPARE(heatmap[0].fields[3].name, std::string("+Inf"));
         QCOMPARE(heatmap[0].fields[2].values.numbers(), (std::vector<double>{0, 0, 30}));
         QCOMPARE(heatmap[0].fields[3].values.numbers(), (std::vector<double>{0, 20, 5}));
-        const Frames other = promFrames(matrix({series({{"job", "a"}}, {1000}, {1})}), named(""));
+        const Frames other = promFrames(matrix({promSeries({{"job", "a"}}, {1000}, {1})}), named(""));
         QVERIFY(promHeatmap(other) == other);
     }
 
@@ -407,15 +410,15 @@ private Q_SLOTS:
     void variableQueryText_ofStringsAndObjects()
     {
         QCOMPARE(variableQueryText("label_values(up, job)"), std::string("label_values(up, job)"));
-        QCOMPARE(variableQueryText(json("'metrics(x)'")), std::string("metrics(x)"));
-        QCOMPARE(variableQueryText(json("{'query':'label_names()','refId':'A'}")), std::string("label_names()"));
+        QCOMPARE(variableQueryText(jsonText("'metrics(x)'")), std::string("metrics(x)"));
+        QCOMPARE(variableQueryText(jsonText("{'query':'label_names()','refId':'A'}")), std::string("label_names()"));
         QCOMPARE(variableQueryText("{job=\"a\"}"), std::string("{job=\"a\"}"));
     }
 
     void readPromValues_eachOnce()
     {
         const auto read = [](const char *query, const char *body) {
-            return readPromValues(*parsePromVariable(query), json(body), 200).value_or(std::vector<std::string>{"failed"});
+            return readPromValues(*parsePromVariable(query), jsonText(body), 200).value_or(std::vector<std::string>{"failed"});
         };
         QCOMPARE(read("label_values(job)", "{'status':'success','data':['b','a','b']}"), (std::vector<std::string>{"b", "a"}));
         QCOMPARE(read("label_values(none)", "{'status':'success','data':null}"), std::vector<std::string>{});
@@ -426,18 +429,21 @@ private Q_SLOTS:
                  std::vector<std::string>{"up{job=\"a\"} 2 1500"});
         QCOMPARE(read("query_result(1)", "{'status':'success','data':{'resultType':'scalar','result':[1.5,'100000']}}"), std::vector<std::string>{"100000"});
         QCOMPARE(read("query_result(1)", "{'status':'success','data':{'resultType':'scalar','result':[1.5,'2']}}"), std::vector<std::string>{"2"});
-        const auto refused = readPromValues(*parsePromVariable("label_values(x)"), json("{'status':'error','errorType':'bad_data','error':'no'}"), 400);
+        const auto refused =
+            readPromValues(*parsePromVariable("label_values(x)"), jsonText("{'status':'error','errorType':'bad_data','error':'no'}"), 400);
         QCOMPARE(refused.error().detail, u"bad_data: no"_s);
-        QVERIFY(!readPromValues(*parsePromVariable("metrics([)"), json("{'status':'success','data':[]}"), 200));
+        QVERIFY(!readPromValues(*parsePromVariable("metrics([)"), jsonText("{'status':'success','data':[]}"), 200));
     }
 
     void parsePromAnswer_speed()
     {
-        std::string body = json("{'status':'success','data':{'resultType':'matrix','result':[");
+        std::string body = jsonText("{'status':'success','data':{'resultType':'matrix','result':[");
         for (int s = 0; s < 10; ++s) {
-            body += (s ? "," : "") + json("{'metric':{'__name__':'node_cpu_seconds_total','cpu':'") + std::to_string(s) + json("','mode':'idle'},'values':[");
+            body += (s ? "," : "") + jsonText("{'metric':{'__name__':'node_cpu_seconds_total','cpu':'") + std::to_string(s) +
+                    jsonText("','mode':'idle'},'values':[");
             for (int i = 0; i < 1000; ++i)
-                body += (i ? "," : "") + std::string("[") + std::to_string(1'700'000'000 + 15 * i) + json(",'") + std::to_string(0.9731 + i * 0.000317 * s) + json("']");
+                body += (i ? "," : "") + std::string("[") + std::to_string(1'700'000'000 + 15 * i) + jsonText(",'") +
+                        std::to_string(0.9731 + i * 0.000317 * s) + jsonText("']");
             body += "]}";
         }
         body += "]}}";

@@ -37,9 +37,9 @@ public:
     QPromise<QueryResults> promise;
 };
 
-struct Fixture
+struct ServiceFixture
 {
-    Fixture()
+    ServiceFixture()
     {
         registry.add("test", "testdata");
         registry.add("held", "held");
@@ -53,7 +53,7 @@ struct Fixture
     QueryService service{registry, backends, runAtOnce};
 };
 
-DataQuery queryOf(const std::string &refId, const std::string &uid, std::string model = "{}")
+DataQuery queryTo(const std::string &refId, const std::string &uid, std::string model = "{}")
 {
     std::replace(model.begin(), model.end(), '\'', '"');
     DataQuery query;
@@ -73,8 +73,8 @@ class tst_QueryService : public QObject
 private Q_SLOTS:
     void run_waitsForAllSources()
     {
-        Fixture f;
-        const auto future = f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "held"), queryOf("C", "held")}, withoutSession);
+        ServiceFixture f;
+        const auto future = f.service.run(OrgId{1}, {queryTo("A", "test"), queryTo("B", "held"), queryTo("C", "held")}, withoutSession);
         QVERIFY(!future.isFinished());
         QCOMPARE(f.held->asked.size(), std::size_t(2));
         QueryResults results;
@@ -90,9 +90,9 @@ private Q_SLOTS:
 
     void run_missingSourcesFailAlone()
     {
-        Fixture f;
+        ServiceFixture f;
         const auto all =
-            f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "gone"), queryOf("C", "odd")}, withoutSession).result();
+            f.service.run(OrgId{1}, {queryTo("A", "test"), queryTo("B", "gone"), queryTo("C", "odd")}, withoutSession).result();
         QVERIFY(!all.at("A").error);
         QCOMPARE(all.at("B").error->messageId, u"query.dataSourceNotFound"_s);
         QCOMPARE(all.at("C").error->code, ErrorCode::NotImplemented);
@@ -101,49 +101,49 @@ private Q_SLOTS:
 
     void run_keepsToTheOrganisation()
     {
-        Fixture f;
-        QCOMPARE(f.service.run(OrgId{2}, {queryOf("A", "test")}, withoutSession).result().at("A").error->code, ErrorCode::NotFound);
+        ServiceFixture f;
+        QCOMPARE(f.service.run(OrgId{2}, {queryTo("A", "test")}, withoutSession).result().at("A").error->code, ErrorCode::NotFound);
     }
 
     void run_findsBySourceId()
     {
-        Fixture f;
-        auto query = queryOf("A", "gone");
+        ServiceFixture f;
+        auto query = queryTo("A", "gone");
         query.datasourceId = DataSourceId{1};
         QVERIFY(!f.service.run(OrgId{1}, {query}, withoutSession).result().at("A").error);
     }
 
     void run_looksUpEachSourceOnce()
     {
-        Fixture f;
-        f.service.run(OrgId{1}, {queryOf("A", "test"), queryOf("B", "test"), queryOf("C", "test")}, withoutSession).waitForFinished();
+        ServiceFixture f;
+        f.service.run(OrgId{1}, {queryTo("A", "test"), queryTo("B", "test"), queryTo("C", "test")}, withoutSession).waitForFinished();
         QCOMPARE(f.registry.lookups, 1);
     }
 
     void run_evaluatesExpressions()
     {
-        Fixture f;
-        auto data = queryOf("A", "test", "{'scenarioId':'csv_metric_values','stringInput':'1,2,3'}");
+        ServiceFixture f;
+        auto data = queryTo("A", "test", "{'scenarioId':'csv_metric_values','stringInput':'1,2,3'}");
         data.hidden = true;
         const auto all =
-            f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}, withoutSession)
+            f.service.run(OrgId{1}, {queryTo("B", "__expr__", "{'type':'reduce','expression':'A','reducer':'sum'}"), data}, withoutSession)
                 .result();
         QCOMPARE(all.size(), std::size_t(1));
         QCOMPARE(all.at("B").frames.at(0).fields[0].values.numbers(), std::vector<double>{6});
-        QCOMPARE(f.service.run(OrgId{1}, {queryOf("B", "__expr__", "{'type':'math','expression':'1+1'}")}, withoutSession).result().size(),
+        QCOMPARE(f.service.run(OrgId{1}, {queryTo("B", "__expr__", "{'type':'math','expression':'1+1'}")}, withoutSession).result().size(),
                  std::size_t(1));
     }
 
     void run_boundsTheNumberOfQueries()
     {
-        Fixture f;
-        std::vector<DataQuery> many(QueryService::mostQueries + 1, queryOf("A", "test"));
+        ServiceFixture f;
+        std::vector<DataQuery> many(QueryService::mostQueries + 1, queryTo("A", "test"));
         QCOMPARE(f.service.run(OrgId{1}, many, withoutSession).result().at("A").error->code, ErrorCode::TooLarge);
     }
 
     void variablesAndHealth_askTheBackend()
     {
-        Fixture f;
+        ServiceFixture f;
         QCOMPARE(*f.service.variableValues(OrgId{1}, {{}, "held"}, "x", {}, withoutSession).result(), std::vector<std::string>{"x"});
         QCOMPARE(f.service.variableValues(OrgId{1}, {{}, "gone"}, "x", {}, withoutSession).result().error().code, ErrorCode::NotFound);
         QCOMPARE(f.service.checkHealth(OrgId{1}, {{}, "held"}, withoutSession).result()->toStdString(), std::string("fine"));

@@ -2,6 +2,7 @@
 #include "features/datasources/queries/testdata/csvframe.h"
 #include "features/datasources/queries/testdata/scenario.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
+#include "support/jsontext.h"
 
 #include <QTest>
 
@@ -12,20 +13,14 @@ using namespace mdash;
 
 namespace {
 
-constexpr std::int64_t from = 1'700'000'000'000;
+constexpr std::int64_t firstTime = 1'700'000'000'000;
 
-std::string json(std::string text)
-{
-    std::replace(text.begin(), text.end(), '\'', '"');
-    return text;
-}
-
-DataQuery queryOf(const std::string &model, const std::string &refId = "A")
+DataQuery testQuery(const std::string &model, const std::string &refId = "A")
 {
     DataQuery query;
     query.refId = refId;
-    query.model = json(model);
-    query.range = {TimePoint(Millis(from)), TimePoint(Millis(from + 60'000))};
+    query.model = jsonText(model);
+    query.range = {TimePoint(Millis(firstTime)), TimePoint(Millis(firstTime + 60'000))};
     query.interval = Millis(10'000);
     return query;
 }
@@ -34,10 +29,10 @@ QueryResult ask(const std::string &model)
 {
     std::vector<Millis> delays;
     TestDataBackend backend([](Millis, const std::function<void()> &job) { job(); }, [](const std::function<void()> &job) { job(); }, 1);
-    return backend.query({}, {queryOf(model)}).result().at("A");
+    return backend.query({}, {testQuery(model)}).result().at("A");
 }
 
-std::vector<double> numbers(const Frame &frame)
+std::vector<double> numbersIn(const Frame &frame)
 {
     return frame.fields.back().values.numbers();
 }
@@ -55,12 +50,12 @@ private Q_SLOTS:
         QVERIFY(!result.error);
         const Frame &frame = result.frames.at(0);
         for (std::size_t i = 0; i < 6; ++i)
-            QCOMPARE(frame.fields[0].values.times()[i], from + static_cast<std::int64_t>(i) * 12'000);
+            QCOMPARE(frame.fields[0].values.times()[i], firstTime + static_cast<std::int64_t>(i) * 12'000);
         QVERIFY(frame.fields[1].values.isNull(2));
-        QCOMPARE(numbers(frame)[3], 30.0);
+        QCOMPARE(numbersIn(frame)[3], 30.0);
         QCOMPARE(ask("{'scenarioId':'csv_metric_values','stringInput':'LOW, null,HIGH'}").frames.at(0).fields[1].values.strings(), (std::vector<std::string>{"LOW", "", "HIGH"}));
         QVERIFY(ask("{'scenarioId':'csv_metric_values','stringInput':''}").frames.empty());
-        QCOMPARE(numbers(ask("{'scenarioId':'csv_metric_values','stringInput':'7'}").frames.at(0)), std::vector<double>{7});
+        QCOMPARE(numbersIn(ask("{'scenarioId':'csv_metric_values','stringInput':'7'}").frames.at(0)), std::vector<double>{7});
     }
 
     void randomWalk_stepsFromTheStart()
@@ -69,8 +64,8 @@ private Q_SLOTS:
         QCOMPARE(result.frames.size(), std::size_t(3));
         for (const Frame &frame : result.frames) {
             QCOMPARE(frame.rows(), std::size_t(6));
-            QCOMPARE(frame.fields[0].values.times()[5], from + 50'000);
-            for (const double value : numbers(frame))
+            QCOMPARE(frame.fields[0].values.times()[5], firstTime + 50'000);
+            for (const double value : numbersIn(frame))
                 QVERIFY(value >= 10 && value <= 20);
         }
         QCOMPARE(result.frames[2].name, std::string("A-series2"));
@@ -81,7 +76,7 @@ private Q_SLOTS:
     void randomWalk_boundsWhatIsAsked()
     {
         QCOMPARE(ask("{'seriesCount':1e9}").frames.size(), std::size_t(100));
-        auto query = queryOf("{}");
+        auto query = testQuery("{}");
         query.interval = Millis(1);
         TestDataBackend backend({}, {}, 1);
         QCOMPARE(backend.query({}, {query}).result().at("A").frames.at(0).rows(), std::size_t(10'000));
@@ -96,7 +91,7 @@ private Q_SLOTS:
         QVERIFY(!frame.fields[0].config.intervalMs); // the wave's own step, not the query's: else panels would see gaps
         QCOMPARE(frame.rows(), std::size_t(6));
         for (std::size_t row = 0; row < frame.rows(); ++row)
-            QCOMPARE(numbers(frame)[row], frame.fields[0].values.times()[row] / 1000 % 30 < 20 ? 5.0 : 1.0);
+            QCOMPARE(numbersIn(frame)[row], frame.fields[0].values.times()[row] / 1000 % 30 < 20 ? 5.0 : 1.0);
         QVERIFY(ask("{'scenarioId':'predictable_pulse','pulseWave':{'timeStep':0,'onCount':1}}").error);
         QVERIFY(ask("{'scenarioId':'predictable_pulse'}").error);
     }
@@ -106,7 +101,7 @@ private Q_SLOTS:
         const auto result = ask("{'scenarioId':'predictable_csv_wave','csvWave':[{'timeStep':10,'valuesCSV':'0,1,2'},{'timeStep':20,'valuesCSV':'7','name':'b','labels':'x=y'}]}");
         const Frame &frame = result.frames.at(0);
         for (std::size_t row = 0; row < frame.rows(); ++row)
-            QCOMPARE(numbers(frame)[row], static_cast<double>(frame.fields[0].values.times()[row] / 1000 % 30 / 10));
+            QCOMPARE(numbersIn(frame)[row], static_cast<double>(frame.fields[0].values.times()[row] / 1000 % 30 / 10));
         QCOMPARE(result.frames.at(1).name, std::string("b"));
         QCOMPARE(*result.frames.at(1).fields[1].labels, (Labels{{"x", "y"}}));
     }
@@ -220,7 +215,7 @@ private Q_SLOTS:
         const auto result = ask("{'scenarioId':'raw_frame','rawFrameContent':'[{\\'schema\\':{\\'fields\\':[{\\'name\\':\\'x\\',\\'type\\':\\'number\\'}]},"
                                 "\\'data\\':{\\'values\\':[[1,2]]}}]'}");
         QVERIFY(!result.error);
-        QCOMPARE(numbers(result.frames.at(0)), (std::vector<double>{1, 2}));
+        QCOMPARE(numbersIn(result.frames.at(0)), (std::vector<double>{1, 2}));
         QVERIFY(ask("{'scenarioId':'raw_frame','rawFrameContent':'{}'}").error);
         const auto held = ask("{'scenarioId':'raw_frame','rawFrameContent':'[{\\'fields\\':[{\\'name\\':\\'Time\\',\\'values\\':[5]},{\\'name\\':\\'x\\',\\'values\\':[7],\\'config\\':{\\'unit\\':\\'s\\'}}]}]'}");
         QCOMPARE(held.frames.at(0).fields[0].values, Column::times({5}));
@@ -231,9 +226,10 @@ private Q_SLOTS:
     {
         Millis waited{0};
         TestDataBackend backend([&](Millis delay, const std::function<void()> &job) { waited = delay; job(); }, [](const std::function<void()> &job) { job(); }, 1);
-        QCOMPARE(backend.query({}, {queryOf("{'scenarioId':'slow_query','stringInput':'2s'}"), queryOf("{}", "B")}).result().size(), std::size_t(2));
+        QCOMPARE(backend.query({}, {testQuery("{'scenarioId':'slow_query','stringInput':'2s'}"), testQuery("{}", "B")}).result().size(),
+                 std::size_t(2));
         QCOMPARE(waited, Millis(2'000));
-        backend.query({}, {queryOf("{'scenarioId':'slow_query','stringInput':'2d'}")}).waitForFinished();
+        backend.query({}, {testQuery("{'scenarioId':'slow_query','stringInput':'2d'}")}).waitForFinished();
         QCOMPARE(waited, Millis(30'000));
     }
 
@@ -242,7 +238,7 @@ private Q_SLOTS:
         TestDataBackend backend({}, {}, 1);
         const auto values = [&backend](const char *query) {
             std::string text;
-            const auto found = backend.variableValues({}, json(query), {}).result();
+            const auto found = backend.variableValues({}, jsonText(query), {}).result();
             for (const std::string &value : *found)
                 text += value + ' ';
             return text;
@@ -265,7 +261,8 @@ private Q_SLOTS:
 
     void randomWalk_speed()
     {
-        auto query = queryOf("{'refId':'A','datasource':{'type':'testdata','uid':'bench'},'scenarioId':'random_walk','intervalMs':15000,'maxDataPoints':500}");
+        auto query = testQuery(
+            "{'refId':'A','datasource':{'type':'testdata','uid':'bench'},'scenarioId':'random_walk','intervalMs':15000,'maxDataPoints':500}");
         query.range.to = query.range.from + Millis(3'600'000);
         query.interval = Millis(15'000);
         TestDataBackend backend({}, {}, 1);

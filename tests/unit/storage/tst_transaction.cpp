@@ -170,23 +170,23 @@ void TestTransaction::commit_refusesEventsThatAreTooLong()
     QCOMPARE(events(database).size(), std::size_t{1});
 }
 
-static const QString insertJob = u"INSERT INTO cluster_job (name, due_at, epoch, started_at, finished_at, result, message)"
-                                 " VALUES (?, 0, 0, 0, 0, '', '')"_s;
+static const QString addJob = u"INSERT INTO cluster_job (name, due_at, epoch, started_at, finished_at, result, message)"
+                              " VALUES (?, 0, 0, 0, 0, '', '')"_s;
 
 void TestTransaction::commit_refusesAfterAFailedStatement()
 {
     TEST_DATABASE(database);
-    QVERIFY(database->execute(insertJob, {u"a"_s}));
+    QVERIFY(database->execute(addJob, {u"a"_s}));
 
     const auto done = database->transact([&](Transaction &) -> Result<void> {
-        static_cast<void>(database->execute(insertJob, {u"b"_s}));
-        static_cast<void>(database->execute(insertJob, {u"a"_s})); // conflict, ignored by mistake
+        static_cast<void>(database->execute(addJob, {u"b"_s}));
+        static_cast<void>(database->execute(addJob, {u"a"_s})); // conflict, ignored by mistake
         return {};
     });
 
     QVERIFY(!done);
     QCOMPARE(done.error().code, ErrorCode::Internal);
-    QVERIFY(database->execute(insertJob, {u"b"_s})); // was rolled back
+    QVERIFY(database->execute(addJob, {u"b"_s})); // was rolled back
 }
 
 void TestTransaction::commit_acceptsAnExpectedConflict()
@@ -270,8 +270,8 @@ void TestTransaction::commit_notifiesListeners()
 void TestTransaction::transact_repeatsAfterADeadlock()
 {
     TEST_DATABASE(database);
-    QVERIFY(database->execute(insertJob, {u"a"_s}));
-    QVERIFY(database->execute(insertJob, {u"b"_s}));
+    QVERIFY(database->execute(addJob, {u"a"_s}));
+    QVERIFY(database->execute(addJob, {u"b"_s}));
     if (database.kind() == DatabaseKind::Postgres)
         QVERIFY(database->run(u"ALTER DATABASE %1 SET deadlock_timeout = '50ms'"_s.arg(database.options().name)));
     std::atomic<int> runs = 0;
