@@ -71,6 +71,22 @@ npm_package() {
     command -v npm >/dev/null || echo npm
 }
 
+# install_build_packages PRESET [ENTRY …]: what a build needs, and those packages. The preset's first libraries compile while npm and its
+# hundreds of packages are installed, unless sudo would have to ask for a password.
+# shellcheck disable=SC2046
+install_build_packages() {
+    preset=$1
+    shift
+    install_packages $(packages_of resources/packages.build) "$@"
+    [ -n "$(npm_package)" ] || return 0
+    [ "$(id -u)" -eq 0 ] || sudo -n true 2>/dev/null || { install_packages npm; return 0; }
+    echo "Installing npm while the server compiles."
+    install_packages npm >"$LOGS/npm.log" 2>&1 &
+    installer=$!
+    build_preset "$preset" mdash_stores
+    wait "$installer" || { tail -n 30 "$LOGS/npm.log"; die "npm could not be installed. Full output: $LOGS/npm.log"; }
+}
+
 # install_arm64_packages: for the preset arm64. Needs root, and replaces some of the system's own development packages.
 # shellcheck disable=SC2046
 install_arm64_packages() {
@@ -114,8 +130,7 @@ build_node() {
     LOGS=build/logs
     mkdir -p "$LOGS" || die "$PWD is not writable. Use a copy of the source that you own."
     step "1 of 3: packages (about 300 MB on a bare machine)"
-    # shellcheck disable=SC2046
-    install_packages $(packages_of resources/packages.build) $(npm_package)
+    install_build_packages release
     # A rough estimate, of which two minutes do not shrink with more cores.
     step "2 of 3: build (about $((2 + 32 / $(nproc))) minutes the first time; the next start skips this)"
     build_preset release metrics-dashboard-server metrics-dashboard-licence

@@ -1,38 +1,22 @@
 # Builds the browser UI with npm into ${MDASH_WEB_DIST}; the target mdash_web is up to date when the folder is, and the
 # library mdash_webfiles holds the files, plain and compressed (features/api/frontend/webfiles.h).
 # Nothing built is committed. Node too old for Vite (Debian 12 has 18)? Then the pinned one of node/package.json is used.
-find_program(MDASH_NPM npm REQUIRED)
-find_program(MDASH_NODE NAMES node nodejs REQUIRED)
+# npm is looked for during the build, so that it can be installed while C++ compiles.
 set(MDASH_WEB_DIST ${CMAKE_CURRENT_BINARY_DIR}/dist CACHE INTERNAL "Folder of the built browser UI")
-
-execute_process(COMMAND ${MDASH_NODE} --version OUTPUT_VARIABLE node_version OUTPUT_STRIP_TRAILING_WHITESPACE)
-string(REGEX REPLACE "^v" "" node_version "${node_version}")
-set(node ${MDASH_NODE})
-set(node_installed "")
-if(node_version VERSION_LESS 20.19)
-    string(REGEX MATCH "aarch64|arm64" arm "${CMAKE_HOST_SYSTEM_PROCESSOR}")
-    set(node_home ${CMAKE_CURRENT_BINARY_DIR}/node)
-    set(kind x64)
-    if(arm)
-        set(kind arm64)
-    endif()
-    set(node ${node_home}/node_modules/node-linux-${kind}/bin/node)
-    set(node_installed ${node_home}/installed.stamp)
-    add_custom_command(OUTPUT ${node_installed}
-        COMMAND ${CMAKE_COMMAND} -E make_directory ${node_home}
-        COMMAND ${CMAKE_COMMAND} -E copy ${CMAKE_CURRENT_SOURCE_DIR}/node/package.json ${CMAKE_CURRENT_SOURCE_DIR}/node/package-lock.json ${CMAKE_CURRENT_SOURCE_DIR}/node/.npmrc ${node_home}
-        COMMAND ${CMAKE_COMMAND} -DNPM=${MDASH_NPM} -DFOLDER=${node_home} -DNODE=${node} -P ${CMAKE_CURRENT_SOURCE_DIR}/node/fetch.cmake
-        COMMAND ${CMAKE_COMMAND} -E touch ${node_installed}
-        DEPENDS node/package.json node/package-lock.json node/fetch.cmake
-        COMMENT "Fetching Node 22 for the browser UI (this machine's is ${node_version})" VERBATIM)
+set(MDASH_WEB_FILES "" CACHE FILEPATH "webfiles.cpp of another build directory, to embed its browser UI instead of building one")
+if(MDASH_WEB_FILES)
+    mdash_add_library(mdash_webfiles SOURCES ${MDASH_WEB_FILES} LINKS mdash_http)
+    return()
 endif()
 
-get_filename_component(node_bin ${node} DIRECTORY)
+set(node ${CMAKE_CURRENT_BINARY_DIR}/node/bin/node)
 set(packages ${CMAKE_CURRENT_BINARY_DIR}/packages.stamp)
 add_custom_command(OUTPUT ${packages}
-    COMMAND ${CMAKE_COMMAND} -DNPM=${MDASH_NPM} -DNODE_BIN=${node_bin} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/install.cmake
+    COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_BINARY_DIR}/node -P ${CMAKE_CURRENT_SOURCE_DIR}/node/fetch.cmake
+    COMMAND ${CMAKE_COMMAND} -DNODE_BIN=${CMAKE_CURRENT_BINARY_DIR}/node/bin -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}
+            -P ${CMAKE_CURRENT_SOURCE_DIR}/install.cmake
     COMMAND ${CMAKE_COMMAND} -E touch ${packages}
-    DEPENDS package.json package-lock.json install.cmake ${node_installed}
+    DEPENDS package.json package-lock.json install.cmake node/package.json node/package-lock.json node/fetch.cmake
     COMMENT "Installing the packages of the browser UI" VERBATIM)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.ts src/*.tsx src/*.js src/*.css tools/*.mjs *.html
@@ -46,7 +30,7 @@ add_custom_command(OUTPUT ${table}
             ${node} node_modules/vite/bin/vite.js build --logLevel warn
     COMMAND ${node} ${CMAKE_CURRENT_SOURCE_DIR}/tools/pack.mjs ${MDASH_WEB_DIST} ${bytes} ${table}
     BYPRODUCTS ${bytes}
-    DEPENDS ${sources} ${packages} ${node_installed} vite.config.ts
+    DEPENDS ${sources} ${packages} vite.config.ts
     COMMENT "Building the browser UI" VERBATIM)
 add_custom_target(mdash_web ALL DEPENDS ${table})
 mdash_add_library(mdash_webfiles SOURCES ${table} LINKS mdash_http)

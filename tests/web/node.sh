@@ -4,7 +4,7 @@ node_is_new_enough() {
 }
 
 if ! node_is_new_enough; then
-    for folder in "$PWD"/build/*/server/web/node/node_modules/node-linux-*/bin; do PATH=$folder:$PATH; done
+    for folder in "$PWD"/build/*/server/web/node/bin; do PATH=$folder:$PATH; done
     export PATH
     node_is_new_enough || { echo "Node 20.19 or later is needed. Build the server first, which fetches one."; exit 1; }
 fi
