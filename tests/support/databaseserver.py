@@ -96,7 +96,7 @@ class DatabaseServer:
         if self.kind == "postgres":
             return [databases.postgres_program("psql"), "-XqAt", "-F", "\t", "-v", "ON_ERROR_STOP=1",
                     self._administrator(database or "postgres")]
-        return ["mariadb", "--no-defaults", "-h", "127.0.0.1", "-P", str(self.port), "-u", "root", "-BNn",
+        return ["mariadb", "--no-defaults", "--skip-ssl", "-h", "127.0.0.1", "-P", str(self.port), "-u", "root", "-BNn",
                 *([database] if database else [])]
 
     def _ask(self, statement, database=None):

@@ -14,7 +14,8 @@ def client_of(url: str, mysql_program: str = "mariadb") -> list[str]:
     parts = urllib.parse.urlsplit(url)
     if parts.scheme.startswith("postgres"):
         return [postgres_program("psql"), "-Xq", "-v", "ON_ERROR_STOP=1", url]
-    return [mysql_program, "--no-defaults", "--default-character-set=utf8mb4", "-h", "127.0.0.1", "-P", str(parts.port),
+    # With TLS, the client spends most of its time reading the system's certificates.
+    return [mysql_program, "--no-defaults", "--skip-ssl", "--default-character-set=utf8mb4", "-h", "127.0.0.1", "-P", str(parts.port),
             "-u", parts.username or "root", parts.path[1:]]
 
 
@@ -78,7 +79,7 @@ def clone_on_server(server_url: str, name: str, create: str, owner: str = "postg
     """`server_url` is an administrator's. `create` is the script that creates the database `name`; for PostgreSQL, from template0."""
     if server_url.startswith("postgres"):
         template = postgres_template(server_url)
-        create = create.replace("TEMPLATE template0", f"TEMPLATE {template}")
+        create = create.replace("TEMPLATE template0", f"TEMPLATE {template} STRATEGY FILE_COPY")
         run_script(server_url, f"{create};\n\\c {name}\nREASSIGN OWNED BY {template} TO {owner}; {new_cluster_id()}")
     else:
         run_script(server_url, f"{create.rstrip().rstrip(';')}; USE {name}; SET foreign_key_checks = 0;\n"

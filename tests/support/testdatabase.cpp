@@ -102,6 +102,48 @@ const QString &postgresTemplate()
     return name;
 }
 
+QStringList textsOrDie(Database &database, const QString &sql, const SqlValues &values, int column = 0)
+{
+    const auto texts = database.select(sql, values, [&](const Row &row) { return row.text(column); });
+    if (!texts)
+        qFatal("test database: %s: %s", qPrintable(sql), qPrintable(database.lastDriverText()));
+    return {texts->begin(), texts->end()};
+}
+
+/// Migrates the MySQL database @p name unless another program has. It cannot be renamed, so a second one says that it is complete.
+std::unique_ptr<Database> mysqlTemplate(const QString &name)
+{
+    DatabaseOptions options = TestDatabase::serverOptions(DatabaseKind::Mysql);
+    const auto server = openOrDie(options); // holds the lock
+    while (textsOrDie(*server, u"SELECT GET_LOCK(?, 1)"_s, {name}) != QStringList{u"1"_s})
+        continue;
+    options.name = name;
+    if (textsOrDie(*server, u"SELECT schema_name FROM information_schema.schemata WHERE schema_name = ?"_s, {name + u"_done"_s})
+            .isEmpty()) {
+        runOrDie(*server, u"CREATE DATABASE IF NOT EXISTS %1 CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"_s.arg(name));
+        migrateOrDie(*openOrDie(options));
+        runOrDie(*server, u"CREATE DATABASE %1_done"_s.arg(name));
+    }
+    return openOrDie(options);
+}
+
+/// The statements that copy a migrated MySQL database, which takes a third of the time of the migrations.
+const QStringList &mysqlCopyStatements()
+{
+    static const QStringList statements = [] {
+        const QString name = "md_test_template_"_L1 + schemaFingerprint();
+        const auto source = mysqlTemplate(name);
+        QStringList found;
+        for (const QString &table : textsOrDie(*source, u"SHOW TABLES"_s, {})) {
+            found += textsOrDie(*source, u"SHOW CREATE TABLE `%1`"_s.arg(table), {}, 1);
+            if (!textsOrDie(*source, u"SELECT 1 FROM `%1` LIMIT 1"_s.arg(table), {}).isEmpty())
+                found += u"INSERT INTO `%1` SELECT * FROM %2.`%1`"_s.arg(table, name);
+        }
+        return found;
+    }();
+    return statements;
+}
+
 } // namespace
 
 void TestDatabase::addRows()
@@ -159,8 +201,10 @@ TestDatabase::TestDatabase(DatabaseKind kind, Contents contents)
     }
     createOnServer(contents);
     m_database = openOrDie(m_options);
-    if (contents == Contents::Migrated && kind == DatabaseKind::Mysql)
-        migrateOrDie(*m_database);
+    if (contents == Contents::Migrated && kind == DatabaseKind::Mysql) {
+        for (const QString &statement : mysqlCopyStatements())
+            runOrDie(*m_database, statement);
+    }
 }
 
 TestDatabase::~TestDatabase()
@@ -187,7 +231,7 @@ void TestDatabase::createOnServer(Contents contents)
     if (m_options.kind == DatabaseKind::Mysql)
         how = u" CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"_s;
     else if (contents == Contents::Migrated)
-        how = " TEMPLATE "_L1 + postgresTemplate();
+        how = " STRATEGY FILE_COPY TEMPLATE "_L1 + postgresTemplate();
     runOrDie(*server, "CREATE DATABASE "_L1 + m_options.name + how);
 }
 
