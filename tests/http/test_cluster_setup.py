@@ -102,8 +102,7 @@ def test_a_clock_ten_minutes_off_is_named_and_signs_nobody_out(make_cluster):
     cluster = make_cluster(1, balancer=None)
     one = cluster.nodes[0]
     with stranger(one.settings["database.url"], one) as node:
-        command = node.command
-        node.command = lambda *words: ["faketime", "-f", "+600s", *command(*words)]
+        node.shift_clock(600)
         node.start()
         wait_until(lambda: "clock-offset" in findings(one), WITHIN, "the finding")
         finding = findings(one)["clock-offset"]
@@ -112,6 +111,7 @@ def test_a_clock_ten_minutes_off_is_named_and_signs_nobody_out(make_cluster):
         cookies = dict(person.cookies)
         person.url = node.url
         assert person.request("GET", "/api/user").status == 200 and dict(person.cookies) == cookies
+        assert node.stop() == 0
 
 
 def test_a_copied_node_gets_an_identity_of_its_own(make_cluster):

@@ -1,16 +1,14 @@
 """A node's data directory in tests/releases: SQLite files as SQL, and other files as they are."""
 import contextlib
-import glob
 import json
 import pathlib
 import shutil
 import sqlite3
 import time
 
-from node import BINARY, Node
+from node import Node
 
 FACTS = "recording.json"
-REAL_TIMERS = pathlib.Path(BINARY).parents[1] / "tests/support/librealtimers.so"
 FORGET_MACHINE = ["DELETE FROM cluster_node_config", "DELETE FROM self_sample", "UPDATE cluster_node SET host_id = 'recorded'"]
 
 
@@ -36,14 +34,11 @@ def save(node: Node, target: pathlib.Path, patterns: list[str], **facts: object)
 
 
 def load(node: Node, source: pathlib.Path) -> dict:
-    """Also sets the node's clock to the time of the recording, because journals and copies expire. Returns the recorded facts.
-    Stop the node instead of killing it, or libfaketime leaves files in /dev/shm."""
+    """Also sets the node's clock to the time of the recording, because journals and copies expire. Returns the recorded facts."""
     shutil.copytree(source, node.folder / "data")
     for dump in (node.folder / "data").rglob("*.sql"):
         with contextlib.closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
             database.executescript(dump.read_text())
     facts = json.loads((source / FACTS).read_text())
-    faketime = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
-    node.environment |= {"LD_PRELOAD": f"{REAL_TIMERS} {faketime}", "DONT_FAKE_MONOTONIC": "1",
-                         "FAKETIME": f"{facts['time'] + 1 - int(time.time()):+}"}
+    node.shift_clock(facts["time"] + 1 - int(time.time()))
     return facts

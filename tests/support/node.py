@@ -1,4 +1,5 @@
 """A real node as a process: started on a free loopback port, stopped, killed or frozen."""
+import glob
 import os
 import pathlib
 import shutil
@@ -12,6 +13,7 @@ from processes import Process
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BINARY = os.environ.get("MDASH_SERVER", str(ROOT / "build/release/server/metrics-dashboard-server"))
+REAL_TIMERS = pathlib.Path(BINARY).parents[1] / "tests/support/librealtimers.so"
 PASSWORD = "a-password-for-tests"
 
 
@@ -49,6 +51,12 @@ class Node:
 
     def command(self, *words):
         return [self.binary, *words, "--homepath", str(self.folder), *(f"cfg:{key}={value}" for key, value in self.settings.items())]
+
+    def shift_clock(self, seconds: int) -> None:
+        """From its next start. Stop the node instead of killing it, or libfaketime leaves files in /dev/shm. The program faketime fails if
+        it finds such a file for its process id."""
+        faketime = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
+        self.environment |= {"LD_PRELOAD": f"{REAL_TIMERS} {faketime}", "DONT_FAKE_MONOTONIC": "1", "FAKETIME": f"{seconds:+}"}
 
     def launch(self):
         """Starts the process and does not wait."""
