@@ -75,7 +75,7 @@ def test_all_responses_are_unchanged(make_node, release):
     api = node.start().api()
     schema_release = int(release.relative_to(RELEASES).parts[0].partition("-")[0])
     for path, then in recorded["answers"].items():
-        now = api("GET", "/api/" + path).json()
+        now = api("GET", urllib.parse.urljoin("/api/", path)).json()
         assert in_old_format(without_milliseconds(now) if path.endswith("/silences") and schema_release < 4 else now, then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200

@@ -9,9 +9,11 @@ import re
 import subprocess
 import sys
 import tempfile
+import urllib.parse
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 import datadirectory  # noqa: E402
+from alertingresources import AlertingResources  # noqa: E402
 from alertscenario import AlertScenario  # noqa: E402
 from cluster import Cluster, own_database_server  # noqa: E402
 from faultproxy import FaultProxy  # noqa: E402
@@ -19,6 +21,7 @@ from node import Node  # noqa: E402
 from outagecluster import V2, OutageCluster, ask, in_seconds, silence_of  # noqa: E402
 from ports import wait_until  # noqa: E402
 from receiver import Receiver  # noqa: E402
+from services import KEY, SERVICES  # noqa: E402
 
 DASHBOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
 HOT = {"uid": "hot", "title": "Oven is hot", "condition": "B", "labels": {"cost": "$$ high", "value": "{{ $value }}"},
@@ -26,6 +29,21 @@ HOT = {"uid": "hot", "title": "Oven is hot", "condition": "B", "labels": {"cost"
            {"refId": "A", "datasourceUid": "made-up", "model": {"scenarioId": "csv_content", "csvContent": "oven,heat\nleft,250"}},
            {"refId": "B", "datasourceUid": "-100", "model": {"type": "math", "expression": "$A > 200"}}]}
 ALERTS = "alertmanager/grafana/api/v2/alerts"
+NOBODY = "http://127.0.0.1:9"
+TREES = AlertingResources(None, "RoutingTree")
+TREE = TREES.draft("payments", defaults={"receiver": "jira", "group_by": ["oven"]}, routes=[
+    {"receiver": "sns", "matchers": [{"label": "oven", "type": "=~", "value": "l.*"}], "continue": False}])
+IN_TREE = HOT | {"uid": "paid", "title": "Paid", "notification_settings": {"policy": "payments"}}
+POINTS = {kind: {address: NOBODY + path, **needed} for kind, (_, address, path, needed) in SERVICES.items()} | {
+    "jira": {"api_url": NOBODY + "/rest/api/3", "project": "OPS", "issue_type": "Bug", "user": "robot", "password": KEY},
+    "mqtt": {"brokerUrl": "tcp://127.0.0.1:9", "topic": "alerts", "username": "robot", "password": KEY}}
+SOURCES = {"victoriametrics-logs-datasource": {"multitenancyHeaders": {"AccountID": "7"}},
+           "grafana-clickhouse-datasource": {"host": "127.0.0.1", "port": 9, "protocol": "http", "username": "reader"},
+           "yesoreyeram-infinity-datasource": {"allowedHosts": [NOBODY]}, "marcusolsson-json-datasource": {"queryParams": "v=2"},
+           "jaeger": {"tracesToLogsV2": {"datasourceUid": "victoriametrics"}}, "tempo": {"serviceMap": {"datasourceUid": "p"}},
+           "cloudwatch": {"endpoint": NOBODY, "defaultRegion": "eu-west-1", "authType": "keys"},
+           "alertmanager": {"implementation": "prometheus"}}
+SOURCE_UIDS = {kind: kind.removeprefix("grafana-").partition("-")[0] for kind in SOURCES}
 WRITES = [
     ("POST", "orgs", {"name": "Second"}),
     ("POST", "admin/users", {"login": "editor", "email": "editor@example.org", "password": "word-of-the-editor"}),
@@ -43,7 +61,7 @@ WRITES = [
     ("PUT", "user/preferences", {"theme": "dark"}),
     ("PUT", "teams/1/preferences", {"timezone": "utc"}),
     ("PUT", "org/preferences", {"homeDashboardUID": "ovens"}),
-    ("POST", "datasources", {"uid": "p", "name": "P", "type": "prometheus", "access": "proxy", "url": "http://127.0.0.1:9",
+    ("POST", "datasources", {"uid": "p", "name": "P", "type": "prometheus", "access": "proxy", "url": NOBODY,
                              "jsonData": {"httpHeaderName1": "X-Tenant"}, "secureJsonData": {"httpHeaderValue1": "sealed-tenant"}}),
     ("POST", "datasources/uid/p/correlations", {"targetUID": "p", "label": "L", "config": {"type": "query", "field": "f", "target": {}}}),
     ("POST", "serviceaccounts", {"name": "robot", "role": "Viewer"}),
@@ -56,7 +74,13 @@ WRITES = [
     ("POST", "v1/provisioning/contact-points", {"uid": "mail", "name": "bakers", "type": "email",
                                                 "settings": {"addresses": "a@example.org;b@example.org"}}),
     ("POST", "v1/provisioning/contact-points", {"uid": "hook", "name": "hook", "type": "webhook",
-                                                "settings": {"url": "http://127.0.0.1:9/", "username": "u", "password": "sealed-word"}}),
+                                                "settings": {"url": NOBODY + "/", "username": "u", "password": "sealed-word"}}),
+    *(("POST", "v1/provisioning/contact-points", {"uid": kind, "name": kind, "type": kind, "settings": settings})
+      for kind, settings in POINTS.items()),
+    *(("POST", "datasources", {"uid": uid, "name": uid, "type": kind, "access": "proxy", "url": NOBODY, "jsonData": SOURCES[kind],
+                               "secureJsonData": {"accessKey": "AKID", "secretKey": KEY} if kind == "cloudwatch" else {"password": KEY}})
+      for kind, uid in SOURCE_UIDS.items()),
+    ("POST", TREES.path, TREE),
     ("PUT", "v1/provisioning/templates/short", {"template": '{{ define "short" }}{{ .Status }}{{ end }}'}),
     ("POST", "v1/provisioning/mute-timings", {"name": "always", "time_intervals": [{"weekdays": ["sunday:saturday"]}]}),
     ("PUT", "v1/provisioning/policies", {"receiver": "hook", "group_by": ["alertname"], "routes": [
@@ -65,7 +89,7 @@ WRITES = [
         "matchers": [{"name": "grafana_folder", "value": "Inner", "isRegex": False}], "createdBy": "admin", "comment": "repair",
         "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z"}),
     ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT, HOT | {"uid": "gone", "title": "Gone"}]}),
-    ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT]}),
+    ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT, IN_TREE]}),
     ("POST", "dashboards/uid/ovens/public-dashboards",
      {"uid": "public", "accessToken": "0123456789abcdef0123456789abcdef", "isEnabled": True}),
     ("POST", "snapshots", {"dashboard": DASHBOARD, "name": "Taken", "key": "taken", "deleteKey": "delete-taken"}),
@@ -82,20 +106,21 @@ READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folde
          "v1/provisioning/alert-rules v1/provisioning/contact-points v1/provisioning/templates v1/provisioning/mute-timings "
          "v1/provisioning/policies ruler/grafana/api/v1/rules alerting/rules/hot/versions alertmanager/grafana/api/v2/silences "
          "dashboards/uid/ovens/public-dashboards public/dashboards/0123456789abcdef0123456789abcdef snapshots/taken "
-         "annotations?tags=fire library-elements/shared playlists/wall").split()
+         "annotations?tags=fire library-elements/shared playlists/wall v1/provisioning/contact-points/export?decrypt=true&format=json").split()
+READS += [f"{TREES.path}/payments", *(f"datasources/uid/{uid}" for uid in SOURCE_UIDS.values())]
 
 
 def fill(node, file):
     api = node.start().api()
 
     def request(method, path, body=None):
-        response = api(method, "/api/" + path, json=body)
+        response = api(method, urllib.parse.urljoin("/api/", path), json=body)
         assert response.ok, f"{path}: {response.text}"
         return response.json()
 
     created = [request(*write) for write in WRITES]
     request("POST", "query-history/star/" + created[-1]["result"]["uid"])
-    wait_until(lambda: request("GET", ALERTS), 30, "the rule fires", 0.2)
+    wait_until(lambda: {one["labels"]["alertname"] for one in request("GET", ALERTS)} == {"Oven is hot", "Paid"}, 30, "both fire", 0.2)
     alerts = [{name: alert[name] for name in ("labels", "fingerprint", "receivers", "status")} for alert in request("GET", ALERTS)]
     rest = json.dumps({"tokens": [one["key"] for one in created if "key" in one and "deleteKey" not in one], "alerts": alerts,
                        "audit": request("GET", "audit?limit=1000")})

@@ -1,6 +1,6 @@
-"""Rolling upgrade of three nodes from the previous release to this one, and rollback, while alerts fire.
+"""Rolling upgrade of three nodes from an earlier release to this one, and rollback, while alerts fire.
 
-Usage: MDASH_OLD_SERVER=<program of e63f81ea> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
+Usage: MDASH_OLD_SERVER=<its program> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
 import json
 import os
 import pathlib

@@ -1,4 +1,4 @@
-"""Signed-in LDAP and OAuth users while two nodes are upgraded from schema release 4 one by one, rolled back and upgraded again.
+"""Signed-in LDAP and OAuth users while two nodes are upgraded from an earlier release one by one, rolled back and upgraded again.
 
 Run it with `sh tests/extended.sh upgrade`."""
 import os

@@ -1,4 +1,4 @@
-"""A database outage in the middle of an upgrade from schema release 4, whose program MDASH_OLD_SERVER names."""
+"""A database outage in the middle of an upgrade from an earlier release, whose program MDASH_OLD_SERVER names."""
 import os
 
 import pytest
