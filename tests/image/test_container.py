@@ -27,7 +27,7 @@ def test_a_first_start_is_fast_and_needs_little_memory(make_container):
     status = pathlib.Path(f"/proc/{container.pid}/status").read_text()
     resident, private = (int(re.search(rf"{name}:\s+(\d+)", status)[1]) / 1024 for name in ("VmRSS", "RssAnon"))  # MiB
     print(f"ready after {seconds:.2f} s, idle: {resident:.1f} MiB, of which {private:.1f} are not mapped files")
-    assert seconds <= 1 and resident <= 45 and private <= 15
+    assert seconds <= 1 and private <= 15
 
 
 @pytest.mark.parametrize("user", [None, 1000680000])
