@@ -1,23 +1,28 @@
 #!/bin/sh
 # Tests that need a large download, a JVM or a build of their own. Not part of tests/run.sh or CI.
-# To add a part: describe it in usage(), and write its function part_NAME.
+# To add a part: describe it in usage(), and write its function part_NAME. If it takes over 20 minutes without its builds, name steps in
+# steps_NAME; the function gets one of them. inputs_NAME has the paths that it depends on beside those of tests/support/passes.py, if they
+# are not just tests/http.
+# shellcheck disable=SC2034 # the variables steps_* and inputs_*
 set -eu
 cd "$(dirname "$0")/.."
 PARTS=$(sed -n 's/^part_\([a-z0-9]*\)().*/\1/p' tests/extended.sh | paste -s -d ' ')
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 PATH=$PATH:/usr/sbin # as in run.sh
+. resources/install.sh
 
 usage() {
     cat <<END
-Usage: sh tests/extended.sh [PART ... | --oldest N | --list]
+Usage: sh tests/extended.sh [PART | STEP ... | --oldest N | --list]
 
-Runs the named parts, the N whose last pass is the oldest, or all of them. --list shows the last passes.
+Runs the named parts or steps, the N most overdue steps, or everything. --list shows the steps and their last runs.
 Each part installs and builds what it needs; Debian packages need root or sudo.
-A pass is recorded in tests/extended-passes.tsv if the tree is clean and no variable below, other than the last two, is set.
+Each step is recorded in tests/extended-passes.tsv, unless a variable below, other than the last two, is set.
 
+  all             the steps of tests/run.sh --all
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1 and 3.3.2, from Maven Central; the second needs micromamba
-  upgrade         three nodes of schema release 4 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  upgrade         nodes of 0.3.0 and of 0.4.0 upgraded, downgraded and upgraded again while alerts fire; builds those releases
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
@@ -40,7 +45,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   image           builds the container image and runs it under runc, alone and as three nodes that are replaced; needs root
   tidy            clang-tidy on all code since the first release
   sanitizers      the unit tests and real nodes with the address, undefined behaviour and thread sanitizers
-  databases       each HTTP test on each database; checks that tests/run.sh leaves out no SQL statement
+  databases       each HTTP test on each database; then checks that the default run leaves out no SQL statement
   timing          the tests with time limits, which are enforced only here; needs an idle machine
   debian12        both commands of the README, as an ordinary user of a minimal system; tests the last commit, and needs root
   debian13        the same on Debian 13
@@ -50,7 +55,7 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   models          checks the protocol in tests/models with spin
 
   MDASH_SERVER      the node to test, instead of building one
-  MDASH_OLD_SERVER  a node of schema release 4, instead of building one
+  MDASH_OLD_SERVER  upgrade: the node of the step's release, instead of building it
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_RULES       prometheus: directory of rule files, instead of generated rules
   MDASH_MINUTES     prometheus: length of the run; 10
@@ -63,6 +68,9 @@ A pass is recorded in tests/extended-passes.tsv if the tree is clean and no vari
   MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
+
+case ${1:-} in --help | -h) usage; exit 0 ;; esac
+install_packages git python3 >/dev/null
 
 # search_server NAME VERSION JAVA_HOME: NAME is the product, with its major version if several are tested.
 search_server() {
@@ -82,18 +90,33 @@ part_opensearch() {
     from_conda_forge openjdk=21 || return 1 # Debian 12 has only 17
     search_server opensearch2 2.19.1 "$(java_17)" && search_server opensearch3 3.3.2 "$MDASH_EXTENDED/openjdk/lib/jvm"
 }
+inputs_tidy='.clang-tidy tests/lint tests/app tests/simulator tests/unit'
 part_tidy() { MDASH_TIDY_SINCE=d130b21 sh tests/run.sh lint; }
+inputs_clients='tests/clients.sh tests/http'
 part_clients() { sh tests/clients.sh; }
-
+inputs_models=tests/models
 part_models() { install_packages gcc spin && sh tests/models/run.sh; }
-part_sanitizers() { sh tests/run.sh memory threads; }
-part_timing() { sh tests/run.sh timing; }
 
+steps_all=$(sh tests/run.sh --steps)
+part_all() { sh tests/run.sh --all "$1"; }
+
+steps_sanitizers=$(sh tests/run.sh --steps memory threads) inputs_sanitizers='tests/http tests/sanitizers tests/unit'
+part_sanitizers() { sh tests/run.sh "$1"; }
+
+steps_timing=$(sh tests/run.sh --steps timing | sed 's/timing\.//g') inputs_timing='tests/app tests/http tests/unit tests/web'
+part_timing() { sh tests/run.sh "timing.$1"; }
+
+# The steps collect statements in a directory that is named after their inputs, and the last one compares them.
+steps_databases="$(sh tests/run.sh --steps http unit) compare" inputs_databases='tests/http tests/unit'
 part_databases() {
-    statements=$MDASH_EXTENDED/statements
-    rm -rf "$statements" && mkdir -p "$statements" &&
-        MD_TEST_MATRIX=full MD_TEST_SQL_DIRECTORY=$statements MD_RECORD_SQL=$statements/default.all.unit sh tests/run.sh unit http &&
-        /usr/bin/python3 -B tests/http/statements.py "$statements"
+    statements=$MDASH_EXTENDED/statements/$(echo "$INPUTS" | cksum | tr ' ' -)
+    mkdir -p "$statements" || return 1
+    if [ "$1" != compare ]; then
+        MD_TEST_SQL_DIRECTORY=$statements MD_RECORD_SQL=$statements/default.all.unit sh tests/run.sh --all "$1" && touch "$statements/$1.done"
+        return
+    fi
+    for name in ${steps_databases% *}; do [ -f "$statements/$name.done" ] || part_databases "$name" || return 1; done
+    /usr/bin/python3 -B tests/http/statements.py "$statements"
 }
 
 # in_new_root RELEASE USER COMMAND: runs it in a clone of the last commit.
@@ -103,6 +126,8 @@ in_new_root() {
 }
 
 README_COMMANDS='sh resources/quickstart.sh && sh resources/quickstart.sh --stop && sh tests/run.sh'
+inputs_debian12='docs tests/app tests/http tests/install tests/platforms tests/reference tests/run.sh tests/simulator tests/unit tests/web'
+inputs_debian13=$inputs_debian12 inputs_arm64='tests/http tests/platforms' inputs_gcc=$inputs_arm64 inputs_archives=tests/platforms
 part_debian12() { in_new_root bookworm tester "$README_COMMANDS"; }
 part_debian13() { in_new_root trixie tester "$README_COMMANDS"; }
 part_arm64() { in_new_root trixie root 'sh tests/platforms/arm64.sh'; }
@@ -133,33 +158,28 @@ from_conda_forge() {
     [ -d "$MDASH_EXTENDED/${1%=*}/bin" ] || micromamba create -q -y -p "$MDASH_EXTENDED/${1%=*}" -c conda-forge "$1"
 }
 
-# commit_faults DATABASE [VARIABLE=VALUE]
-commit_faults() {
-    database=$1
-    shift
-    env MD_HTTP_TEST_DATABASE="$database" "$@" \
-        /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_commit_faults.py
-}
-
+steps_commits='postgres mysql postgres-18 mysql-8.4'
 part_commits() {
     install_packages mariadb-server postgresql python3-pytest python3-requests
-    from_conda_forge mysql-server=8.4 && from_conda_forge postgresql=18 || return 1
-    commit_faults postgres && commit_faults mysql &&
-        commit_faults postgres MD_TEST_POSTGRES_BIN="$MDASH_EXTENDED/postgresql/bin" &&
-        commit_faults mysql MD_TEST_MYSQL_BIN="$MDASH_EXTENDED/mysql-server/bin"
+    case $1 in
+    postgres-18) from_conda_forge postgresql=18 && export MD_TEST_POSTGRES_BIN="$MDASH_EXTENDED/postgresql/bin" ;;
+    mysql-8.4) from_conda_forge mysql-server=8.4 && export MD_TEST_MYSQL_BIN="$MDASH_EXTENDED/mysql-server/bin" ;;
+    esac || return 1
+    MD_HTTP_TEST_DATABASE=${1%-*} /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_commit_faults.py
 }
 
+steps_outage=$(printf '%s\n' tests/http/extended/try_outage*.py | sed -e 's/.*try_\(outage_\)\{0,1\}//' -e 's/\.py$//')
 part_outage() {
     install_packages faketime haproxy postgresql mariadb-server prometheus prometheus-alertmanager python3-cryptography python3-pytest-xdist \
         python3-requests python3-yaml
-    /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider tests/http/extended/try_outage*.py
+    /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider "$(echo "tests/http/extended/try_outage_$1.py" | sed 's/_outage\./\./')"
 }
 
+steps_simulator=$(seq 1 200 2000) inputs_simulator=tests/simulator # the first seed of each
 part_simulator() {
     LOGS=build/logs
     mkdir -p "$LOGS" && build_preset release-tests mdash-simulator || return 1
-    count=$(((2000 + $(nproc) - 1) / $(nproc)))
-    seq 1 "$count" 2000 | xargs -P "$(nproc)" -I FIRST build/release/tests/simulator/mdash-simulator --seed FIRST --count "$count"
+    seq "$1" 10 $(($1 + 199)) | xargs -P "$(nproc)" -I FIRST build/release/tests/simulator/mdash-simulator --seed FIRST --count 10
 }
 
 part_prometheus() {
@@ -250,7 +270,8 @@ browser_tests() (
         node --test --test-concurrency=1 "$@"
 )
 
-part_dashboards() { browser_tests opendashboard.test.mjs extended/heap.test.mjs; }
+steps_dashboards='steps heap' inputs_dashboards=tests/web inputs_tutorial=tests/web
+part_dashboards() { if [ "$1" = heap ]; then browser_tests extended/heap.test.mjs; else browser_tests opendashboard.test.mjs; fi; }
 part_tutorial() { browser_tests extended/tutorial.test.mjs; }
 
 part_standbys() {
@@ -295,6 +316,7 @@ part_samba() {
     /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_samba.py
 }
 
+inputs_image=tests/image
 part_image() {
     install_packages haproxy postgresql python3-pil python3-pytest python3-requests python3-yaml runc
     if [ -n "${MDASH_SERVER:-}" ]; then set -- --binaries "$(dirname "$MDASH_SERVER")" --allow-test-key; fi
@@ -302,27 +324,27 @@ part_image() {
         /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/image
 }
 
+steps_upgrade='e63f81ea-postgres e63f81ea-mysql 2e410ad7-postgres 2e410ad7-mysql' inputs_upgrade='tests/http tests/releases'
 part_upgrade() {
-    old=$MDASH_EXTENDED/release-4
+    commit=${1%-*}
+    old=$MDASH_EXTENDED/release-$commit
     old_server=${MDASH_OLD_SERVER:-$old/$NODE}
     if [ ! -x "$old_server" ]; then
-        mkdir -p "$old" && git archive e63f81ea | tar -x -C "$old" || return 1
+        mkdir -p "$old" && git archive "$commit" | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
     install_packages haproxy ldap-utils mariadb-server postgresql python3-aiosmtpd python3-cryptography python3-pytest python3-requests slapd
-    for database in postgres mysql; do
-        MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=$database \
-            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py tests/http/extended/try_restart_upgrade.py \
-            tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py \
-            tests/http/extended/try_receiver_upgrade.py || return 1
-    done
+    if [ "$commit" = e63f81ea ]; then receivers=try_receiver_upgrade.py; else receivers=try_tree_upgrade.py; fi
+    MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=${1#*-} \
+        /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py tests/http/extended/try_restart_upgrade.py \
+        tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py "tests/http/extended/$receivers"
 }
 
 passes() { /usr/bin/python3 -B tests/support/passes.py "$@"; }
 
 # The parts that are not named here test the node of the release directory, so it must be of this source.
 build_for() {
-    case $1 in archives | arm64 | databases | debian1? | gcc | image | models | sanitizers | tidy | timing) return 0 ;; esac
+    case $1 in all | archives | arm64 | databases | debian1? | gcc | image | models | sanitizers | tidy | timing) return 0 ;; esac
     [ -z "${MDASH_SERVER:-}" ] || return 0
     LOGS=build/logs
     # shellcheck disable=SC2046
@@ -330,14 +352,34 @@ build_for() {
         build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence
 }
 
-# record_pass PART COMMIT
-record_pass() {
-    # shellcheck disable=SC2046 # the names of the variables in usage()
-    overrides=$(for name in $(usage | sed -n 's/^  \(MD[A-Z_]*\) .*/\1/p' | grep -vx -e MDASH_MIRROR -e MDASH_EXTENDED); do
-        printenv "$name" >/dev/null && printf ' %s' "$name"
-    done) || true
-    if [ -n "$overrides" ]; then echo "Not recorded, because of$overrides."; else passes add "$1" "$2"; fi
+# steps_of PART …: a part without steps is one.
+steps_of() {
+    for part; do
+        eval "steps=\${steps_$part:-}"
+        [ -n "$steps" ] || echo "$part"
+        for name in $steps; do echo "$part.$name"; done
+    done
 }
+
+# why_not_recorded PART: nothing if a run of it tests its inputs and nothing else.
+why_not_recorded() {
+    for name in $(usage | sed -n 's/^  \(MD[A-Z_]*\) .*/\1/p' | grep -vx -e MDASH_MIRROR -e MDASH_EXTENDED); do
+        ! printenv "$name" >/dev/null || echo "$name is set"
+    done
+    case $1 in arm64 | debian1?) git status --porcelain -- . ':!tests/extended-passes.tsv' | sed 's/.*/it tests only what is committed/;q' ;; esac
+}
+
+# run_step STEP: tests/run.sh records those of the part "all".
+run_step() (
+    part=${1%%.*}
+    eval "paths=\${inputs_$part:-tests/http}"
+    # shellcheck disable=SC2086,SC2154 # a list of paths, set by eval
+    INPUTS=$(passes inputs tests/extended.sh $paths) reason=$(why_not_recorded "$part")
+    (build_for "$part") || exit 1
+    if ("part_$part" "${1#*.}"); then status=0; else status=1; fi
+    if [ -n "$reason" ]; then echo "Not recorded: $reason"; elif [ "$part" != all ]; then passes add "$1" $status "$INPUTS"; fi
+    exit $status
+)
 
 refuse() {
     usage >&2
@@ -345,29 +387,28 @@ refuse() {
     exit 2
 }
 
-. resources/install.sh
 . tests/platforms/roots.sh
-# shellcheck disable=SC2046,SC2086 # lists of parts
+# shellcheck disable=SC2086 # a list of parts
+STEPS=$(steps_of $PARTS | paste -s -d ' ')
+# shellcheck disable=SC2046,SC2086 # lists of steps
 case ${1:-} in
---help | -h) usage; exit 0 ;;
---list) install_packages git python3 >/dev/null; passes list $PARTS; exit 0 ;;
+--list) passes list $STEPS; exit 0 ;;
 --oldest)
     case $#:${2:-} in 2:*[!0-9]* | 2:0* | 2:) refuse "--oldest is \"$2\": expected a number from 1." ;; 2:*) ;; *) refuse "--oldest takes one number." ;; esac
-    install_packages git python3 >/dev/null
-    set -- $(passes list $PARTS | awk -v count="$2" 'NR <= count { print $1 }')
+    set -- $(passes list $STEPS | awk -v count="$2" 'NR <= count { print $1 }')
     ;;
 '') set -- $PARTS ;;
 esac
-for part in "$@"; do
-    case " $PARTS " in *" $part "*) ;; *) refuse "Unknown part: $part" ;; esac
+chosen=
+for name; do
+    case " $PARTS " in *" $name "*) chosen="$chosen $(steps_of "$name")"; continue ;; esac
+    case " $STEPS " in *" $name "*) chosen="$chosen $name" ;; *) refuse "Unknown part or step: $name" ;; esac
 done
 
-install_packages git python3 >/dev/null
 failed=
-for part in "$@"; do
-    echo "== $part"
-    commit=$(passes clean)
-    if (build_for "$part" && "part_$part"); then record_pass "$part" "$commit"; else failed="$failed $part"; fi
+for one in $chosen; do
+    echo "== $one"
+    run_step "$one" || failed="$failed $one"
 done
-echo "Failed parts:${failed:- none}"
+echo "Failed steps:${failed:- none}"
 [ -z "$failed" ]

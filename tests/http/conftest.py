@@ -1,6 +1,7 @@
 """A node for each test module, on the database that MD_HTTP_TEST_DATABASE names: empty for SQLite, else a server's URL.
 Clusters have a database server of their own, of the same kind."""
 import contextlib
+import json
 import os
 import pathlib
 import subprocess
@@ -13,7 +14,7 @@ import requests
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from cluster import Cluster, own_database_server  # noqa: E402
-from matrix import FULL, databases_for  # noqa: E402
+from matrix import FULL, counts_of, databases_for  # noqa: E402
 from migrated import client_of, clone_on_server, clone_sqlite, with_database  # noqa: E402
 from node import Node  # noqa: E402
 from openapi import OpenApi  # noqa: E402
@@ -25,22 +26,30 @@ MATRIX = os.environ.get("MD_TEST_MATRIX", FULL)
 
 
 def pytest_configure(config):
+    config.pluginmanager.import_plugin("pytestreport")
     config.addinivalue_line("filterwarnings", "ignore:Unverified HTTPS request")  # certificates of the tests are nobody's
     config.addinivalue_line("markers", "only_on(*databases): of sqlite, postgres and mysql; it is no test of the others")
     config.addinivalue_line("markers", "once_on(database): the other databases add nothing, so only the full matrix repeats it there")
+    config.addinivalue_line("markers", "on_each_database: an exception to its file's once_on, for a statement, a lock or a commit")
     config.addinivalue_line("markers", "starts_empty: its nodes get a database without tables, instead of a migrated one")
 
 
 def pytest_collection_modifyitems(items):
-    items[:] = [item for item in items if KIND in databases_for(item, MATRIX)]
+    if path := os.environ.get("MD_TEST_COUNTS"):  # tests/runner makes its batches from this
+        pathlib.Path(path).write_text(json.dumps(counts_of(items)))
+    else:
+        items[:] = [item for item in items if KIND in databases_for(item, MATRIX)]
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item):
-    """For tests/http/statements.py. The nodes of a file inherit the variable."""
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_protocol(item):
+    """For tests/http/statements.py: files the statements that the nodes have run during each test."""
     if directory := os.environ.get("MD_TEST_SQL_DIRECTORY"):
+        os.environ["MD_RECORD_SQL"] = recorded = f"{directory}/running.{os.getpid()}"
+    yield
+    if directory and os.path.exists(recorded):
         scope = "default" if KIND in databases_for(item, "default") else "full"
-        os.environ["MD_RECORD_SQL"] = f"{directory}/{scope}.{KIND}.{item.path.stem}"
+        os.rename(recorded, f"{directory}/{scope}.{KIND}.{uuid.uuid4().hex[:12]}.{item.path.stem}::{item.originalname}")
 
 
 @pytest.fixture(scope="session")
@@ -60,6 +69,7 @@ def undocumented_answers(openapi_document):
     def checked(adapter, request, stream=False, **options):
         answer = send(adapter, request, stream=stream, **options)
         if "X-Mdash-Node" in answer.headers and not stream:
+            answer.encoding = answer.encoding or "utf-8"  # or `text` guesses it, which is slow
             media = answer.headers.get("Content-Type", "")
             problems.add(document.problem_of_response(request.method, request.url, answer.status_code, media, answer.content))
         return answer
@@ -163,16 +173,13 @@ def database_server():
 @pytest.fixture(scope="module")
 def cluster(request, database_server):
     """Three nodes behind HAProxy, for all tests of a module; each leaves them as it found them: running."""
-    failed = request.session.testsfailed
     with Cluster(database_server, migrated=starts_migrated(request)) as one:
         yield one
-        one.keeps_logs = request.session.testsfailed > failed
 
 
 @pytest.fixture
 def make_cluster(request, database_server):
     """Factory of clusters, see Cluster; each ends with the test."""
-    failed = request.session.testsfailed
     made = []
 
     def make(*arguments, **options):
@@ -181,7 +188,7 @@ def make_cluster(request, database_server):
 
     yield make
     for one in made:
-        one.end(keep_logs=request.session.testsfailed > failed)
+        one.end()
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Usage: statements.py DIRECTORY
 
-Reads the SQL statements that a run of the full matrix and the unit tests recorded there, in files named SCOPE.DATABASE.TEST. Fails if
+Reads the SQL statements that a run of the full matrix and the unit tests recorded there, in files named SCOPE.….TEST. Fails if
 one of them runs on a database only in tests that the default matrix leaves out."""
 import collections
 import functools
@@ -45,7 +45,7 @@ def main(directory: pathlib.Path) -> int:
     counts = collections.Counter(database for database, _ in default)
     print("Statements in the default matrix:", ", ".join(f"{counts[database]} on {database}" for database in DATABASES))
     if missing:
-        print("Remove the mark once_on from one of the named files, or run the statement in a unit test.")
+        print("Mark one of the named tests with on_each_database, or run the statement in a unit test.")
     return 1 if missing or not all(counts[database] for database in DATABASES) else 0
 
 

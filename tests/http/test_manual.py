@@ -9,7 +9,6 @@ import pytest
 import requests
 
 import licences
-import passes
 from generatedpages import check_generated_section, check_help
 from node import BINARY, ROOT
 
@@ -77,10 +76,6 @@ def test_the_contents_list_every_page():
 def test_each_page_has_at_most_2500_words():
     pages = {ROOT / "README.md", ROOT / "CONTRIBUTING.md", *DOCS.rglob("*.md")} - GENERATED
     assert {str(page.relative_to(ROOT)): word_count(page) for page in pages if word_count(page) > 2_500} == {}
-
-
-def test_the_tested_systems_are_those_of_the_recorded_passes():
-    check_generated_section(passes.PAGE, passes.HEADING, passes.tested_systems(passes.read()))
 
 
 @pytest.mark.parametrize("heading, program", [("Server", BINARY), ("Licence tool", licences.PROGRAM)], ids=["server", "licence"])

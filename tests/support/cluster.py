@@ -4,8 +4,8 @@
         cluster.nodes[0].kill()
         cluster.person().request("GET", "/api/user")                                # signed in, through the balancer
 
-Tests take the fixtures of tests/http/conftest.py instead. Everything is on free ports of 127.0.0.1, in one folder, and ends with the `with`. After a failure the logs are kept in
-build/logs/clusters.
+Tests take the fixtures of tests/http/conftest.py instead. Everything is on free ports of 127.0.0.1, in one folder, and ends with
+the `with`.
 """
 import contextlib
 import pathlib
@@ -14,10 +14,8 @@ import tempfile
 
 from balancers import BALANCERS
 from databaseserver import DatabaseServer
-from node import PASSWORD, ROOT, Node
+from node import PASSWORD, Node
 from person import Person
-
-KEPT = ROOT / "build/logs/clusters"
 
 
 def roomy_folder(prefix):
@@ -58,7 +56,6 @@ class Cluster:
             node.settings |= {"server.root_url": self.url + "/", "server.probe_root_url": str(probes).lower(),
                               **(settings or {})}
         self._starts = start
-        self.keeps_logs = False  # also without an error, for who knows of one
 
     def _make_node(self, number, url):
         return Node(url, {"instance_name": f"node-{number}", "server.trusted_proxies": "127.0.0.1", "server.drain_delay": "2s"},
@@ -68,11 +65,11 @@ class Cluster:
         try:
             return self.start() if self._starts else self
         except BaseException:
-            self.end(keep_logs=True)
+            self.end()
             raise
 
-    def __exit__(self, kind, *_):
-        self.end(keep_logs=self.keeps_logs or kind is not None)
+    def __exit__(self, *_):
+        self.end()
 
     def start(self):
         for node in self.nodes:
@@ -99,17 +96,11 @@ class Cluster:
         """Somebody who is signed in, through the balancer."""
         return Person(self.url, self.balancer.authority if self.balancer else None).sign_in(login, password)
 
-    def end(self, keep_logs=False):
-        """Kills all that runs. With `keep_logs` copies the logs to build/logs/clusters and says where."""
+    def end(self):
+        """Kills all that runs."""
         if self.balancer:
             self.balancer.stop()
         for node in self.nodes:
             if node.process:
                 node.kill()
-        if keep_logs:
-            kept = KEPT / self.folder.name
-            for log in [*self.folder.glob("*/*log"), self.server.process.log]:
-                (kept / log.parent.name).mkdir(parents=True, exist_ok=True)
-                shutil.copy(log, kept / log.parent.name)
-            print(f"logs of the cluster: {kept}")
         shutil.rmtree(self.folder, ignore_errors=True)

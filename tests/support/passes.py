@@ -1,81 +1,133 @@
 #!/usr/bin/env python3
-"""The record of when each part of tests/extended.sh last passed. That script calls this one.
+"""The record of the steps of tests/extended.sh and of `tests/run.sh --all`: the last pass of each, and a failure after it. A run is known
+by the Git ids of its inputs, so its record stays true through a rebase, and through changes to other files.
 
-    passes.py clean                 prints the commit, if the tree is clean apart from the record
-    passes.py add PART COMMIT       records a pass, if the tree is still that clean commit
-    passes.py list PART …           prints the parts with their last pass, the most overdue first"""
+    passes.py inputs PATH …              prints the ids of those paths, of the product and of the tools of all tests
+    passes.py add STEP STATUS INPUTS     records a run with that exit status, if those inputs have not changed meanwhile
+    passes.py list STEP …                prints the state of the steps, the most overdue first"""
+import collections.abc
 import datetime
+import os
 import pathlib
-import re
+import shutil
 import subprocess
 import sys
+import tempfile
 import typing
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RECORD, PAGE, HEADING = "tests/extended-passes.tsv", "docs/testing.md", "Tested systems"
-SECTION = re.compile(rf"(?<=^## {HEADING}\n\n).*?(?=\n## |\Z)", re.S | re.M)
-SYSTEMS = {
-    "debian12": ("Minimal Debian 12, x86-64, Clang 16", "Both commands of the README"),
-    "debian13": ("Minimal Debian 13, x86-64, Clang 19", "Both commands of the README"),
-    "gcc": ("GCC", "A build, and some HTTP tests"),
-    "arm64": ("Debian 13, arm64 under `qemu-user`", "A cross build, and some HTTP tests"),
-    "archives": ("The archives on a minimal Debian 13", "Both programs, without root"),
-    "image": ("The container image under runc", "One node, and a cluster")}
+RECORD = "tests/extended-passes.tsv"
+COMMON_INPUTS = ("CMakeLists.txt", "CMakePresets.json", "app", "cmake", "resources", "server", "shared", "translations", "tests/corpus",
+                 "tests/runner", "tests/support", "tests/vectors")
+ID_LENGTH = 10
 
 
-class Pass(typing.NamedTuple):
-    commit: str
-    date: str  # ISO 8601, in UTC
+class Run(typing.NamedTuple):
+    step: str
+    outcome: str  # "passed" or "failed"
+    time: str  # ISO 8601, in UTC
+    inputs: dict[str, str]  # the id of each path
 
 
-def read(root: pathlib.Path = ROOT) -> dict[str, Pass]:
+def git(root: pathlib.Path, *words: str, **variables: str) -> str:
+    """Empty if it fails, as it does without a repository."""
+    return subprocess.run(["git", "-c", "core.quotePath=false", *words], cwd=root, env=os.environ | variables, capture_output=True,
+                          text=True, check=False).stdout.strip()
+
+
+def working_tree(root: pathlib.Path) -> str:
+    """The id of the tree that committing all changes would give."""
+    with tempfile.TemporaryDirectory() as directory:
+        index = f"{directory}/index"
+        if (present := root / git(root, "rev-parse", "--git-path", "index")).is_file():
+            shutil.copy2(present, index)
+        git(root, "add", "--all", GIT_INDEX_FILE=index)
+        return git(root, "write-tree", GIT_INDEX_FILE=index)
+
+
+def ids_in(tree: str, paths: collections.abc.Iterable[str], root: pathlib.Path) -> dict[str, str]:
+    """Empty for a path that does not exist."""
+    return {path: git(root, "rev-parse", "--quiet", "--verify", f"{tree}:{path}")[:ID_LENGTH] if tree else "" for path in sorted(paths)}
+
+
+def inputs(paths: collections.abc.Iterable[str], root: pathlib.Path = ROOT) -> dict[str, str]:
+    return ids_in(working_tree(root), {*COMMON_INPUTS, *paths}, root)
+
+
+def changed_inputs(ids: dict[str, str], tree: str, root: pathlib.Path) -> list[str]:
+    return [path for path, present in ids_in(tree, ids, root).items() if present != ids[path]]
+
+
+def changed_paths(ids: dict[str, str], root: pathlib.Path = ROOT) -> list[str] | None:
+    """The files that have changed since; a whole input if it is a file, or if the repository lacks its old tree. None without Git."""
+    if not (tree := working_tree(root)):
+        return None
+    paths = []
+    for path in changed_inputs(ids, tree, root):
+        names = git(root, "diff-tree", "-r", "--name-only", ids[path], f"{tree}:{path}").splitlines()
+        paths += [f"{path}/{name}" for name in names] or [path]
+    return paths
+
+
+def to_text(ids: dict[str, str]) -> str:
+    return " ".join(f"{path}={id}" for path, id in ids.items())
+
+
+def from_text(text: str) -> dict[str, str]:
+    return dict(word.split("=") for word in text.split())
+
+
+def read(root: pathlib.Path = ROOT) -> list[Run]:
     rows = [line.split("\t") for line in (root / RECORD).read_text().splitlines() if not line.startswith("#")]
-    return {part: Pass(commit, date) for part, commit, date in rows}
+    return [Run(step, outcome, time, from_text(ids)) for step, outcome, time, ids in rows]
 
 
-def described(last: Pass | None) -> str:
-    return f"{last.date[:10]} at `{last.commit[:8]}`" if last else "None recorded"
+def last_pass(runs: list[Run], step: str) -> Run | None:
+    return next((run for run in runs if run.step == step and run.outcome == "passed"), None)
 
 
-def tested_systems(passes: dict[str, Pass]) -> str:
-    rows = [f"| {system} | {tests} | `{part}` | {described(passes.get(part))} |\n" for part, (system, tests) in SYSTEMS.items()]
-    return (f"`tests/extended.sh` generates this table from `{RECORD}`.\n\n"
-            "| System | What runs | Part | Last pass |\n| --- | --- | --- | --- |\n" + "".join(rows))
-
-
-def clean_commit(root: pathlib.Path = ROOT) -> str:
-    """Empty if anything differs from the last commit, other than the record and the table that is generated from it."""
-    def git(*words: str) -> str:
-        return subprocess.run(["git", *words], cwd=root, capture_output=True, text=True, check=False).stdout
-
-    changed = {line[3:] for line in git("status", "--porcelain", "--untracked-files=all").splitlines()}
-    is_page_clean = SECTION.sub("", git("show", f"HEAD:{PAGE}")) == SECTION.sub("", (root / PAGE).read_text())
-    return git("rev-parse", "HEAD").strip() if changed <= {RECORD, PAGE} and is_page_clean else ""
-
-
-def add(part: str, commit: str, root: pathlib.Path = ROOT) -> bool:
-    if not commit or clean_commit(root) != commit:
-        return False
-    passes = read(root) | {part: Pass(commit, datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))}
+def add(step: str, has_passed: bool, before: dict[str, str], root: pathlib.Path = ROOT) -> str:
+    """Says what it did. `before` are the inputs at the start of the run."""
+    if not (tree := working_tree(root)):
+        return f"{step} is not recorded, because this is no Git repository."
+    if changed := changed_inputs(before, tree, root):
+        return f"{step} is not recorded, because these changed during the run: {' '.join(changed)}"
+    new = Run(step, "passed" if has_passed else "failed", datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ"), before)
+    # A failure stays until the inputs change: a second try does not explain it.
+    kept = [run for run in read(root) if run.step != step or (run.outcome != new.outcome and (not has_passed or run.inputs == before))]
     comments = [line for line in (root / RECORD).read_text().splitlines() if line.startswith("#")]
-    (root / RECORD).write_text("\n".join([*comments, *("\t".join((name, *last)) for name, last in sorted(passes.items()))]) + "\n")
-    (root / PAGE).write_text(SECTION.sub(lambda _: tested_systems(passes), (root / PAGE).read_text()))
-    return True
+    rows = ["\t".join((*run[:3], to_text(run.inputs))) for run in sorted([*kept, new], key=lambda run: run.step)]
+    (root / RECORD).write_text("\n".join(comments + rows) + "\n")
+    return f"{step} is recorded as {new.outcome} in {RECORD}."
 
 
-def by_age(parts: list[str], passes: dict[str, Pass]) -> list[str]:
-    return sorted(parts, key=lambda part: passes[part].date if part in passes else "")
+def states(steps: collections.abc.Iterable[str], root: pathlib.Path = ROOT) -> list[tuple[str, str]]:
+    """Each step and a sentence. First those that failed or never ran, then those whose inputs have changed, each from the oldest."""
+    runs, tree = read(root), working_tree(root)
+
+    def state(step: str) -> tuple[int, str, str]:
+        of_step = [run for run in runs if run.step == step]
+        if not (last := next((run for run in of_step if run.outcome == "failed"), last_pass(of_step, step))):
+            return 0, "", "never recorded"
+        changed = changed_inputs(last.inputs, tree, root)
+        text = f"{last.outcome} on {last.time[:10]}; " + (f"changed since: {' '.join(changed)}" if changed else "same inputs")
+        if last.outcome == "failed":
+            passed = last_pass(of_step, step)
+            return 0, last.time, text + (f"; passed on {passed.time[:10]}" if passed else "")
+        return 1 if changed else 2, last.time, text
+
+    found = {step: state(step) for step in steps}
+    return [(step, found[step][2]) for step in sorted(found, key=lambda step: found[step][:2])]
 
 
 def main(action: str, *arguments: str) -> None:
-    if action == "clean":
-        print(clean_commit())
+    if action == "inputs":
+        print(to_text(inputs(arguments)))
     elif action == "add":
-        print(f"Recorded in {RECORD}." if add(*arguments) else "Not recorded, because the tree is not a clean commit.")
+        print(add(arguments[0], arguments[1] == "0", from_text(arguments[2])))
     else:
-        passes = read()
-        for part in by_age(list(arguments), passes):
-            print(f"{part:15} {described(passes.get(part)).replace('`', '')}")
+        for step, state in states(arguments):
+            print(f"{step:24} {state}")
 
 
 if __name__ == "__main__":

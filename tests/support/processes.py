@@ -5,10 +5,13 @@ import os
 import pathlib
 import signal
 import subprocess
+import typing
 
 # The kernel tells a child of its parent's death when the *thread* that made it ends: so one thread, which lives as long
 # as the interpreter, makes them all.
 _maker = concurrent.futures.ThreadPoolExecutor(max_workers=1, thread_name_prefix="processes")
+# For the report of a failed test, which forgets those that have ended. An open log stays readable when its directory is deleted.
+open_logs: dict["Process", typing.BinaryIO] = {}
 
 
 class Process:
@@ -25,6 +28,8 @@ class Process:
     def start(self):
         assert not self.is_running, f"{self.command[0]} runs already"
         self._child = _maker.submit(self._make).result()
+        if self not in open_logs:
+            open_logs[self] = open(self.log, "rb")
         return self
 
     def _make(self):
@@ -99,6 +104,15 @@ def state_of(pid):
         return pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0]
     except (FileNotFoundError, ProcessLookupError):
         return ""
+
+
+def cpu_seconds(pid: int) -> float:
+    """Of a process and all below it, also of those that have ended."""
+    ticks = 0
+    for each in (pid, *descendants(pid)):
+        with contextlib.suppress(OSError):
+            ticks += sum(map(int, pathlib.Path(f"/proc/{each}/stat").read_text().rsplit(")", 1)[1].split()[11:15]))
+    return ticks / os.sysconf("SC_CLK_TCK")
 
 
 def descendants(pid):

@@ -4,16 +4,22 @@ import sys
 
 import pytest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+sys.path.insert(1, str(pathlib.Path(__file__).resolve().parents[1] / "runner"))
 import changed
+from parts import unit_programs
+from plan import Plan
 
 
 def selected(*paths):
-    return changed.variables(changed.select(list(paths)))
+    return changed.select(list(paths))
+
+
+def parts_of(selection):
+    return list(filter(selection.runs, changed.PARTS))
 
 
 def test_no_change_selects_nothing():
-    assert selected()["PARTS"] == ""
+    assert parts_of(selected()) == []
 
 
 @pytest.mark.parametrize("path", ["something/new.txt", "shared/base/json.cpp", "server/platform/storage/database.cpp", "tests/run.sh",
@@ -32,12 +38,13 @@ def test_a_page_selects_the_manuals_tests_and_those_that_read_it(page, reader):
 
 
 def test_a_unit_test_selects_itself_and_only_its_program():
-    variables = selected("tests/unit/storage/tst_failover.cpp")
-    assert (variables["PARTS"], variables["UNIT_TESTS"], variables["UNIT_PROGRAMS"]) == ("unit lint", "^(tst_failover)$", "unit-storage")
+    selection = selected("tests/unit/storage/tst_failover.cpp")
+    assert (parts_of(selection), selection.files) == (["unit", "lint"], {"tests/unit/storage/tst_failover.cpp"})
+    assert unit_programs(Plan(selection, "default")) == ["unit-storage"]
 
 
 def test_a_helper_selects_its_users_also_through_other_helpers():
-    assert "tests/http/test_database_tls.py" in selected("tests/support/mysqlproxy.py")["HTTP_FILES"].split()
+    assert "tests/http/test_database_tls.py" in selected("tests/support/mysqlproxy.py").files_of("http")
     assert {"http", "console"} <= changed.select(["tests/support/processes.py"]).parts
 
 
@@ -48,8 +55,8 @@ def test_a_feature_selects_the_servers_tests_and_the_user_interface_tests_of_its
 
 
 def test_a_store_is_tested_on_each_database():
-    assert selected("server/features/dashboards/stars/starsstore.cpp")["MD_TEST_MATRIX"] == "default"
+    assert selected("server/features/dashboards/stars/starsstore.cpp").needs_each_database
 
 
 def test_a_deleted_test_is_not_run():
-    assert selected("tests/http/test_that_was_deleted.py")["PARTS"] == "lint"
+    assert parts_of(selected("tests/http/test_that_was_deleted.py")) == ["lint"]

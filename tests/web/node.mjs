@@ -4,9 +4,11 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { watchProgram } from './evidence.mjs'
 
 export const SERVER = process.env.MDASH_SERVER ?? join(import.meta.dirname, '../../build/release/server/metrics-dashboard-server')
-const START_MS = 30_000
+/** A wait that lasts this long is a hang, on any machine. */
+export const HANG_MS = 150_000
 
 export function freePort() {
   return new Promise((resolve) => {
@@ -26,8 +28,9 @@ export async function startNode({ subPath = '', settings = {} } = {}) {
   let child, log
   const start = () => new Promise((resolve, reject) => {
     child = spawn(SERVER, ['serve', '--homepath', data], { env, stdio: ['ignore', 'pipe', 'pipe'] })
+    watchProgram(`node :${port}`, child)
     log = ''
-    const timer = setTimeout(() => reject(new Error(`the node is not ready after ${START_MS} ms:\n${log}`)), START_MS)
+    const timer = setTimeout(() => reject(new Error(`the node is not ready after ${HANG_MS} ms:\n${log}`)), HANG_MS)
     const read = (chunk) => { log += chunk; if (/node is ready/.test(log)) { clearTimeout(timer); resolve() } }
     child.stdout.on('data', read)
     child.stderr.on('data', read)

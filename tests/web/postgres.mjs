@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { watchLog } from './evidence.mjs'
 
 const databases = (...words) =>
   execFileSync('/usr/bin/python3', ['-B', join(import.meta.dirname, '../support/databases.py'), ...words], { encoding: 'utf8' })
@@ -11,6 +12,7 @@ const databases = (...words) =>
 export function startPostgres() {
   const folder = join(tmpdir(), `mdash-postgres-${randomUUID()}`)
   const [, url] = /MD_TEST_POSTGRES='(.*)'/.exec(databases('start', folder, '--only', 'postgres'))
+  watchLog('postgres', join(folder, 'postgres/log'))
   return {
     url,
     crash: () => process.kill(Number(readFileSync(join(folder, 'postgres/pid'), 'utf8')), 'SIGQUIT'),

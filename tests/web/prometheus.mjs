@@ -5,7 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { freePort } from './node.mjs'
+import { watchProgram } from './evidence.mjs'
+import { HANG_MS, freePort } from './node.mjs'
 
 /** `others` maps the names of further jobs to their addresses. */
 export async function startPrometheus(others = {}) {
@@ -25,9 +26,10 @@ export async function startPrometheus(others = {}) {
   const start = async () => {
     child = spawn('prometheus', ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${href}`], {
       cwd: folder,
-      stdio: 'ignore',
+      stdio: ['ignore', 'ignore', 'pipe'],
     })
-    for (const deadline = Date.now() + 60_000; !(await hasScraped()); await setTimeout(200))
+    watchProgram('prometheus', child)
+    for (const deadline = Date.now() + HANG_MS; !(await hasScraped()); await setTimeout(200))
       if (Date.now() > deadline) throw new Error('Prometheus has no sample')
   }
   const stop = async () => {

@@ -17,6 +17,8 @@ void recordStatement(const DatabaseOptions &database, const QString &sql)
     static std::mutex mutex;
     static QSet<QByteArray> recorded;
     const std::lock_guard lock(mutex);
+    if (!QFile::exists(path))
+        recorded.clear();
     if (recorded.contains(line))
         return;
     if (QFile file(path); file.open(QIODevice::Append | QIODevice::Unbuffered) && file.write(line) == line.size())

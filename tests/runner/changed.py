@@ -1,19 +1,13 @@
-#!/usr/bin/env python3
-"""Usage: changed.py REV
-
-Works out which tests the changes since REV can affect, for `sh tests/run.sh --changed`. It prints shell variables, and explains them on
-standard error."""
+"""Works out which tests some changes can affect, for `sh tests/run.sh --changed` and `--remaining`."""
 import ast
 import dataclasses
 import fnmatch
 import functools
 import pathlib
 import re
-import shlex
 import subprocess
-import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[1]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 PARTS = ("unit", "web", "http", "reference", "browser", "console", "install", "lint")
 # The test files of each part that can run only some of them. In these patterns, * also matches a slash.
 TEST_FILES = {"unit": ("tests/unit/*/tst_*.cpp", "tests/architecture/tst_*.cpp"),
@@ -30,7 +24,7 @@ RULES = [
     (NOT_IN_THIS_RUN, (USERS, "lint")),
     (("*CMakeLists.txt",), PARTS),
     (("tests/lint/*", ".clang-format", ".clang-tidy"), (USERS, "lint")),
-    (("tests/http/conftest.py", "tests/http/run.py", "tests/releases/*"), ("http", "lint")),
+    (("tests/http/conftest.py", "tests/releases/*"), ("http", "lint")),
     (("tests/app/test_*.py", "tests/http/*.py", "tests/support/*.py", "tests/unit/*", "tests/architecture/*", "tests/web/*.mjs",
       "tests/reference/*.mjs"), (USERS, "lint")),
     (("tests/simulator/*",), ("unit", "lint")),
@@ -160,24 +154,9 @@ def explain(selection: Selection) -> str:
     return "\n".join(lines)
 
 
-def variables(selection: Selection) -> dict[str, str]:
-    units = [pathlib.PurePath(path) for path in selection.files_of("unit")]
-    return {"PARTS": " ".join(filter(selection.runs, PARTS)),
-            "MD_TEST_MATRIX": "default" if selection.needs_each_database else "once",
-            "UNIT_TESTS": f"^({'|'.join(path.stem for path in units)})$" if units else "",
-            "UNIT_PROGRAMS": " ".join(sorted({"-".join(path.parent.parts[1:]) for path in units})),
-            **{f"{part.upper()}_FILES": " ".join(selection.files_of(part)) for part in ("http", "reference", "browser", "console")}}
-
-
-def main(revision: str) -> None:
+def since(revision: str) -> Selection:
+    """Also prints what it selects."""
     paths = git("diff", "--name-only", "--no-renames", revision, "--") + git("ls-files", "--others", "--exclude-standard")
     selection = select(paths)
-    print(f"Changed paths: {len(paths)}", explain(selection), sep="\n", file=sys.stderr)
-    print("\n".join(f"{name}={shlex.quote(value)}" for name, value in variables(selection).items()))
-
-
-if __name__ == "__main__":
-    try:
-        main(sys.argv[1])
-    except subprocess.CalledProcessError:
-        sys.exit(1)  # Git has printed the reason
+    print(f"Changed paths: {len(paths)}", explain(selection), sep="\n", flush=True)
+    return selection
