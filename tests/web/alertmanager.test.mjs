@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, it } from 'node:test'
 import { confirm, field, fill, follow, press } from './alertforms.mjs'
-import { freePort, startNode } from './node.mjs'
+import { HANG_MS, freePort, startNode } from './node.mjs'
 import { axe, launch, open, picture } from './support.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'mdash-alertmanager-'))
@@ -18,7 +18,7 @@ async function startAlertmanager() {
   writeFileSync(join(folder, 'config.yml'), '{route: {receiver: team, group_by: [alertname]}, receivers: [{name: team}]}')
   const flags = ['--config.file=config.yml', '--storage.path=data', `--web.listen-address=${address}`, '--cluster.listen-address=']
   alertmanager = spawn('prometheus-alertmanager', flags, { cwd: folder })
-  for await (const log of on(alertmanager.stderr, 'data', { signal: AbortSignal.timeout(30_000) }))
+  for await (const log of on(alertmanager.stderr, 'data', { signal: AbortSignal.timeout(HANG_MS) }))
     if (String(log).includes('Listening on')) break
 }
 

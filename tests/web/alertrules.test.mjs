@@ -5,7 +5,7 @@ import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { confirm, field, fill, follow, createContactPoint, createRule, press } from './alertforms.mjs'
-import { startNode } from './node.mjs'
+import { HANG_MS, startNode } from './node.mjs'
 import { DESKTOP, PHONE, axe, launch, open, picture, ready } from './support.mjs'
 
 const LAGS = { 'db-1': 8, 'db-2': 2 }
@@ -198,7 +198,7 @@ describe('routing', () => {
 })
 
 describe('a rule that fires', () => {
-  it('reaches the webhook, whose links lead to a silence and to the rule', { timeout: 60_000 }, async () => {
+  it('reaches the webhook, whose links lead to a silence and to the rule', { timeout: 2 * HANG_MS }, async () => {
     const [{ alerts }] = await notifications
     assert.deepEqual(
       alerts.map((one) => [one.labels.instance, one.labels.team, one.annotations.summary]),

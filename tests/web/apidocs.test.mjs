@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
 import { startNode } from './node.mjs'
+import { variants } from './repetitions.mjs'
 import { PHONE, axe, launch, open, picture, ready } from './support.mjs'
 
 let browser, node
 before(async () => ([browser, node] = await Promise.all([launch(), startNode()])))
 after(() => Promise.all([browser.close(), node.stop()]))
 
-for (const colorScheme of ['light', 'dark']) {
+for (const colorScheme of variants(['light', 'dark'], 1)) {
   it(`finds a route and shows its request and response, by keyboard, ${colorScheme}`, async () => {
     const { page, errors } = await open({ browser, mock: node }, '/api-docs', { colorScheme })
     await ready(page, 'apidocs')

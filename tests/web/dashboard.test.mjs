@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, it } from 'node:test'
+import { variants } from './repetitions.mjs'
 import { DESKTOP, PHONE, axe, openDashboard, picture, ready, stage, timeLimit } from './support.mjs'
 
 let set
@@ -19,7 +20,7 @@ function requests(page) {
 }
 
 describe('the looks of the design pictures', () => {
-  for (const [theme, viewport, look] of [['light', DESKTOP, 'light'], ['dark', DESKTOP, 'dark'], ['contrast', DESKTOP, 'contrast'], ['dark', PHONE, 'phone'], ['light', { width: 320, height: 640 }, 'narrow'], ['light', { width: 1200, height: 800 }, 'medium']]) {
+  for (const [theme, viewport, look] of variants([['light', DESKTOP, 'light'], ['dark', DESKTOP, 'dark'], ['contrast', DESKTOP, 'contrast'], ['dark', PHONE, 'phone'], ['light', { width: 320, height: 640 }, 'narrow'], ['light', { width: 1200, height: 800 }, 'medium']])) {
     it(`is accessible and complains of nothing: ${look}`, async () => {
       const { page, context, errors } = await dashboard(`/d/payments?theme=${theme}`, { viewport })
       await picture(page, `dashboard-${look}`)

@@ -7,6 +7,7 @@ import { after, afterEach, before, describe, it } from 'node:test'
 import { confirm, field, fill, follow, press } from './alertforms.mjs'
 import { findAppearanceFlaws } from './appearance.mjs'
 import { startNode } from './node.mjs'
+import { repetition } from './repetitions.mjs'
 import { launch, open, picture, ready } from './support.mjs'
 
 const WIDE = { width: 1440, height: 900 }
@@ -127,7 +128,7 @@ describe('a new dashboard', () => {
     )
   })
 
-  it('built with the keyboard alone is identical', async () => {
+  repetition('built with the keyboard alone is identical', async () => {
     await page.goto(`${node.url}/dashboards/new`)
     await typeInto('Title', 'By keyboard')
     await keys('Enter')

@@ -6,11 +6,10 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import { after, before, describe, it } from 'node:test'
-import { startNode } from './node.mjs'
+import { HANG_MS, startNode } from './node.mjs'
 import { startPostgres } from './postgres.mjs'
 import { launch, open, picture } from './support.mjs'
 
-const TIMEOUT_MS = 45_000
 const ALERTMANAGER = 'alertmanager/grafana'
 const PAGES = {
   home: '',
@@ -55,7 +54,7 @@ const nodeNamed = (name, more) =>
 /** Calls the API as the administrator, on the node that no fault stops. Right after a fault, it may need a second attempt. */
 async function api(method, path, body) {
   const headers = { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' }
-  for (const deadline = Date.now() + TIMEOUT_MS; ; await pause(250)) {
+  for (const deadline = Date.now() + HANG_MS; ; await pause(250)) {
     const response = await fetch(`${second.url}/api/${path}`, { method, headers, body: JSON.stringify(body) })
     const text = await response.text()
     if (response.ok) return text && JSON.parse(text)
@@ -104,8 +103,7 @@ async function permit(isPermitted) {
 
 async function failBehind500() {
   const until = async (condition) => {
-    for (const deadline = Date.now() + TIMEOUT_MS; !(await condition()); await pause(250))
-      assert.ok(Date.now() < deadline, String(condition))
+    for (const deadline = Date.now() + HANG_MS; !(await condition()); await pause(250)) assert.ok(Date.now() < deadline, String(condition))
   }
   await api('POST', `${ALERTMANAGER}/api/v2/alerts`, [{ labels: { alertname: 'Disk full', severity: 'critical' } }])
   await until(async () => (await api('GET', 'alerting/delivery-status')).failed === 1)
@@ -130,7 +128,7 @@ const shownOn = (page) =>
 
 /** Waits until the page matches all of `shows`, does not match `lacks` and, if `isGrey`, shows nothing green. */
 async function expectCell(page, { shows, lacks = /$^/, isGrey = false }) {
-  for (const deadline = Date.now() + TIMEOUT_MS; ; await pause(400)) {
+  for (const deadline = Date.now() + HANG_MS; ; await pause(400)) {
     const { text, green } = await shownOn(page).catch(() => ({ text: 'the page is loading', green: [] }))
     try {
       for (const pattern of [shows].flat()) assert.match(text, pattern)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
-import { startNode } from './node.mjs'
+import { HANG_MS, startNode } from './node.mjs'
 import { launch, open, ready } from './support.mjs'
 
 let browser, node
@@ -26,7 +26,7 @@ async function openTab(context) {
   return { page, isLive: await isLive }
 }
 
-it('shows and refreshes a dashboard in a tab beyond the limit of Live connections', { timeout: 120_000 }, async () => {
+it('shows and refreshes a dashboard in a tab beyond the limit of Live connections', { timeout: 2 * HANG_MS }, async () => {
   const { context } = await open({ browser, mock: node }, '/healthz', { user: null })
   const save = (content) =>
     context.request.post(`${node.url}/api/dashboards/db`, {

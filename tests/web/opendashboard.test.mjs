@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, afterEach, before, beforeEach, it } from 'node:test'
 import { setTimeout as pause } from 'node:timers/promises'
 import { envOf, HOSTS, startFleet, valueOf } from './hostfleet.mjs'
-import { startNode } from './node.mjs'
+import { HANG_MS, startNode } from './node.mjs'
 import { launch, openDashboard, picture, ready } from './support.mjs'
 
 const SEED = Number(process.env.MD_TEST_SEED ?? 1)
@@ -31,7 +31,7 @@ after(async () => {
 })
 
 async function eventually(check) {
-  for (const deadline = Date.now() + 45_000; ; await pause(40)) {
+  for (const deadline = Date.now() + HANG_MS; ; await pause(40)) {
     try {
       return await check()
     } catch (error) {

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { setTimeout as pause } from 'node:timers/promises'
 import { after, before, it } from 'node:test'
-import { startNode } from './node.mjs'
+import { HANG_MS, startNode } from './node.mjs'
 import { startPostgres } from './postgres.mjs'
 import { launch, open, picture } from './support.mjs'
 
-const timeout = 60_000
+const timeout = HANG_MS
 let postgres, node, browser, page
 
 async function api(method, path, body) {

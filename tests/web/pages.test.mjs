@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { readCatalogue } from '../../server/web/tools/catalogue.mjs'
 import { TRANSLATIONS } from '../../server/web/tools/paths.mjs'
+import { variants } from './repetitions.mjs'
 import { DESKTOP, PHONE, axe, launch, open, picture, ready, stage } from './support.mjs'
 
 const PAGES = [
@@ -20,11 +21,11 @@ let set
 before(async () => { set = await stage() })
 after(() => set.stop())
 
-for (const [name, path, { user = 'admin', as = name } = {}] of PAGES) {
+for (const [turn, [name, path, { user = 'admin', as = name } = {}]] of PAGES.entries()) {
   describe(`${as} at ${path}`, () => {
     let tab // one for all looks: a new one costs more than the page
     after(() => tab?.context.close())
-    for (const [theme, viewport, look] of LOOKS) {
+    for (const [theme, viewport, look] of variants(LOOKS, turn)) {
       it(`is ready, named and accessible: ${look}`, async () => {
         const address = `${path}${path.includes('?') ? '&' : '?'}theme=${theme}`
         await tab?.page.setViewportSize(viewport)
@@ -49,7 +50,7 @@ describe('letters of twice the size, as the reader has told the browser', () => 
   let large
   before(async () => { large = { mock: set.mock, browser: await launch(['--blink-settings=defaultFontSize=32']) } })
   after(() => large.browser.close())
-  for (const [name, path] of [['home', '/'], ['dashboards', '/dashboards'], ['dashboard', '/d/payments'], ['explore', '/explore']]) {
+  for (const [name, path] of variants([['home', '/'], ['dashboards', '/dashboards'], ['dashboard', '/d/payments'], ['explore', '/explore']], 2)) {
     it(`give ${name} the layout of a narrow window, and nothing leaves it`, async () => {
       const { page, context } = await open(large, path, { viewport: { width: 1280, height: 900 } })
       await ready(page, name)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { runnerImport } from '../../server/web/node_modules/vite/dist/node/index.js'
 import { startNode } from './node.mjs'
+import { variants } from './repetitions.mjs'
 
 const { KINDS, TRANSFORMATIONS, settingsOf, under, withShown, withValue } = (
   await runnerImport(join(import.meta.dirname, 'panelforms.mjs'))
@@ -158,11 +159,11 @@ function panelOf(type, setting, context) {
 
 /** For each test case, whether any of its values changes the output. */
 async function shows(type, testCases, context) {
-  const variants = testCases.map(({ setting, values }) => {
+  const groups = testCases.map(({ setting, values }) => {
     const plain = panelOf(type, setting, context)
     return [plain, ...values.map((value) => withShown(setting, plain, value))].map((panel) => JSON.stringify(panel))
   })
-  const distinct = [...new Set(variants.flat())]
+  const distinct = [...new Set(groups.flat())]
   const panels = distinct.map((panel, at) => ({ ...JSON.parse(panel), id: at + 1, gridPos: { x: 0, y: at * 8, w: 12, h: 8 } }))
   const response = await api('panels/preview', {
     dashboard: { schemaVersion: 41, panels },
@@ -178,7 +179,7 @@ async function shows(type, testCases, context) {
   for (const { view } of lines) view?.list?.states?.sort()
   const results = lines.filter((line) => ('transformations' in context ? line.stages : line.view))
   const views = new Map(results.map(({ id, view, stages }) => [distinct[id - 1], JSON.stringify(view ?? stages[1])]))
-  return variants.map((group) => new Set(group.map((panel) => views.get(panel))).size > 1)
+  return groups.map((group) => new Set(group.map((panel) => views.get(panel))).size > 1)
 }
 
 function valuesOf({ kind, path, defaultValue, options }) {
@@ -220,14 +221,14 @@ describe('the panel editor', () => {
     assert.deepEqual([...lacking(KINDS, panels), ...lacking(TRANSFORMATIONS, transformations)], [])
   })
 
-  for (const [id, { form, initial }] of [...TRANSFORMATIONS].filter(([, { form }]) => Array.isArray(form) && form.length > 0)) {
+  for (const [id, { form, initial }] of variants([...TRANSFORMATIONS].filter(([, { form }]) => Array.isArray(form) && form.length > 0))) {
     it(`offers only options of the transformation ${id} that change its result`, async () => {
       const context = INPUTS.map((input) => ({ ...input, transformations: [{ id, options: { ...initial, ...NEEDED[id] } }] }))
       assert.equal(await withoutEffect('table', under('transformations.0.options', form), context), '')
     })
   }
 
-  for (const type of KINDS.keys()) {
+  for (const type of variants([...KINDS.keys()])) {
     it(`offers only options of ${type} that change the output`, async () => {
       assert.equal(await withoutEffect(type, settingsOf(type), CONTEXTS), '')
     })

@@ -3,7 +3,10 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
+import { watchRequests } from './evidence.mjs'
 import { startMock } from './mockserver.mjs'
+import { HANG_MS } from './node.mjs'
+import { reuseWhenClosed } from './reusedtab.mjs'
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 export const DIST = process.env.MDASH_WEB_DIST ?? join(import.meta.dirname, '../../server/web/dist')
@@ -13,7 +16,7 @@ const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-ru
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost']
 
 /** `ms` in the extended part "timing", which has the machine to itself. In any other run, only a guard against a hang. */
-export const timeLimit = (ms) => ('MD_TEST_TIME_LIMITS' in process.env ? ms : Math.max(ms, 60_000))
+export const timeLimit = (ms) => ('MD_TEST_TIME_LIMITS' in process.env ? ms : Math.max(ms, HANG_MS))
 
 export async function launch(flags = []) {
   if (!existsSync(join(DIST, 'index.html'))) throw new Error(`no built UI in ${DIST}: build the target mdash_web or set MDASH_WEB_DIST`)
@@ -24,20 +27,30 @@ export async function launch(flags = []) {
 export async function stage() {
   const browser = await launch()
   const mock = await startMock({ dist: DIST })
-  return { browser, mock, stop: async () => { await browser.close(); await mock.stop() } }
+  return { browser, mock, closedTabs: [], stop: async () => { await browser.close(); await mock.stop() } }
+}
+
+async function newTab({ browser, mock, closedTabs }, options) {
+  const context = await browser.newContext({ locale: 'en-US', timezoneId: 'UTC', reducedMotion: 'reduce', ...options })
+  context.setDefaultTimeout(timeLimit(30_000))
+  watchRequests(context)
+  const tab = { page: await context.newPage(), context, errors: [] }
+  tab.page.on('console', (message) => { if (message.type() === 'error') tab.errors.push(message.text()) })
+  tab.page.on('pageerror', (error) => tab.errors.push(String(error)))
+  if (closedTabs) reuseWhenClosed(tab, `${mock.url}/healthz`, (closed) => closedTabs.push(closed))
+  return tab
 }
 
 /** A page of a signed-in user, or of nobody; `errors` collects what the console and the page complain of. */
-export async function open({ browser, mock }, path, { user = 'admin', viewport = DESKTOP, colorScheme = 'light', ...rest } = {}) {
-  const context = await browser.newContext({ viewport, colorScheme, locale: 'en-US', timezoneId: 'UTC', reducedMotion: 'reduce', ...rest })
-  context.setDefaultTimeout(timeLimit(30_000))
-  if (user) await context.request.post(`${mock.url}/login`, { data: { user, password: user } })
-  const page = await context.newPage()
-  const errors = []
-  page.on('console', (message) => { if (message.type() === 'error') errors.push(message.text()) })
-  page.on('pageerror', (error) => errors.push(String(error)))
-  await page.goto(mock.url + path)
-  return { page, context, errors }
+export async function open(set, path, { user = 'admin', viewport = DESKTOP, colorScheme = 'light', ...rest } = {}) {
+  const closedTabs = Object.keys(rest).length === 0 ? set.closedTabs : undefined // only the size and the theme can be set again
+  const closed = closedTabs?.pop()
+  const tab = closed ?? await newTab({ ...set, closedTabs }, { viewport, colorScheme, ...rest })
+  if (closed) await Promise.all([tab.page.setViewportSize(viewport), tab.page.emulateMedia({ colorScheme })])
+  tab.errors = []
+  if (user) await tab.context.request.post(`${set.mock.url}/login`, { data: { user, password: user } })
+  await tab.page.goto(set.mock.url + path)
+  return { ...tab }
 }
 
 /** Waits until `main` says that the page can be used. */
