@@ -47,6 +47,7 @@ def restricted_user(admin):
     return user
 
 
+@pytest.mark.once_on("sqlite")
 def test_user_lists_reflect_each_change_immediately(admin):
     team = admin("POST", "teams", {"name": "listed"})["uid"]
 
@@ -95,6 +96,7 @@ def test_invitations_are_paged_only_on_request(node, admin):
     assert len(admin("GET", "org/invites")) == 3
 
 
+@pytest.mark.once_on("sqlite")
 def test_the_explanation_matches_the_effective_permission(node, admin):
     user, herself = add_user(admin, "explained")["id"], node.api("explained", PASSWORD)
     team = admin("POST", "teams", {"name": "on call"})["teamId"]
@@ -156,6 +158,7 @@ def test_usage_of_a_folder_covers_its_dashboards_at_any_depth(node, admin):
     assert herself("GET", "/api/folders/top/usage").json()["uses"] == [playlist, {**link, "titles": []}]
 
 
+@pytest.mark.once_on("sqlite")
 def test_ids_of_another_organisation_are_treated_as_missing(node, admin):
     elsewhere = {"X-Grafana-Org-Id": str(admin("POST", "orgs", {"name": "foreign"})["orgId"])}
     team = admin("POST", "teams", {"name": "ours"})["teamId"]

@@ -8,6 +8,8 @@ import pytest
 import test_alert_rules as defined
 from test_alert_rules import CONFIG, POINTS, PROVISIONING, RULER, RULES, STATES, ok, rule, ruler_rule
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 FORMS, TRASH, BULK = "/api/alerting/rules", "/api/alerting/bin", "/api/alerting/bulk-edit"
 HISTORY = "/api/alertmanager/grafana/config/history"
 users_by_role, api = defined.users_by_role, defined.api
@@ -53,6 +55,7 @@ def test_lists_are_paged_filtered_and_never_stale(api):
     assert listed(api) == ["load", "sum"]
 
 
+@pytest.mark.on_each_database
 def test_one_of_several_concurrent_edits_of_a_version_wins(api):
     form = create(api, "contested")
     edits = [{**form, "rule": {**form["rule"], "for": f"{minutes}m"}} for minutes in range(1, 5)]
@@ -80,6 +83,7 @@ def test_versions_record_who_changed_what_and_can_be_restored(api, users_by_role
     ok(api("POST", f"{FORMS}/told/restore", json={"version": 9}), 404)
 
 
+@pytest.mark.on_each_database
 @pytest.mark.parametrize("method, path, body", [
     ("DELETE", f"{FORMS}/binned", None), ("DELETE", f"{RULES}/binned", None), ("DELETE", f"{RULER}/ops/disks", None),
     ("POST", f"{RULER}/ops", {"name": "disks", "rules": [ruler_rule("another")]}),
@@ -96,6 +100,7 @@ def test_a_rule_is_restored_with_its_versions_after_any_kind_of_deletion(api, me
     ok(api("POST", f"{TRASH}/binned/restore", json={}), 404)
 
 
+@pytest.mark.on_each_database
 def test_a_bulk_edit_changes_all_or_nothing(api):
     contact_point(api, "bulk")
     create(api, "a")

@@ -8,6 +8,8 @@ from test_releases import restore
 from node import ROOT
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 PROVISIONING = "/api/v1/provisioning"
 SWITCH = "/api/admin/compatibility"
 PENDING = "ignorePendingForNoDataAndError"
@@ -103,6 +105,7 @@ def test_an_export_provisions_the_same_rules_again(site):
     assert [site.rule(uid) for uid in uids] == before
 
 
+@pytest.mark.on_each_database
 def test_a_new_database_has_the_current_behaviour(site):
     assert site("GET", SWITCH) == {"legacyAlerting": False, PENDING: False, "olderNodes": [], "switches": ANY}
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
@@ -120,6 +123,7 @@ def test_the_label_follows_when_a_parent_folder_is_renamed_and_moved(site):
                25, "an alert with the new path", 0.2)
 
 
+@pytest.mark.on_each_database
 @pytest.mark.starts_empty
 def test_a_database_of_release_2_has_the_legacy_behaviour_until_it_is_switched(make_node):
     node = make_node()

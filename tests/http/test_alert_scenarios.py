@@ -12,6 +12,8 @@ from ports import free_port, time_limit, wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus, empty_prometheus
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 FIRING = ["plain", "own", "sticky", "silenced", "muted", "cause", "effect", "pending", "calmed", "worse", "late", "refused", "eu1", "eu2"]
 
 
@@ -142,6 +144,7 @@ def test_a_recovery_value_keeps_an_alert_firing_below_its_threshold(scenario):
     assert statuses(scenario.notified("sticky", 2)) == ["firing", "resolved"]
 
 
+@pytest.mark.on_each_database
 def test_a_backtest_matches_the_notification_log_and_writes_nothing(scenario):
     scenario.notified("plain", 3)
     notification_log = scenario.call("GET", "/api/alerting/notifications", rule="plain", **{"from": scenario.turn})["notifications"][::-1]
@@ -176,6 +179,7 @@ def test_a_week_is_backtested_with_few_queries(scenario, model):
     assert report["queries"] <= 3
 
 
+@pytest.mark.on_each_database
 def test_an_unreachable_source_causes_one_notification_and_its_recovery_resends_no_alert(scenario):
     [unreachable] = scenario.notified("DatasourceError", 1, datasource_uid="eu")
     summary = unreachable["commonAnnotations"]["summary"]
@@ -231,6 +235,7 @@ def test_the_history_is_also_available_in_grafana_format(scenario):
     assert [(each["current"], each["values"]["B"]) for each in lines] == [("Alerting", 10), ("Normal", 0)]
 
 
+@pytest.mark.on_each_database
 def test_state_changes_are_annotations(scenario):
     found = scenario.call("GET", "/api/annotations", alertUID="calmed", type="alert")
     assert [(each["prevState"], each["newState"]) for each in found] == [("Alerting", "Normal"), ("Normal", "Alerting")]

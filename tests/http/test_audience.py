@@ -9,6 +9,8 @@ import pytest
 from accessclient import Client, licensed_admin
 from reports import definition
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 SETTINGS = {"auth.anonymous.enabled": "true", "security.disable_brute_force_login_protection": "true"}
 ROLES = ["None", "Viewer", "Editor", "Admin"]
 
@@ -96,6 +98,7 @@ def test_only_an_admin_learns_which_dashboards_share_a_library_panel(admin, sala
     assert ("publicLink", "wall") not in audience(admin, "folders/salaries")
 
 
+@pytest.mark.on_each_database
 def test_snapshots_of_unknown_dashboards_are_mentioned(admin, salaries):
     key = admin.snapshot("elsewhere", "Uploaded")["key"]
     assert "The organisation has 1." in admin("GET", "access-control/dashboards/pay/audience")["notes"][0]
@@ -232,6 +235,7 @@ def test_the_public_links_of_library_panels_agree_with_what_visitors_get(admin):
     assert counts == {0, 1, 2}
 
 
+@pytest.mark.on_each_database
 def test_the_preview_of_a_move_agrees_with_the_move(admin):
     org, ranks, seen = RandomOrganisation(admin, 100), ["", "View", "Edit", "Admin"], set()
 

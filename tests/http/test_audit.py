@@ -11,6 +11,8 @@ import requests
 from alertscenario import threshold_rule
 from node import PASSWORD
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def node(module_node):
@@ -76,6 +78,7 @@ def test_a_source_has_one_key_and_its_secrets_are_not_recorded(admin):
     assert "-secret" not in json.dumps(recorded)
 
 
+@pytest.mark.on_each_database
 def test_links_passwords_and_tokens_are_not_recorded(admin):
     admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "public", "title": "Public"}})
     link = admin("POST", "/api/dashboards/uid/public/public-dashboards", json={"isEnabled": True}).json()["accessToken"]
@@ -92,6 +95,7 @@ def test_links_passwords_and_tokens_are_not_recorded(admin):
                 for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(recorded)]
 
 
+@pytest.mark.on_each_database
 def test_a_denied_user_is_recorded_and_cannot_read_the_log(node, admin):
     admin("POST", "/api/admin/users", json={"login": "viewer", "password": "of the viewer"})
     viewer = node.api("viewer", "of the viewer")
@@ -137,6 +141,7 @@ def test_no_name_prevents_a_write_from_being_recorded(admin):
         assert status < 500 and (status == 400 or newest(admin)["status"] == status)
 
 
+@pytest.mark.on_each_database
 def test_the_log_is_paged_filtered_and_exported_in_full(admin):
     begin = newest(admin)
     for number in range(520):
@@ -180,6 +185,7 @@ def test_files_and_commands_are_recorded_too(make_node):
         ("command-line", "user", "admin"), ("provisioning", "provisioning", ""), ("provisioning", "dashboard", "filed")]
 
 
+@pytest.mark.on_each_database
 def test_a_guarded_session_writes_only_with_a_reason(node, admin):
     session = session_of(node)
     assert session("GET", "/api/user/write-window").json() == {"isGuarded": False, "remainingMs": 0}

@@ -14,6 +14,8 @@ from test_trash import folder, person, save, signed_in
 from node import PASSWORD
 from person import Person
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 SILENCES, SILENCE = f"{ALERTMANAGER}/api/v2/silences", f"{ALERTMANAGER}/api/v2/silence/"
 
 
@@ -69,6 +71,7 @@ def test_a_user_has_no_access_to_an_organisation_that_they_are_not_in(node, admi
     outsider("GET", "/api/live/list", targetOrgId=other)
 
 
+@pytest.mark.on_each_database
 def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, scenario):
     fingerprint = admin("GET", "/api/alerting/history", rule="acknowledged")["transitions"][0]["fingerprint"]
     alert = {"ruleUid": "acknowledged", "fingerprint": fingerprint, "comment": "Private"}
@@ -124,6 +127,7 @@ def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node
     admin("POST", "/api/folders/ops/permissions", {"items": []})
 
 
+@pytest.mark.on_each_database
 def test_reusing_the_uid_of_a_deleted_rule_exposes_nothing(admin, editor, scenario):
     rule = threshold_rule("reused", title="Mine", folderUID="open", isPaused=True)
     views = ["/api/alerting/history?rule=reused", "/api/v1/rules/history", "/api/alerting/explain?rule=reused", "/api/alerting/as-of",
@@ -158,6 +162,7 @@ def test_a_folder_with_the_uid_of_a_deleted_one_does_not_show_its_rules(admin, e
     editor("POST", "/api/alerting/bin/inside/restore", {}, 403)
 
 
+@pytest.mark.on_each_database
 def test_many_hidden_annotations_do_not_hide_the_visible_ones(node, admin):
     folder(admin, "closed", [])
     for uid, folder_uid, count, time in [("shown", "", 2, 1000), ("secret", "closed", 600, 2000)]:

@@ -6,6 +6,8 @@ import itertools
 import pytest
 import requests
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 number = itertools.count(1)
 
 
@@ -182,6 +184,7 @@ def test_a_folder_and_a_dashboard_do_not_share_a_name(organisation):
     ok(call("POST", "/api/dashboards/db", json={"dashboard": {"title": "Same", "uid": "board"}, "overwrite": True}))
 
 
+@pytest.mark.on_each_database
 def test_a_dashboard_gets_another_uid_and_keeps_it(organisation):
     call, _ = organisation
     saved = ok(call("POST", "/api/dashboards/db", json={"dashboard": {"title": "First", "uid": "old"}}))
@@ -193,6 +196,7 @@ def test_a_dashboard_gets_another_uid_and_keeps_it(organisation):
     assert ok(call("GET", "/api/dashboards/uid/new"))["dashboard"]["title"] == "First"
 
 
+@pytest.mark.on_each_database
 def test_a_folder_gets_another_uid_and_keeps_what_is_in_it(organisation):
     call, _ = organisation
     ok(call("POST", "/api/folders", json={"title": "Top", "uid": "old"}))
@@ -251,6 +255,7 @@ def test_the_address_of_a_data_source_needs_no_scheme(organisation, url):
     assert made["url"] == url
 
 
+@pytest.mark.on_each_database
 def test_writers_at_the_same_time_do_not_meet(organisation):
     call, _ = organisation
     ok(call("POST", "/api/folders", json={"title": "Busy", "uid": "busy"}))
@@ -320,6 +325,7 @@ def test_a_user_who_cannot_be_made_leaves_no_organisation(make_node):
     assert ok(api("GET", "/api/orgs")) == before
 
 
+@pytest.mark.on_each_database
 def test_quotas_hold_back_what_is_one_too_many(make_node):
     node = make_node(**{"quota.enabled": "true", "quota.org_dashboard": "1", "quota.org_data_source": "0", "quota.user_org": "2"}).start()
     api = node.api()
@@ -341,6 +347,7 @@ def test_quotas_that_are_off_say_so(api):
         assert answer.status_code == 404 and answer.json()["messageId"] == "quota.disabled"
 
 
+@pytest.mark.on_each_database
 def test_a_short_address_leads_home_when_it_is_gone(node, api):
     made = ok(api("POST", "/api/short-urls", json={"path": "https://elsewhere.example.org/ü?a=%20b"}))
     assert made["url"].endswith(f"/goto/{made['uid']}?orgId=1")

@@ -11,6 +11,8 @@ from history import session_problems
 from node import PASSWORD
 from ports import time_limit
 
+pytestmark = pytest.mark.once_on("postgres")
+
 ROUNDS = int(os.environ.get("MD_TEST_ROUNDS", "1"))
 PEOPLE = 8
 PLACES = ("/api/user", "/api/search?limit=10", "/api/org")
@@ -83,6 +85,7 @@ def test_a_client_cannot_choose_its_own_address(either):
     assert {row["clientIp"] for row in person.request("GET", "/api/user/auth-tokens").body} == {"127.0.0.1"}
 
 
+@pytest.mark.on_each_database
 def test_a_killed_node_costs_each_user_at_most_one_request(either):
     for round_ in range(ROUNDS):
         victim = either.nodes[round_ % 3]
@@ -97,6 +100,7 @@ def test_a_killed_node_costs_each_user_at_most_one_request(either):
         assert not logged_out(crowd)
 
 
+@pytest.mark.on_each_database
 def test_a_frozen_node_costs_each_user_at_most_one_request(cluster):
     with crowd_of(cluster, look_around) as crowd:
         crowd.wait_for(40)

@@ -7,6 +7,8 @@ from cluster import Cluster
 from ports import wait_until
 from slapd import Slapd, attempt, group_dn, password_of, sign_in
 
+pytestmark = pytest.mark.once_on("postgres")
+
 
 @pytest.fixture(scope="module")
 def directory():
@@ -26,6 +28,7 @@ def test_all_nodes_see_a_new_user_at_once(cluster, directory):
         assert len(set(pool.map(lambda node: sign_in(node, "ann").user()["id"], cluster.nodes))) == 1
 
 
+@pytest.mark.on_each_database
 def test_the_nodes_share_one_throttle(cluster, directory):
     dn = directory.add_user("bob")
     assert {attempt(node, "bob", f"guess {number}")[0] for number, node in enumerate(cluster.nodes * 3)} == {401}
@@ -43,6 +46,7 @@ def test_a_reload_reaches_all_nodes(cluster, directory):
     assert [node["endpoints"] for node in nodes] == [[{"address": f"127.0.0.1:{directory.port}", "error": ""}]] * 3
 
 
+@pytest.mark.on_each_database
 def test_the_scheduled_sync_changes_teams_and_ends_sessions_on_all_nodes(cluster, directory):
     admin = cluster.person()
     team = admin.request("POST", "/api/teams", json={"name": "On call"}).body["teamId"]

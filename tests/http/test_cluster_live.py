@@ -14,6 +14,8 @@ from livesocket import Closed, LiveSocket, Refused
 from ports import time_limit, wait_until
 from scriptedprometheus import ScriptedPrometheus
 
+pytestmark = pytest.mark.once_on("postgres")
+
 CHANNEL = "1/grafana/dashboard/uid/shared"
 
 
@@ -66,6 +68,7 @@ def test_a_save_on_any_node_reaches_who_looks_at_the_dashboard(either):
             assert time.monotonic() - began < time_limit(3)
 
 
+@pytest.mark.on_each_database
 def test_who_loses_his_node_misses_nothing(either):
     person = either.person()
     seen = save(person, "Before")
@@ -184,6 +187,7 @@ def test_an_editor_is_seen_on_other_nodes_and_goes_with_his_node(cluster):
             cluster.restart(there)
 
 
+@pytest.mark.on_each_database
 def test_a_node_tells_its_own_log_while_the_database_is_away(cluster, database_server):
     cookies = cluster.person().cookies
 

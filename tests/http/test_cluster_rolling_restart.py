@@ -10,6 +10,8 @@ from node import BINARY, Node
 from ports import HANG_SECONDS, wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.once_on("postgres")
+
 
 @pytest.fixture(scope="module")
 def cluster(database_server):

@@ -1,7 +1,10 @@
 """Dashboards, data sources and provisioning through the API of a real node."""
 import json
 
+import pytest
 import requests
+
+pytestmark = pytest.mark.once_on("sqlite")
 
 
 def test_health_paths_need_nobody(node):

@@ -3,6 +3,10 @@ import datetime
 import json
 import zoneinfo
 
+import pytest
+
+pytestmark = pytest.mark.once_on("sqlite")
+
 DASHBOARD = {"uid": "week", "title": "Week", "time": {"from": "now/w", "to": "now/w"}, "schemaVersion": 41, "panels": [
     {"id": 1, "type": "table", "targets": [{"refId": "A", "scenarioId": "csv_content", "csvContent": "time,a\n2026-03-01T20:00:00Z,1"}]}]}
 

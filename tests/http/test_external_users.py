@@ -10,6 +10,8 @@ from test_trash import person, signed_in
 
 from node import PASSWORD
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 MAPPING = {"role_attribute_path": "role", "groups_attribute_path": "groups", "allow_assign_grafana_admin": True}
 LABELS = ["Generic OAuth"]
 FLAGS = ("isExternal", "isExternallySynced", "isGrafanaAdminExternallySynced")
@@ -137,6 +139,7 @@ def test_resets_and_invitations_stop_with_password_sign_in(make_node, provider, 
         assert "password sign-in is off" in admin("POST", path, body, 400)["message"]
 
 
+@pytest.mark.on_each_database
 def test_groups_are_added_searched_removed_and_audited(admin, team):
     groups, names = team + "/groups", ["@acme/ops", "Ops", "cn=Bücher,dc=example", "ops"]
     for name in reversed(names):
@@ -176,6 +179,7 @@ def test_only_the_administrators_of_a_team_manage_its_groups(node, admin, team):
         lead(method, own + path, body)
 
 
+@pytest.mark.on_each_database
 def test_synced_members_are_labelled_and_stay_synced_when_the_list_is_replaced(node, admin, provider, visitor, team):
     by_hand = visitor.user()["login"]
     admin("POST", team + "/groups", {"groupId": "on-call"})
@@ -186,6 +190,7 @@ def test_synced_members_are_labelled_and_stay_synced_when_the_list_is_replaced(n
     assert provider.sign_in(node, account("synced", groups=[])).teams() == []
 
 
+@pytest.mark.on_each_database
 @pytest.mark.only_on("postgres", "mysql")
 def test_groups_are_deleted_with_their_team_or_organisation(node, admin, team):
     def stored():

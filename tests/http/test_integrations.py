@@ -7,6 +7,8 @@ from mailbox import Mailbox, html_of, text_of
 from ports import wait_until
 from services import KEY, SERVICES, Services
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 POINTS, NOTIFICATION_LOG, CHOICE = "/api/v1/provisioning/contact-points", "/api/alerting/notifications", "/api/v1/ngalert/admin_config"
 ALERTMANAGER = "prometheus-alertmanager"
 MARKUP = "<!channel> <b>a & b_ [x](y) @everyone"
@@ -112,6 +114,7 @@ def incident(node, services):
     return services.calls
 
 
+@pytest.mark.on_each_database
 @pytest.mark.parametrize("kind, read, expected", [
     ("webhook", lambda body: body["title"], ["[FIRING:1] (Load alerts)", "[RESOLVED] (Load alerts)"]),
     ("slack", lambda body: body["attachments"][0]["color"], ["#D63232", "#36a64f"]),
@@ -184,6 +187,7 @@ def test_a_deferred_address_causes_no_duplicate_for_the_others(incident, mailbox
     assert [each.receivers for each in mailbox.messages if "Load" in each["Subject"]] == [["early@example.org"], ["late@example.org"]] * 2
 
 
+@pytest.mark.on_each_database
 @pytest.mark.parametrize("name", [ALERTMANAGER, "source"])
 def test_firing_alerts_are_resent_to_alertmanagers_until_they_resolve(node, incident, name):
     def end(place):

@@ -4,6 +4,8 @@ import threading
 import pytest
 import requests
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def invite(api, email, role="Editor", status=200, **more):
     answer = api("POST", "/api/org/invites", json={"loginOrEmail": email, "name": "Guest", "role": role, "sendEmail": False, **more})

@@ -6,6 +6,8 @@ from test_alert_rules import POINTS, RULES, ok
 from ports import wait_until
 from receiver import Receiver
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 CHANNELS = "/api/alert-notifications"
 users_by_role = defined.users_by_role
 
@@ -106,6 +108,7 @@ def test_rules_follow_their_channels(api):
     assert routes() == {} and [one["name"] for one in ok(api("GET", f"{CHANNELS}/lookup"))] == ["hook"]
 
 
+@pytest.mark.on_each_database
 def test_a_channel_is_tested_before_it_is_saved(api, tmp_path):
     with Receiver(tmp_path) as receiver:
         tested = channel("tried", type="webhook", settings={"url": receiver.url})
@@ -115,6 +118,7 @@ def test_a_channel_is_tested_before_it_is_saved(api, tmp_path):
     assert "url" in ok(api("POST", f"{CHANNELS}/test", json={**tested, "settings": {}}), 400)["message"]
 
 
+@pytest.mark.on_each_database
 def test_an_alert_has_the_permissions_of_its_dashboard_and_stays_paused(api, users_by_role):
     requested = f"/api/alerts?dashboardId={save(api, 'private', panel(1, 'Private'))['id']}"
     [alert] = ok(users_by_role["viewer"]("GET", requested))
@@ -137,6 +141,7 @@ def test_an_alert_is_tested_before_it_is_saved(api):
     ok(run_test(), 422)
 
 
+@pytest.mark.on_each_database
 def test_an_alert_is_notified_once_although_it_is_imported(api, firing):
     dashboard, receiver = firing
     [notified] = receiver.wait_for(1, 30)[0]["body"]["alerts"]

@@ -12,6 +12,8 @@ from test_check_config import check
 from test_legacy_alerts import CHANNELS, condition, panel, save
 from test_provisioning import change
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 provisioned = basic.provisioned
 on_sqlite = pytest.mark.only_on("sqlite")
 LEGACY = "[alerting]\nenabled = true\n[unified_alerting]\nenabled = false\n"
@@ -30,6 +32,7 @@ def notifiers(*channels, **more):
     return {"notifiers/channels.yaml": json.dumps({"notifiers": channels, **more})}
 
 
+@pytest.mark.on_each_database
 def test_only_the_alerts_of_panels_run_while_unified_alerting_is_off(provisioned, tmp_path):
     with Receiver(tmp_path) as receiver, ScriptedPrometheus() as source:
         source.set(load=9)

@@ -61,6 +61,7 @@ def test_a_preview_changes_nothing(make_node):
     assert get(node, "usage").json()["days"][-1]["activeUsers"] == 1
 
 
+@pytest.mark.once_on("sqlite")
 def test_a_renamed_host_keeps_its_licence_until_the_response_arrives(make_node):
     node = make_node(**{"server.root_url": OLD}).start()
     token = issue(OLD, days=365, customer="Büro")

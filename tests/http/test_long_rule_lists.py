@@ -1,5 +1,9 @@
 """Lists of rules that the node reads in several pages, and sends in several parts."""
+import pytest
+
 from alertscenario import PROVISIONING, AlertScenario, threshold_rule
+
+pytestmark = pytest.mark.once_on("sqlite")
 
 STATES = "/api/prometheus/grafana/api/v1/rules"
 

@@ -8,6 +8,8 @@ import pytest
 from certificates import make_certificates
 from mailbox import Mailbox, html_of, text_of
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def mailbox():
@@ -29,6 +31,7 @@ def invitation_of(node, address):
     return next(one for one in node.api()("GET", "/api/org/invites").json() if one["email"] == address)
 
 
+@pytest.mark.on_each_database
 def test_an_invitation_says_who_invites_whom_to_what(mailing_node, mailbox):
     mailing_node.api()("PUT", "/api/org", json={"name": "Größe & Maß <Süd>"})
     answer = invite(mailing_node, "ada@example.org", "Ada 🎉 Lövelace")
@@ -49,6 +52,7 @@ def test_an_invitation_says_who_invites_whom_to_what(mailing_node, mailbox):
     assert "<Süd>" not in html_of(message)
 
 
+@pytest.mark.on_each_database
 def test_a_name_adds_neither_header_nor_receiver(mailing_node, mailbox):
     mailbox.messages.clear()
     assert invite(mailing_node, "eve@example.org", "Eve\r\nBcc: all@example.org\r\n\r\n.\r\n").status_code == 200
@@ -56,6 +60,7 @@ def test_a_name_adds_neither_header_nor_receiver(mailing_node, mailbox):
     assert message["bcc"] is None and message.receivers == ["eve@example.org"]
 
 
+@pytest.mark.on_each_database
 def test_who_accepts_is_greeted_and_who_is_added_is_told(mailing_node, mailbox):
     mailbox.messages.clear()
     invite(mailing_node, "bob@example.org")

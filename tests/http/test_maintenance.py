@@ -42,6 +42,7 @@ def test_a_download_matches_its_checksum_restores_and_lacks_the_secret_key(node,
         restored.remove()
 
 
+@pytest.mark.once_on("sqlite")
 def test_a_cancelled_download_is_not_mistaken_for_a_whole_one(node):
     api, noise = node.api(), random.Random(1)
     for number in range(4):

@@ -8,6 +8,8 @@ import requests
 
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def readiness(node):
     answer = requests.get(node.url + "/readyz", timeout=30)
@@ -131,6 +133,7 @@ def test_a_restart_is_the_next_incarnation(make_node):
     assert kinds == ["schema-made", "node-joined", "node-left", "node-joined"]
 
 
+@pytest.mark.on_each_database
 def test_a_node_that_was_killed_says_so_when_it_is_back(make_node):
     node = make_node().start()
     node.kill()

@@ -9,6 +9,8 @@ from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 NOTIFICATIONS = "/api/alerting/notifications"
 INHIBITION = [{"source_matchers": ['alertname="secret"'], "target_matchers": ['alertname="inhibited"']}]
 
@@ -117,6 +119,7 @@ def test_silences_and_inhibitors_of_hidden_rules_are_not_named(scenario, viewer)
     assert waits_of(scenario, "inhibited", viewer)["inhibited"]["message"] == "The alert was inhibited by another alert."
 
 
+@pytest.mark.on_each_database
 def test_notifications_are_searched_by_words_and_dates(scenario, viewer):
     def found(**params):
         return [each["nkey"] for each in scenario.call("GET", NOTIFICATIONS, **params)["notifications"]]
@@ -130,6 +133,7 @@ def test_notifications_are_searched_by_words_and_dates(scenario, viewer):
     assert not hidden["notifications"] and not hidden.get("next")
 
 
+@pytest.mark.on_each_database
 def test_a_time_without_a_running_node_is_an_outage(scenario):
     scenario.receiver.behave(status=500)
     scenario.call("POST", f"{ALERTMANAGER}/api/v2/alerts", [{"labels": {"alertname": "interrupted"}}])

@@ -5,6 +5,8 @@ from oauthmock import account
 from signinadmin import Admin
 from visitor import Visitor
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 MAPPING = {"role_attribute_path": "role", "groups_attribute_path": "groups", "org_attribute_path": "groups"}
 
 
@@ -46,6 +48,7 @@ def test_a_login_or_address_from_the_provider_takes_over_no_account(admin, sign_
     assert admin("GET", f"/api/users/{owner}") == before
 
 
+@pytest.mark.on_each_database
 def test_an_administrator_resolves_a_conflict_with_one_action(node, admin, sign_in):
     """Grafana issues 70203, 73214, 74154 and 85232: "user already exists" for a user who was created by API."""
     user = admin.create_user("scripted")
@@ -201,6 +204,7 @@ class TestPreview:
             return report
         return run
 
+    @pytest.mark.on_each_database
     def test_it_shows_claims_steps_roles_and_teams_and_creates_no_user(self, admin, sign_in, report_of):
         admin.create_team("Preview", "previewers")
         report = report_of(account("newcomer", groups=["previewers"], userinfo={"role": "Editor"}))

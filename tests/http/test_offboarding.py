@@ -9,6 +9,8 @@ from accessclient import Client, licensed_admin
 from node import PASSWORD
 from reports import definition
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 SILENCES = "alertmanager/grafana/api/v2/silence"
 SCHEDULE = {"frequency": "monthly", "startDate": "2099-01-01T08:00"}
 
@@ -64,6 +66,7 @@ def leave_one_of_each(admin, name):
     }
 
 
+@pytest.mark.on_each_database
 def test_everything_is_listed_and_stops_working_when_revoked(admin):
     user, made = leave_one_of_each(admin, "leaver")
     browser, program = Client(admin.node), Client(admin.node, token=made["token"])
@@ -90,6 +93,7 @@ def test_everything_is_listed_and_stops_working_when_revoked(admin):
     assert "offboarding/revoke" in admin.send("GET", "audit?query=leaver@example.com").text
 
 
+@pytest.mark.on_each_database
 def test_transferred_items_outlive_the_user(admin):
     (user, made), heir = leave_one_of_each(admin, "mover"), admin.add_user("heir", "Admin")
     listed = items(heir, user)
@@ -205,6 +209,7 @@ def test_a_revoked_recipient_gets_no_run_that_is_already_waiting(admin):
     assert [run["recipients"] for run in admin("GET", f"reports/{report}/history")["runs"]] == ["x@example.org"]
 
 
+@pytest.mark.on_each_database
 def test_no_token_that_descends_from_the_leaver_survives_and_all_others_do(admin):
     choice, people = random.Random(1), [admin.add_user(name, "Admin") for name in ("rotator", "stayer")]
     accounts = [admin("POST", "serviceaccounts", {"name": f"rotation-{number}", "role": "Admin"})["id"] for number in range(2)]

@@ -9,6 +9,8 @@ import requests
 from mailbox import Mailbox, text_of
 from node import PASSWORD
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def mailbox():
@@ -47,6 +49,7 @@ def invited(node):
     return node.api()("GET", "/api/org/onboarding").json()["invitedUsers"]
 
 
+@pytest.mark.on_each_database
 def test_an_invitation_is_mailed_once_and_works_once(mailing_node, mailbox):
     user = create(mailing_node, "new")
     assert [invite(mailing_node, user).json()["message"] for _ in range(2)] == ["Sent invite to new@example.org", "User is already invited"]

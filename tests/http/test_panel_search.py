@@ -2,6 +2,8 @@
 import pytest
 from node import PASSWORD
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def save(api, uid, folder="", **content):
     response = api("POST", "/api/dashboards/db", json={"dashboard": {"uid": uid, "title": uid, **content}, "folderUid": folder,

@@ -8,6 +8,8 @@ import requests
 from mailbox import Mailbox, text_of
 from person import Person
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def mailbox():

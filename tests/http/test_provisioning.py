@@ -5,6 +5,8 @@ import pytest
 
 from ports import wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture
 def provisioned(make_node):
@@ -87,6 +89,7 @@ def test_a_secret_without_a_space_after_its_colon_is_in_no_error(provisioned):
     assert "s3cret" not in node.process.text()
 
 
+@pytest.mark.on_each_database
 def test_a_missing_space_in_braces_is_reported_without_the_value(provisioned):
     node = provisioned({"datasources/a.yaml": "datasources:\n- {name: x, type: loki, secureJsonData: {password:s3cret}, token:s3cret}\n"})
     for field in "secureJsonData.password", "token":
@@ -153,6 +156,7 @@ def test_dashboards_follow_their_provider_to_another_folder(provisioned):
     assert boards(node.api()) == {"one": "Other"}
 
 
+@pytest.mark.on_each_database
 def test_a_missing_file_has_a_grace_period_and_its_dashboard_returns_whole(provisioned):
     files = {"dashboards/b.yaml": provider(updateIntervalSeconds=1), "boards/one.json": board("one"), "boards/two.json": board("two")}
     node = provisioned(files, **{"dashboards.missing_file_grace_period": "2s"})
@@ -213,6 +217,7 @@ def test_a_new_value_of_the_environment_is_applied_at_the_next_start(provisioned
     assert node.start().api()("GET", "/api/datasources/uid/a").json()["url"] == "http://there.example"
 
 
+@pytest.mark.on_each_database
 def test_data_sources_are_renamed_by_uid_and_pruned(provisioned):
     def sources(*names, prune="true"):
         return f"prune: {prune}\ndatasources:\n" + "".join(f"  - {{name: {name}, uid: {uid}, type: prometheus}}\n" for name, uid in names)
@@ -239,6 +244,7 @@ TO_METRICS = "{label: Load, targetUID: metrics, config: {field: host, target: {e
 TO_WIKI = "{label: Wiki, type: external, config: {field: host, target: {url: 'https://wiki.example.org'}}}"
 
 
+@pytest.mark.on_each_database
 def test_correlations_follow_the_file_and_leave_those_of_users(provisioned):
     node = provisioned({"datasources/a.yaml": CORRELATED % f"{TO_METRICS}, {TO_WIKI}"})
     api, path = node.api(), "/api/datasources/uid/logs/correlations"

@@ -9,6 +9,8 @@ from alertscenario import PROVISIONING, threshold_rule
 from ports import wait_until
 from test_provisioning import board, boards, provider
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 provisioned = basic.provisioned
 FILES = {
     "datasources/a.yaml": "prune: true\ndatasources: [{name: Prom, uid: prom, type: prometheus, editable: true}]",

@@ -10,6 +10,8 @@ from node import PASSWORD
 from ports import free_port, wait_until
 from reports import create, definition, history, hourly_from, pdf_text, run_in_state, save_dashboard, save_incomplete_dashboard, send_now
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 @pytest.fixture(scope="module")
 def mailbox():
@@ -73,6 +75,7 @@ def test_a_schedule_sends_the_dashboard_with_its_collapsed_rows(node, api, mailb
     assert api("GET", "/api/alerting/notifications").json()["notifications"] == []
 
 
+@pytest.mark.on_each_database
 def test_a_report_is_edited_paused_and_deleted(api):
     number = create(api, "main", schedule={"frequency": "monthly", "startDate": "2099-01-31T08:00", "timeZone": "Europe/Warsaw"})
     assert api("GET", f"/api/reports/{number}").json()["dashboards"][0]["timeRange"] == {}
@@ -137,6 +140,7 @@ def test_a_run_fails_visibly_without_its_owner_or_dashboard(node, api, mailbox):
     assert api("GET", path).json()["ownerLogin"] == "admin" and "problem" not in api("GET", path).json()
 
 
+@pytest.mark.on_each_database
 def test_a_mail_server_that_defers_gets_the_report_later(node, api, mailbox):
     number = create(api, "main")
     mailbox.reply = "451 try again"
@@ -216,6 +220,7 @@ def test_failed_panels_are_retried_then_marked_without_the_reason_for_administra
     assert "4711" in pdf_text(marked) and "127.0.0.1" not in pdf_text(marked) + text_of(marked) + run["error"]
 
 
+@pytest.mark.on_each_database
 def test_a_panel_that_cannot_recover_marks_the_report_at_once(api):
     save_incomplete_dashboard(api, "lacking")
     number = create(api, "lacking")

@@ -7,6 +7,8 @@ import pytest
 import requests
 from resourceclient import FOLDER, Resources
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 VERSIONS = {"dashboard": ["v0alpha1", "v1", "v1beta1", "v2", "v2alpha1", "v2beta1"], "folder": ["v1", "v1beta1"],
             "playlist": ["v0alpha1", "v1"]}
 JSON_PATCH, APPLY = "application/json-patch+json", "application/apply-patch+yaml"
@@ -72,6 +74,7 @@ def test_object_lifecycle(api, kind, version):
     assert client("GET", name, status=404)["details"] == {"group": f"{kind}.grafana.app", "kind": kind + "s", "name": name}
 
 
+@pytest.mark.on_each_database
 def test_a_dry_run_stores_nothing(each):
     name = each.create()
     before = each("GET")
@@ -83,6 +86,7 @@ def test_a_dry_run_stores_nothing(each):
     assert each("GET") == before
 
 
+@pytest.mark.on_each_database
 def test_history_and_trash(each):
     name = each.create()
     first = each("GET", name)
@@ -108,6 +112,7 @@ def test_pages_and_selectors(dashboards):
     assert {one: " ".join(dashboards.names(labelSelector="paged," + one)) for one in wanted} == wanted
 
 
+@pytest.mark.on_each_database
 def test_labels_create_no_version_and_survive_a_classic_save(api, dashboards):
     name = dashboards.create(annotations={"grafana.app/message": "Born"})
     before = dashboards("GET", name)["metadata"]
@@ -164,6 +169,7 @@ def test_a_patch_that_repeatedly_doubles_the_object_is_stopped(dashboards):
     assert "32 MiB" in dashboards("PATCH", dashboards.create(), patch, media=JSON_PATCH, status=413)["message"]
 
 
+@pytest.mark.on_each_database
 def test_concurrent_patches_lose_nothing(dashboards):
     name = dashboards.create()
     patches = [patch for key in "abcd" for patch in ({"spec": {key: 1}}, {"metadata": {"labels": {key: "1"}}})]
@@ -206,6 +212,7 @@ def test_the_namespace_selects_the_organisation(node, dashboards):
     dashboards("GET", name, status=404)
 
 
+@pytest.mark.on_each_database
 def test_permissions_apply_to_lists_trash_and_watches(node, api, dashboards):
     editor, viewer = Resources(account(node, "Editor")[1]), Resources(account(node, "Viewer")[1])
     since, secret, common = dashboards.newest_version(), dashboards.create(), dashboards.create()
@@ -222,6 +229,7 @@ def test_permissions_apply_to_lists_trash_and_watches(node, api, dashboards):
     assert (kind, notified["spec"]) == ("DELETED", {})
 
 
+@pytest.mark.on_each_database
 def test_subresources_and_search(api, dashboards, folders):
     top, inner = folders.create(), folders.create()
     folders.merge(inner, {"metadata": {"annotations": {FOLDER: top}}, "spec": {"title": "Inner"}})
@@ -237,6 +245,7 @@ def test_subresources_and_search(api, dashboards, folders):
     assert api("GET", search + "&deleted=true").json()["hits"] == hits
 
 
+@pytest.mark.on_each_database
 def test_a_watch_reports_each_change_live_and_on_replay(each):
     each.create()
     since = each.newest_version()

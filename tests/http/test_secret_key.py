@@ -50,6 +50,7 @@ def test_a_new_key_keeps_the_passwords_of_data_sources(make_node, upstream):
     assert password_that_arrives(node.start(), upstream) == "hidden"
 
 
+@pytest.mark.once_on("sqlite")
 def test_a_lost_key_costs_the_passwords_but_not_the_cluster(make_node, upstream):
     node = make_node().start()
     source = with_a_password(node, upstream)

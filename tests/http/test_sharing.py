@@ -8,6 +8,8 @@ import schemav2 as v2
 from ports import wait_until
 from scriptedprometheus import ScriptedPrometheus
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 NOTES, LIBRARY = "/api/annotations", "/api/library-elements"
 BEGIN, END = 1_700_000_000_000, 1_700_000_600_000
 TIME = {"from": "2023-11-14T22:13:20Z", "to": "2023-11-14T22:23:20Z"}
@@ -108,6 +110,7 @@ def board(api):
     return uid
 
 
+@pytest.mark.on_each_database
 def test_a_dashboard_shows_its_annotations_and_those_of_its_tags(api, editor, board):
     query = {"name": "Deploys", "datasource": {"uid": "grafana"}, "target": {"type": "tags", "tags": ["deploy"]}}
     uid = save(api, annotations={"list": [query]})
@@ -129,6 +132,7 @@ def test_a_graphite_event_has_its_time_in_seconds_or_milliseconds(api, when):
     api("DELETE", path)
 
 
+@pytest.mark.on_each_database
 def test_annotations_share_the_permissions_and_the_lifetime_of_their_dashboard(api, editor, outsider, board):
     path = f"{NOTES}/{api('GET', NOTES, dashboardUID=board)[0]['id']}"
     for method, body in ("GET", None), ("PUT", {"text": "x"}), ("DELETE", None):
@@ -138,6 +142,7 @@ def test_annotations_share_the_permissions_and_the_lifetime_of_their_dashboard(a
     api("GET", path, status=404)
 
 
+@pytest.mark.on_each_database
 def test_a_search_accepts_up_to_500_tags(api, board):
     for tag in "rack:1", "rack:2", "hall:1":
         api("POST", NOTES, {"dashboardUID": board, "text": tag, "tags": [tag], "time": 1})
@@ -146,6 +151,7 @@ def test_a_search_accepts_up_to_500_tags(api, board):
     assert "at most 500" in api("GET", NOTES, status=400, tags=[*tags, "more"], matchAny="true")["error"]
 
 
+@pytest.mark.on_each_database
 def test_retention_keeps_the_newest_annotations_of_its_kind(node, api, board):
     for number in range(7):
         api("POST", NOTES, {"text": str(number), "tags": ["many"], "time": 1})
@@ -188,6 +194,7 @@ def test_an_edit_of_a_library_panel_shows_in_dashboards_of_both_schemas(api):
     assert "Second schema" in api("DELETE", f"{LIBRARY}/both", status=403)["error"]
 
 
+@pytest.mark.on_each_database
 def test_a_restricted_folder_protects_its_library_panels(api, editor):
     uid = save(api, panels=[element(api, "kept", "closed")])
     assert "First" in panels(view(api, uid)) and "First" not in panels(view(editor, uid))
@@ -221,6 +228,7 @@ def test_a_playlist_plays_what_the_viewer_may_see(api, editor, outsider):
     outsider("DELETE", path, status=404)
 
 
+@pytest.mark.on_each_database
 def test_a_snapshot_keeps_the_data_without_the_queries(node, api, editor, outsider, visitor, board):
     editor("POST", f"/api/dashboards/uid/{board}/snapshots", {}, 403)
     created = api("POST", f"/api/dashboards/uid/{board}/snapshots", {"name": "Taken", "variables": {"host": ["a", "b"]}})
@@ -303,6 +311,7 @@ def test_visitors_see_what_the_owner_sees_of_series_that_are_named_by_their_quer
     assert "canary" not in json.dumps(visitor("GET", snapshot))
 
 
+@pytest.mark.on_each_database
 def test_the_settings_of_a_public_dashboard_apply_immediately(api, editor, outsider, visitor, board):
     own, public = publish(api, board, annotationsEnabled=True)
     wide = {"from": BEGIN, "to": END + 100_000}
@@ -351,6 +360,7 @@ def test_panels_of_all_tabs_are_shared_with_the_variables_of_their_tab(api, visi
     api("DELETE", own)
 
 
+@pytest.mark.on_each_database
 @pytest.mark.parametrize("holder", ["folder", "organisation"])
 def test_links_and_annotations_are_deleted_with_the_container_of_their_dashboard(node, visitor, holder):
     org = node.api()("POST", "/api/orgs", json={"name": holder}).json()["orgId"]
@@ -379,6 +389,7 @@ def test_sharing_can_be_switched_off(make_node):
         owner("POST", f"/api/dashboards/uid/{save(owner)}/{what}", {}, 403)
 
 
+@pytest.mark.on_each_database
 def test_a_correlation_may_name_its_type_beside_the_config(api):
     path = f"/api/datasources/uid/{api('GET', '/api/datasources/name/canary')['uid']}/correlations"
     config = {"field": "host", "target": {"url": "/d/hosts"}}

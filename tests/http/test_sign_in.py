@@ -9,6 +9,8 @@ from metrics import metric
 from node import PASSWORD
 from ports import time_limit, wait_until
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 
 def sign_in(node, password=PASSWORD, user="admin"):
     began = time.monotonic()
@@ -16,6 +18,7 @@ def sign_in(node, password=PASSWORD, user="admin"):
     return answer.status_code, time.monotonic() - began
 
 
+@pytest.mark.on_each_database
 def test_many_sign_ins_of_one_user_at_once_all_come_in(make_node):
     node = make_node().start()
     with concurrent.futures.ThreadPoolExecutor(16) as pool:
@@ -105,6 +108,7 @@ def test_a_wrong_sign_in_of_the_console_is_told(node):
         assert answer.status_code == status and answer.json()["message"], body
 
 
+@pytest.mark.on_each_database
 def test_a_browser_makes_a_code_for_the_console(node):
     browser, page = requests.Session(), "/user/console?port=50000&state=abc"
     assert browser.post(node.url + "/api/login/code", timeout=20).status_code == 401

@@ -87,6 +87,7 @@ def test_a_node_beside_grafanas_file_names_the_import_until_it_has_run(make_node
     assert file.read_bytes() == before
 
 
+@pytest.mark.once_on("sqlite")
 def test_three_init_containers_import_once(make_node: MakeNode, tmp_path: pathlib.Path) -> None:
     node, source = make_node(), grafana_at(tmp_path / "grafana.db")
     preview = imported(node, source.place, "--shadow")

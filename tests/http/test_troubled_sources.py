@@ -8,6 +8,8 @@ from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
 
+pytestmark = pytest.mark.once_on("sqlite")
+
 LOST_STORE = "receive series from Addr: west:10901: rpc error: code = Unavailable desc = connection refused"
 SLOW = [f"slow{number}" for number in range(20)]
 
