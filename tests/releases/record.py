@@ -106,7 +106,8 @@ READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folde
          "v1/provisioning/alert-rules v1/provisioning/contact-points v1/provisioning/templates v1/provisioning/mute-timings "
          "v1/provisioning/policies ruler/grafana/api/v1/rules alerting/rules/hot/versions alertmanager/grafana/api/v2/silences "
          "dashboards/uid/ovens/public-dashboards public/dashboards/0123456789abcdef0123456789abcdef snapshots/taken "
-         "annotations?tags=fire library-elements/shared playlists/wall v1/provisioning/contact-points/export?decrypt=true&format=json").split()
+         "annotations?tags=fire library-elements/shared playlists/wall "
+         "v1/provisioning/contact-points/export?decrypt=true&format=json").split()
 READS += [f"{TREES.path}/payments", *(f"datasources/uid/{uid}" for uid in SOURCE_UIDS.values())]
 
 

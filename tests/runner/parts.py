@@ -137,7 +137,7 @@ def lint_jobs() -> list[Job]:
     web = ROOT / "server/web"
     install = f"{sys.executable} -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt"
     return [preparation("ruff", ["sh", "-c", install], lambda: [
-        Job("lint", "formatters and linters", [sys.executable, "tests/lint/run.py"], read_counts, processors=2, seconds=2),
+        Job("lint", "formatters and linters", [sys.executable, "tests/lint/run.py"], read_counts, processors=2, seconds=2, timeout=7200),
         Job("lint", "types of the browser UI", ["npm", "run", "types"], read_status, directory=web, seconds=1),
         Job("lint", "linter of the browser UI", ["npm", "run", "lint"], read_status, directory=web)])]
 

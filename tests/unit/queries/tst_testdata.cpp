@@ -100,8 +100,10 @@ private Q_SLOTS:
     {
         const auto result = ask("{'scenarioId':'predictable_csv_wave','csvWave':[{'timeStep':10,'valuesCSV':'0,1,2'},{'timeStep':20,'valuesCSV':'7','name':'b','labels':'x=y'}]}");
         const Frame &frame = result.frames.at(0);
-        for (std::size_t row = 0; row < frame.rows(); ++row)
-            QCOMPARE(numbersIn(frame)[row], static_cast<double>(frame.fields[0].values.times()[row] / 1000 % 30 / 10));
+        for (std::size_t row = 0; row < frame.rows(); ++row) {
+            const std::int64_t step = frame.fields[0].values.times()[row] / 1000 % 30 / 10;
+            QCOMPARE(numbersIn(frame)[row], static_cast<double>(step));
+        }
         QCOMPARE(result.frames.at(1).name, std::string("b"));
         QCOMPARE(*result.frames.at(1).fields[1].labels, (Labels{{"x", "y"}}));
     }
