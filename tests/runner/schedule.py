@@ -1,11 +1,15 @@
 """One queue for the builds and the tests of all parts."""
 import collections.abc
 import concurrent.futures
+import contextlib
 import dataclasses
 import math
+import os
+import signal
 import time
 
 from job import BUILD, Job
+from supervise import children
 
 
 @dataclasses.dataclass
@@ -39,10 +43,17 @@ class Queue:
             self.waiting += job.then()
 
 
+def stop_jobs() -> None:
+    for pid in children():
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGTERM)
+
+
 def run(queue: Queue, execute: collections.abc.Callable[[Job], None], on_progress: collections.abc.Callable[[list[Job]], None]) -> None:
     """Calls `on_progress` with the jobs that have just ended, at least every ten seconds."""
     futures: dict[concurrent.futures.Future, Job] = {}
-    with concurrent.futures.ThreadPoolExecutor(max_workers=1000) as threads:
+    with concurrent.futures.ThreadPoolExecutor(max_workers=1000) as threads, contextlib.ExitStack() as cleanup:
+        cleanup.callback(stop_jobs)  # or after an exception, the threads would wait for them
         while futures := futures | {threads.submit(execute, job): job for job in queue.take(time.time())}:
             done = concurrent.futures.wait(futures, 10, concurrent.futures.FIRST_COMPLETED).done
             ended = [futures.pop(future) for future in done]

@@ -10,6 +10,8 @@ LINE_WIDTH = 400
 # The times in the logs of nodes, databases, Prometheus and nginx; and in HAProxy's.
 NUMERIC_TIME = re.compile(r"(\d{4})[-/](\d\d)[-/](\d\d)[T ] ?(\d?\d):(\d\d):(\d\d)(\.\d+)?(UTC|Z| UTC)?")
 HAPROXY_TIME = re.compile(r"\[(\d\d/\w{3}/\d{4}:\d\d:\d\d:\d\d\.\d+)\]")
+# A first start logs a hundred of these, which would crowd out the rest.
+EARLIER_MIGRATION_STEPS = re.compile(r"^.* migration step \S+\n(?=.* migration step \S+$)", re.M)
 
 
 class Program(typing.NamedTuple):
@@ -44,7 +46,7 @@ def time_in(line: str) -> float | None:
 
 def timed_lines(log: str) -> list[tuple[float, str]]:
     """A line without a time, or with an earlier one, gets that of the line before, so that each log keeps its order."""
-    lines = log.splitlines()
+    lines = EARLIER_MIGRATION_STEPS.sub("", log).splitlines()
     times = list(map(time_in, lines))
     latest = next(filter(None, times), float("inf"))
     return [(latest := max(latest, time or latest), line) for time, line in zip(times, lines)]

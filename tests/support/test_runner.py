@@ -94,6 +94,7 @@ def test_a_failed_test_shows_its_assertion_the_log_of_its_removed_node_and_its_r
     for expected in ("To repeat: sh tests/run.sh", ": ended by SIGKILL", "] node is ready", "/api/nothing -> 404 from oven", "Load average",
                      "browser pages.test.mjs", "'the last'"):
         assert expected in text
+    assert text.count("migration step") == 1
     assert all(seconds > 0 for seconds in failed.cpu_seconds_of_files.values()) and len(failed.cpu_seconds_of_files) == 1
 
 
