@@ -60,6 +60,7 @@ def matches(path: str, patterns: tuple[str, ...]) -> bool:
     return any(fnmatch.fnmatchcase(path, pattern) for pattern in patterns)
 
 
+@functools.cache
 def part_of(path: str) -> str | None:
     """Of a test file."""
     return None if matches(path, NOT_IN_THIS_RUN) else next((part for part, files in TEST_FILES.items() if matches(path, files)), None)
@@ -100,12 +101,16 @@ def is_named_in(path: str, code: str) -> bool:
     return file.parent.parent.name == "support" and f"/{file.parent.name}.py" in code
 
 
+@functools.cache
+def users_of(path: str) -> set[str]:
+    return {user for user, code in test_sources().items() if is_named_in(path, code)}
+
+
 def add_users(selection: Selection, path: str) -> None:
     """Also through helpers. A conftest.py and a C++ helper's library serve their whole part."""
     found, queue = {path}, [path]
     while queue:
-        used = queue.pop()
-        users = {user for user, code in test_sources().items() if user not in found and is_named_in(used, code)}
+        users = users_of(queue.pop()) - found
         found |= users
         queue += users
     for user in found:

@@ -12,6 +12,7 @@ RECENT_COMMITS = 20  # for a step that has never passed, these decide the order
 ALSO_NAMED = {"tests/simulator": "outage alerting cluster storage"}
 
 
+@functools.cache
 def stems(text: str) -> set[str]:
     """Five letters, so that "alerting" finds "alertrules"."""
     return {word[:5] for word in re.findall(r"[a-z]{4,}", text)} - {"tests", "test", "serve", "featu", "http", "share", "platf"}
@@ -32,7 +33,7 @@ def since_last_passes(root: pathlib.Path = passes.ROOT) -> collections.abc.Calla
         paths = passes.changed_paths(last.inputs, root) if last else None
         if paths is not None:
             return paths, changed.select(paths)
-        paths = passes.git(root, "log", f"-{RECENT_COMMITS}", "--name-only", "--format=").split()
+        paths = sorted(set(passes.git(root, "log", f"-{RECENT_COMMITS}", "--name-only", "--format=").split()))
         return paths, changed.Selection(set(changed.PARTS), changed.select(paths).files, needs_each_database=True)
 
     return lambda part, file: relevance(part, file, *changes(step_of(part, file)))
