@@ -44,7 +44,7 @@ if(MDASH_CCACHE)
     # Paths relative to the tree and tolerant of precompiled headers, so that a second checkout hits the same cache. So does a
     # preset that only adds -Werror. Huge pages save the compiler about 5 % of its time.
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 CCACHE_IGNOREOPTIONS=-Werror
+        CCACHE_SLOPPINESS=locale,pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 CCACHE_IGNOREOPTIONS=-Werror
         GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=0x4000000:glibc.malloc.tcache_count=1000 ${MDASH_CCACHE})
 endif()
 
