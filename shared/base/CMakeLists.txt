@@ -1,5 +1,5 @@
 mdash_add_library(mdash_base HOT
-    SOURCES badrequest.cpp csvrow.cpp csvtext.cpp duration.cpp error.cpp goregex.cpp json.cpp jsonsplice.cpp jsonsyntax.cpp
+    SOURCES badrequest.cpp computation.cpp csvrow.cpp csvtext.cpp duration.cpp error.cpp goregex.cpp json.cpp jsonsplice.cpp jsonsyntax.cpp
             memorybudget.cpp prometheusduration.cpp queryinterval.cpp regex.cpp regexbudget.cpp textfile.cpp timeformat.cpp
             gotime.cpp gotimelayout.cpp
             timerange.cpp timestamp.cpp timezone.cpp urlcredentials.cpp usertext.cpp usertextjson.cpp
@@ -12,4 +12,10 @@ mdash_precompile(mdash_base
 
 if(MDASH_SERVER) # apart from mdash_base, so that the console needs no POSIX header
     mdash_add_library(mdash_posix SOURCES failpoint.cpp network.cpp LINKS mdash_base)
+    # A program that links it measures the memory of its computations. The thread sanitizer's operator new cannot be replaced.
+    add_library(mdash_allocation INTERFACE)
+    if(NOT MDASH_SANITIZE MATCHES "thread")
+        mdash_add_library(mdash_operator_new HOT SOURCES allocation.cpp LINKS mdash_base)
+        target_link_libraries(mdash_allocation INTERFACE $<LINK_LIBRARY:WHOLE_ARCHIVE,mdash_operator_new>)
+    endif()
 endif()

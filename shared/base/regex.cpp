@@ -1,5 +1,6 @@
 #include "base/regex.h"
 
+#include "base/computation.h"
 #include "base/regexbudget.h"
 
 #define PCRE2_CODE_UNIT_WIDTH 8
@@ -40,13 +41,6 @@ MatchLimits limitsOf(std::uint32_t steps)
     pcre2_set_match_limit(limits.get(), steps);
     pcre2_set_heap_limit(limits.get(), heapLimitKiB);
     return limits;
-}
-
-RegexBudget::Micros threadTime()
-{
-    timespec used{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
-    return std::chrono::seconds(used.tv_sec) + RegexBudget::Micros(used.tv_nsec / 1'000);
 }
 
 /// Ends a match that has used up its processor time.
