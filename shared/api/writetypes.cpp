@@ -15,6 +15,7 @@
 #include "api/clustertasks.h"
 #include "api/content.h"
 #include "api/contenttransfer.h"
+#include "api/crashes.h"
 #include "api/dashboardconversion.h"
 #include "api/dbmigration.h"
 #include "api/deliverystatus.h"
@@ -56,7 +57,7 @@ int main(int count, char *arguments[])
     types.add<DatabaseInUse, DbMigrationBody>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
-    types.add<ClusterQueries, OutageReadiness, OutageStatus>();
+    types.add<ClusterQueries, CrashList, OutageReadiness, OutageStatus>();
     types.add<SurvivalReport, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest, BackupReceipt>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
