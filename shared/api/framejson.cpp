@@ -1,6 +1,7 @@
 #include "api/framejson.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "base/utf8.h"
 
 #include <array>
@@ -144,6 +145,7 @@ void writeColumn(JsonWriter &writer, const Column &column)
 {
     const auto each = [&](const auto &values, auto write) {
         for (std::size_t row = 0; row < values.size(); ++row) {
+            checkpoint();
             if (column.isNull(row))
                 writer.null();
             else

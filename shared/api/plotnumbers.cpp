@@ -1,5 +1,7 @@
 #include "api/plotnumbers.h"
 
+#include "base/computation.h"
+
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -72,6 +74,7 @@ std::string plotNumbers(std::span<const double> numbers)
     std::string text = "[";
     text.reserve(numbers.size() * 14 + 2);
     for (std::size_t at = 0; at < numbers.size(); at += atOnce) {
+        checkpoint();
         char *end = piece.data();
         for (const double number : numbers.subspan(at, std::min(atOnce, numbers.size() - at))) {
             end = writeNumber(end, number);

@@ -1,5 +1,6 @@
 #include "base/goregex.h"
 
+#include "base/computation.h"
 #include "base/regexbudget.h"
 #include "base/utf8.h"
 
@@ -16,6 +17,12 @@ namespace {
 constexpr std::size_t maxGoPatternLength = 64 * 1024;
 constexpr std::int64_t maxRe2Memory = 32 << 20;
 constexpr std::size_t maxRe2Work = 1'000'000'000; // instructions × bytes of the subject
+
+/// RE2 does not survive an exception from operator new, and its patterns are shared. It has limits of its own.
+std::optional<Computation> suspendLimits()
+{
+    return Computation::current() ? std::make_optional<Computation>(Computation::Limits{}) : std::nullopt;
+}
 
 std::unique_ptr<RE2> compileRe2(const std::string &source, std::int64_t memory)
 {
@@ -97,6 +104,7 @@ struct GoRegex::Compiled
 
 Result<GoRegex> GoRegex::compile(std::string_view pattern, Extent extent)
 {
+    const auto unlimited = suspendLimits();
     if (pattern.size() > maxGoPatternLength)
         return fail(ErrorCode::InvalidInput,
                     userText("regex.tooLong", u"regular expression: at most %1 bytes are accepted"_s, maxGoPatternLength));
@@ -115,6 +123,7 @@ Result<GoRegex> GoRegex::compile(std::string_view pattern, Extent extent)
 
 Result<bool> GoRegex::matches(std::string_view subject) const
 {
+    const auto unlimited = suspendLimits();
     if (m_compiled->fallback || m_compiled->isTooLong(subject))
         return match(subject).map([](const std::optional<RegexMatch> &found) { return found.has_value(); });
     return m_compiled->re2->Match({subject.data(), subject.size()}, 0, subject.size(), RE2::UNANCHORED, nullptr, 0);
@@ -122,6 +131,7 @@ Result<bool> GoRegex::matches(std::string_view subject) const
 
 Result<std::optional<RegexMatch>> GoRegex::match(std::string_view subject, std::size_t from) const
 {
+    const auto unlimited = suspendLimits();
     if (m_compiled->fallback)
         return m_compiled->matchByFallback(subject, from);
     if (m_compiled->isTooLong(subject))

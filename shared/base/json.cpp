@@ -1,5 +1,6 @@
 #include "base/json.h"
 
+#include "base/computation.h"
 #include "base/jsonsyntax.h"
 
 #include <charconv>
@@ -136,10 +137,10 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
         return fail(ErrorCode::TooLarge,
                     userText("json.tooLarge", u"JSON of %1 bytes: at most %2 are accepted"_s, text.size(), limits.bytes));
     auto parser = takeParser(text.size(), limits);
-    if (const auto error = makeRoom(*parser, text.size(), limits))
-        return fail(ErrorCode::Internal, u"JSON parser: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
+    auto error = makeRoom(*parser, text.size(), limits);
     simdjson::dom::element root;
-    auto error = parser->parse(text.empty() ? "" : text.data(), text.size()).get(root); // it copies with memcpy(), which takes no null
+    if (!error)
+        error = parser->parse(text.empty() ? "" : text.data(), text.size()).get(root); // it copies with memcpy(), which takes no null
     if (mayBeWideInteger(error)) {
         const std::string repaired = withWideIntegersAsDoubles(text);
         const JsonLimits wider{std::max(limits.bytes, repaired.size()), limits.depth}; // the limit is on the text as it came
@@ -147,6 +148,10 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
         error = makeRoom(*parser, repaired.size(), wider);
         if (!error)
             error = parser->parse(repaired.data(), repaired.size()).get(root);
+    }
+    if (error == simdjson::MEMALLOC) {
+        checkpoint(); // throws if a limit refused the memory, so that nobody caches the text as invalid
+        return fail(ErrorCode::Internal, u"JSON parser: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
     }
     if (error) {
         const QString mistake = firstJsonSyntaxError(text, limits.depth).value_or(QString::fromLatin1(simdjson::error_message(error)));

@@ -32,6 +32,19 @@ std::uint32_t optionsOf(std::string_view flags)
     return options;
 }
 
+/// Allocates with operator new, so that a computation is charged for its patterns.
+pcre2_compile_context *measuredCompileContext()
+{
+    static pcre2_compile_context *const context = [] {
+        const auto allocate = [](PCRE2_SIZE size, void *) { return operator new(size, std::nothrow); };
+        const auto release = [](void *block, void *) { operator delete(block); };
+        const std::shared_ptr<pcre2_general_context> memory(pcre2_general_context_create(allocate, release, nullptr),
+                                                            &pcre2_general_context_free);
+        return pcre2_compile_context_create(memory.get());
+    }();
+    return context;
+}
+
 using MatchData = std::unique_ptr<pcre2_match_data, decltype(&pcre2_match_data_free)>;
 using MatchLimits = std::unique_ptr<pcre2_match_context, decltype(&pcre2_match_context_free)>;
 
@@ -68,6 +81,8 @@ int matchTimed(RegexBudget *watch, const Match &match)
     const int found = match(limits);
     if (watch)
         watch->spend(threadTime() - deadline.begin);
+    if (Computation *computation = Computation::current()) // too slow to wait for a checkpoint's turn
+        computation->check();
     return found;
 }
 
@@ -93,8 +108,8 @@ Result<Regex> Regex::compile(std::string_view pattern, std::string_view flags)
     // come first, such as (*UCP), and for the position of an error.
     for (const std::string &source : {"(?C)" + compiled->pattern, compiled->pattern}) {
         if (!compiled->code)
-            compiled->code.reset(
-                pcre2_compile(reinterpret_cast<PCRE2_SPTR>(source.data()), source.size(), optionsOf(flags), &error, &offset, nullptr));
+            compiled->code.reset(pcre2_compile(reinterpret_cast<PCRE2_SPTR>(source.data()), source.size(), optionsOf(flags), &error,
+                                               &offset, measuredCompileContext()));
     }
     if (!compiled->code) {
         std::array<PCRE2_UCHAR, 256> message{};
@@ -118,6 +133,7 @@ Result<Regex> Regex::fromDashboard(std::string_view text)
 
 std::optional<RegexMatch> Regex::match(std::string_view subject, std::size_t from) const
 {
+    checkpoint();
     const MatchData data(pcre2_match_data_create_from_pattern(m_compiled->code.get(), nullptr), &pcre2_match_data_free);
     RegexBudget *const watch = RegexBudget::current();
     if (!data || from > subject.size() || (watch && watch->hasFailed()))

@@ -1,5 +1,6 @@
 #include "frames/fieldmatcher.h"
 
+#include "base/computation.h"
 #include "frames/choices.h"
 #include "frames/jsonnumber.h"
 #include "frames/numbertext.h"
@@ -35,6 +36,7 @@ bool contains(const std::vector<std::string> &names, std::string_view name)
 
 std::optional<FieldMatcher> FieldMatcher::read(const JsonValue &json, UserText &error)
 {
+    checkpoint();
     const std::string_view id = json["id"].string();
     const JsonValue options = json["options"];
     FieldMatcher matcher;
@@ -114,6 +116,7 @@ bool FieldMatcher::matchesName(const Frame &frame, const Field &field, const std
 
 bool FieldMatcher::matches(const Frame &frame, std::size_t index, const std::string &name) const
 {
+    checkpoint();
     const Field &field = frame.fields[index];
     switch (m_kind) {
     case Kind::Names: return matchesName(frame, field, name);
@@ -183,6 +186,7 @@ FrameMatcher::FrameMatcher(const JsonValue &json)
 
 bool FrameMatcher::matches(const std::string &name, const std::string &refId, std::size_t index) const
 {
+    checkpoint();
     const std::string_view id = m_json["id"].string();
     if (id == "byIndex")
         return m_json["options"].integer() == static_cast<qint64>(index);

@@ -1,5 +1,7 @@
 #include "frames/fieldnames.h"
 
+#include "base/computation.h"
+
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -78,6 +80,7 @@ std::vector<std::string> namesIn(const Frame &frame, const Naming &naming)
     std::vector<std::string> names;
     names.reserve(frame.fields.size());
     for (const Field &field : frame.fields) {
+        checkpoint();
         auto &[all, number] = counts[field.name];
         ++number;
         if (!field.config.displayName.empty())
@@ -95,6 +98,7 @@ std::vector<std::string> namesIn(const Frame &frame, const Naming &naming)
 void rememberIn(Frame &frame, std::vector<std::string> &names, bool amongFrames)
 {
     for (std::size_t i = 0; i < names.size(); ++i) {
+        checkpoint();
         RememberedName &remembered = frame.fields[i].remembered;
         if (remembered.text.empty() || remembered.amongFrames != amongFrames)
             remembered = {names[i], amongFrames};

@@ -1,5 +1,7 @@
 #include "frames/frame.h"
 
+#include "base/computation.h"
+
 #include <charconv>
 
 namespace mdash {
@@ -10,7 +12,22 @@ constexpr std::uint8_t absentMark = 2; // other nulls have 1
 template<class T>
 std::shared_ptr<Column::Data> makeData(std::vector<T> values)
 {
+    checkpoint();
     return std::make_shared<Column::Data>(std::in_place_type<std::vector<T>>, std::move(values));
+}
+
+std::shared_ptr<Column::Data> copyOfData(const Column::Data &data)
+{
+    const auto *texts = std::get_if<std::vector<std::string>>(&data);
+    if (!texts)
+        return std::make_shared<Column::Data>(data);
+    std::vector<std::string> copy;
+    copy.reserve(texts->size());
+    for (const std::string &text : *texts) {
+        checkpoint();
+        copy.push_back(text);
+    }
+    return makeData(std::move(copy));
 }
 
 } // namespace
@@ -23,6 +40,11 @@ Column::Column(FieldType type)
     case FieldType::String: m_data = makeData(std::vector<std::string>{}); break;
     case FieldType::Boolean: m_data = makeData(std::vector<std::uint8_t>{}); break;
     }
+}
+
+Column::Column(const Column &other) : m_data(other.m_data), m_missing(other.m_missing), m_nested(other.m_nested), m_isJson(other.m_isJson)
+{
+    checkpoint();
 }
 
 Column Column::times(std::vector<std::int64_t> millis)
@@ -73,9 +95,10 @@ std::size_t Column::size() const
 
 Column::Data &Column::writable()
 {
+    checkpoint();
     m_isJson = false;
     if (m_data.use_count() > 1)
-        m_data = std::make_shared<Data>(*m_data);
+        m_data = copyOfData(*m_data);
     return *m_data;
 }
 
@@ -172,6 +195,7 @@ Column Column::selected(const std::vector<std::size_t> &order) const
 
 std::optional<double> Column::asNumber(std::size_t row) const
 {
+    checkpoint();
     if (row >= size() || isNull(row))
         return std::nullopt;
     switch (type()) {

@@ -21,6 +21,7 @@ struct Frame;
 
 /// The values of one field. Copies share the data until one of them is written (copy on write), so stages may copy freely.
 /// Times are epoch milliseconds. A number may be NaN or infinite, which is not the same as missing.
+/// Creating, copying and writing one are checkpoints of the thread's computation, so most loops over fields or rows need none of their own.
 class Column
 {
 public:
@@ -28,6 +29,10 @@ public:
 
     Column() : Column(FieldType::Number) {}
     explicit Column(FieldType type);
+    Column(const Column &other);
+    Column(Column &&) = default;
+    Column &operator=(const Column &) = default;
+    Column &operator=(Column &&) = default;
     static Column times(std::vector<std::int64_t> millis);
     static Column numbers(std::vector<double> values);
     static Column strings(std::vector<std::string> values);

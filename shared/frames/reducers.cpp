@@ -1,5 +1,7 @@
 #include "frames/reducers.h"
 
+#include "base/computation.h"
+#include "frames/checkedless.h"
 #include "frames/numbertext.h"
 
 #include <algorithm>
@@ -103,6 +105,7 @@ std::string textOfValue(const Reduced &value)
 
 Reduced valueAt(const Column &column, std::size_t row)
 {
+    checkpoint();
     if (row >= column.size() || column.isNull(row))
         return {};
     switch (column.type()) {
@@ -135,6 +138,7 @@ Reduced Reduction::at(std::size_t row) const
 
 Reduced Reduction::value(std::string_view id)
 {
+    checkpoint();
     id = currentId(id);
     if (id == "first" || id == "last" || id == "firstNotNull" || id == "lastNotNull")
         return edge(id);
@@ -239,6 +243,7 @@ void Reduction::count()
 
 void Reduction::add(double number)
 {
+    checkpoint();
     Totals &totals = *m_totals;
     const double before = totals.last;
     ++totals.count;
@@ -307,7 +312,7 @@ static std::vector<double> sortedNumbers(const Column &column)
         if (number && !std::isnan(*number))
             sorted.push_back(*number);
     }
-    std::ranges::sort(sorted);
+    std::ranges::sort(sorted, checkedLess);
     return sorted;
 }
 
@@ -332,6 +337,7 @@ std::size_t Reduction::distinct() const
     std::unordered_set<std::string_view> texts;
     std::unordered_set<double> numbers;
     for (std::size_t row = 0; row < m_column.size(); ++row) {
+        checkpoint();
         if (m_column.isNull(row))
             continue;
         if (m_column.type() == FieldType::String)

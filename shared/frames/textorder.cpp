@@ -1,5 +1,6 @@
 #include "frames/textorder.h"
 
+#include "base/computation.h"
 #include "base/utf8.h"
 
 #include <QCollator>
@@ -16,12 +17,16 @@ std::vector<double> alphabeticalRanks(const std::vector<std::string> &texts, Dig
     collator.setCaseSensitivity(Qt::CaseInsensitive);
     collator.setNumericMode(digits == Digits::AsNumbers);
     std::unordered_map<std::string_view, std::size_t> places; // indexes into `distinct`
-    std::vector<QString> distinct;
+    std::vector<std::u16string> distinct; // the memory of a QString is not measured
     for (const std::string &text : texts) {
+        checkpoint();
         if (places.emplace(text, distinct.size()).second)
-            distinct.push_back(fromUtf8(text));
+            distinct.push_back(fromUtf8(text).toStdU16String());
     }
-    const auto isBefore = [&](std::size_t a, std::size_t b) { return collator.compare(distinct[a], distinct[b]) < 0; };
+    const auto isBefore = [&](std::size_t a, std::size_t b) {
+        checkpoint();
+        return collator.compare(QStringView(distinct[a]), QStringView(distinct[b])) < 0;
+    };
     std::vector<std::size_t> order(distinct.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     std::ranges::stable_sort(order, isBefore);
@@ -30,8 +35,10 @@ std::vector<double> alphabeticalRanks(const std::vector<std::string> &texts, Dig
         rankOfDistinct[order[i]] = rankOfDistinct[order[i - 1]] + (isBefore(order[i - 1], order[i]) ? 1 : 0);
     std::vector<double> ranks;
     ranks.reserve(texts.size());
-    for (const std::string &text : texts)
+    for (const std::string &text : texts) {
+        checkpoint();
         ranks.push_back(rankOfDistinct[places.at(text)]);
+    }
     return ranks;
 }
 

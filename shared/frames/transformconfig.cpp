@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/choices.h"
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
@@ -52,6 +53,7 @@ std::vector<Setting> settingsIn(Frame &frame, const JsonValue &mappings)
     const std::vector<JsonValue> given = mappings.elements();
     std::vector<Setting> settings;
     for (std::size_t i = 0; i < names.size(); ++i) {
+        checkpoint();
         const auto found = std::ranges::find_if(given, [&](const JsonValue &mapping) { return mapping["fieldName"].string() == names[i]; });
         const JsonValue mapping = found == given.end() ? JsonValue() : *found;
         const std::string own = lowered(names[i]);
@@ -123,6 +125,7 @@ FieldConfig configOf(const std::vector<Setting> &settings, std::optional<std::si
 
 void configure(Field &field, const FieldConfig &from)
 {
+    checkpoint();
     FieldConfig &config = field.config;
     config.unit = from.unit.empty() ? config.unit : from.unit;
     config.min = from.min ? from.min : config.min;

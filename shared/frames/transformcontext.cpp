@@ -1,5 +1,6 @@
 #include "frames/transformcontext.h"
 
+#include "base/computation.h"
 #include "base/utf8.h"
 #include "frames/numbertext.h"
 
@@ -15,6 +16,7 @@ namespace mdash {
 
 std::string TransformContext::replaced(const JsonValue &json) const
 {
+    checkpoint();
     const std::string_view text = json.string();
     return replace ? replace(text) : std::string(text);
 }
@@ -63,6 +65,7 @@ std::string combinedRefId(std::string_view id, const Frames &frames)
 
 Result<void> checkSize(std::size_t rows, std::size_t columns)
 {
+    checkpoint();
     if (columns > 0 && rows > mostCells / columns)
         return fail(ErrorCode::TooLarge,
                     userText("transformations.resultTooLarge", u"the result would have %1 rows of %2 columns; the limit is %3 cells"_s,
@@ -107,6 +110,7 @@ Column columnOf(const std::vector<Reduced> &values, FieldType type)
 
 std::string keyOf(const Column &column, std::size_t row)
 {
+    checkpoint();
     if (row >= column.size() || column.isNull(row))
         return "-";
     switch (column.type()) {
@@ -193,6 +197,7 @@ std::vector<std::size_t> orderOfKeys(const std::vector<double> &keys, bool desce
     std::vector<std::size_t> order(keys.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
+        checkpoint();
         if (std::isnan(keys[a]) || std::isnan(keys[b]))
             return !std::isnan(keys[a]);
         return descending ? keys[a] > keys[b] : keys[a] < keys[b];

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
 #include "frames/transformcontext.h"
@@ -124,10 +125,12 @@ void changeFields(Frames &frames, const std::string &name, Change change)
 /// Each word with one capital, at its beginning.
 QString capitalised(const QString &text, const QString &separator)
 {
-    QStringList words = text.split(u' ');
-    for (QString &word : words)
-        word = word.left(1).toUpper() + word.mid(1).toLower();
-    return words.join(separator);
+    QString words;
+    for (const QStringView word : text.tokenize(u' ')) {
+        checkpoint();
+        words += word.left(1).toString().toUpper() + word.mid(1).toString().toLower() + separator;
+    }
+    return words.chopped(separator.size());
 }
 
 QString substringOf(const QString &text, const JsonValue &options)

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -19,6 +20,7 @@ constexpr std::size_t mostGroups = 200; // of a pattern
 
 Reduced valueOf(const JsonValue &json)
 {
+    checkpoint();
     if (json.isNumber())
         return json.number();
     if (json.isBool())
@@ -31,6 +33,7 @@ Reduced valueOf(const JsonValue &json)
 /// The field that a path such as `a.b[0]["c.d"]` leads to.
 JsonValue atPath(JsonValue json, std::string_view path)
 {
+    checkpoint();
     if (json[path].exists())
         return json[path];
     while (!path.empty()) {
@@ -96,6 +99,7 @@ public:
 private:
     void take(char c)
     {
+        checkpoint();
         const bool isInValue = c == ':' && m_hasEqualsSign && !m_name.empty(); // at=12:30
         if ((c == '=' || c == ':') && !isInValue) {
             if (!m_word.empty() && !m_name.empty())
@@ -128,6 +132,7 @@ Parts fromList(std::string_view text, std::string_view delimiter)
 {
     Parts parts;
     while (!text.empty()) {
+        checkpoint();
         const std::size_t end = std::min(text.find(delimiter), text.size());
         parts.emplace_back(trimmed(text.substr(0, end)), 1.0);
         text.remove_prefix(std::min(end + delimiter.size(), text.size()));
@@ -140,6 +145,7 @@ Parts fromExpression(const std::string &text, const Regex &regex, const std::vec
     Parts parts;
     const auto found = regex.match(text);
     for (const std::string &name : groups) {
+        checkpoint();
         const auto number = regex.groupNamed(name);
         if (found && number)
             parts.emplace_back(name, *number < found->groups.size() && found->groups[*number] ? Reduced(std::string(found->group(*number)))
@@ -193,6 +199,7 @@ Result<std::vector<Field>> extracted(const Column &column, const Extractor &extr
     std::vector<std::string> order;
     std::map<std::string, std::vector<Reduced>> values;
     for (std::size_t row = 0; column.type() == FieldType::String && row < column.size(); ++row) {
+        checkpoint();
         for (auto &[name, value] : column.isNull(row) ? Parts() : extractor(column.strings()[row])) {
             if (!values.contains(name)) {
                 if (const auto fits = checkSize(column.size() + cellsPerField, order.size() + 1); !fits)

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/textorder.h"
 #include "frames/transformcontext.h"
@@ -97,6 +98,7 @@ std::vector<std::vector<double>> automaticOrder(const Frame &frame, const std::v
         const std::string label(rule["name"].string());
         std::vector<std::string> texts = names;
         for (std::size_t i = 0; rule["type"].string() != "name" && i < texts.size(); ++i) {
+            checkpoint();
             const std::optional<Labels> &labels = frame.fields[i].labels;
             texts[i] = labels && labels->contains(label) ? labels->at(label) : std::string();
         }
@@ -131,6 +133,7 @@ void renameFields(Frames &frames, bool triesBoth, const std::function<std::optio
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const std::vector<std::string> names = rememberedNames(frames[i]);
         for (std::size_t k = 0; k < names.size(); ++k) {
+            checkpoint();
             std::optional<std::string> name = newName(names[k]);
             if (!name && triesBoth && frames.size() > 1)
                 name = newName(amongAll[i][k]);

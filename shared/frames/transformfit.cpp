@@ -1,5 +1,7 @@
+#include "base/computation.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "frames/checkedless.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -57,7 +59,7 @@ std::string polynomialName(int degree)
 Result<Frame> regressionOf(const Field &x, const Field &y, const std::string &name, const TransformContext &context)
 {
     FitPoints points = finitePairs(x.values, y.values);
-    std::ranges::sort(points);
+    std::ranges::sort(points, checkedLess);
     if (points.empty() || points.front().first == points.back().first)
         return fail(ErrorCode::InvalidInput,
                     userText("transformations.tooFewPoints", u"%1 needs values for at least two different x values"_s, name));
@@ -108,6 +110,7 @@ struct CurveShape
 
 CurveShape shapeOfCurve(const FitPoints &points)
 {
+    checkpoint();
     const auto count = static_cast<double>(points.size());
     const double meanStep = (points.back().second - points.front().second) / (count - 1);
     double steps = 0, second = 0, fourth = 0;
@@ -127,6 +130,7 @@ std::vector<double> autocorrelations(const FitPoints &points)
     deviations.resize(std::bit_ceil(points.size() + 1));
     std::vector<double> sums((points.size() + 5) / 10);
     for (std::size_t lag = 0; lag < sums.size(); ++lag) {
+        checkpoint();
         for (std::size_t i = 0; i < points.size(); ++i)
             sums[lag] += deviations[i] * deviations[(i + lag) % deviations.size()];
     }

@@ -1,4 +1,5 @@
 #include "base/try.h"
+#include "frames/checkedless.h"
 #include "frames/numbertext.h"
 #include "frames/transformcontext.h"
 
@@ -26,7 +27,7 @@ double roundSize(const std::vector<const Field *> &fields, double wanted)
     std::vector<double> sorted;
     for (const Field *field : fields)
         std::ranges::copy(finiteNumbers(field->values), std::back_inserter(sorted));
-    std::ranges::sort(sorted);
+    std::ranges::sort(sorted, checkedLess);
     double nearest = std::numeric_limits<double>::infinity();
     for (std::size_t i = 1; i < sorted.size(); ++i) {
         if (sorted[i] > sorted[i - 1])

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -54,8 +55,10 @@ Frames labelTables(Frames frames, const std::vector<std::string> &keep)
             if (!field.labels || labels.empty())
                 continue;
             std::vector<Reduced> values;
-            for (const std::string &label : labels)
+            for (const std::string &label : labels) {
+                checkpoint();
                 values.push_back(field.labels->contains(label) ? Reduced(field.labels->at(label)) : Reduced());
+            }
             tables.push_back({names[i][k],
                               frames[i].refId,
                               {},
@@ -79,9 +82,12 @@ std::vector<LabelGroup> labelGroups(const std::vector<const Field *> &fields, co
     std::vector<LabelGroup> groups;
     std::map<std::vector<std::string>, std::size_t> places;
     for (const Field *field : fields) {
+        checkpoint();
         std::vector<std::string> key;
-        for (const std::string &label : join)
+        for (const std::string &label : join) {
+            checkpoint();
             key.push_back(field->labels->contains(label) ? field->labels->at(label) : std::string());
+        }
         const auto [place, isNew] = places.emplace(std::move(key), groups.size());
         if (isNew)
             groups.push_back({field, {}});

@@ -1,5 +1,7 @@
 #include "frames/transformcontext.h"
 
+#include "base/computation.h"
+
 #include <algorithm>
 #include <map>
 #include <unordered_map>
@@ -107,6 +109,7 @@ private:
     /// False, and nothing is changed, if @p row has other values.
     bool fill(std::size_t row, const std::vector<Value> &values)
     {
+        checkpoint();
         const std::size_t first = row * m_fields.size();
         for (const Value &value : values) {
             if (const std::size_t id = m_ids[first + value.place]; id != 0 && id != value.id)

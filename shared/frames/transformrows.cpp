@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
 #include "frames/textorder.h"
@@ -69,6 +70,7 @@ public:
 
     [[nodiscard]] bool holds(const Column &column, std::size_t row) const
     {
+        checkpoint();
         const bool isNull = column.isNull(row);
         if (m_id == "isNull" || m_id == "isNotNull")
             return isNull == (m_id == "isNull");

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
@@ -91,6 +92,7 @@ void distinguishGivenNames(Frames &parts)
     }
     const auto names = fieldDisplayNames(renamed);
     for (std::size_t i = 0; i < parts.size(); ++i) {
+        checkpoint();
         for (std::size_t k = 0; k < names[i].size(); ++k) {
             if (FieldConfig &config = parts[i].fields[k].config; !config.displayName.empty() || !config.displayNameFromDS.empty())
                 config.displayName = names[i][k];
@@ -134,6 +136,7 @@ struct WideFields
     WideFields(const Frame &frame, std::size_t time)
     {
         for (std::size_t i = 0; i < frame.fields.size(); ++i) {
+            checkpoint();
             const Field &field = frame.fields[i];
             if (field.type() == FieldType::String || field.type() == FieldType::Boolean) {
                 factors[field.name] = &field.values;
@@ -171,10 +174,12 @@ Result<Frame> longFrame(const Frame &frame, std::size_t time)
     for (const auto &[name, column] : wide.factors) {
         std::vector<Reduced> cells;
         for (const std::size_t row : order) {
-            for (const auto &[labels, columns] : wide.series)
+            for (const auto &[labels, columns] : wide.series) {
+                checkpoint();
                 cells.push_back(labels.contains(name)            ? Reduced(labels.at(name))
                                 : column && !column->isNull(row) ? Reduced(wordOf(*column, row))
                                                                  : Reduced());
+            }
         }
         result.fields.push_back(plainField(name, columnOf(cells, FieldType::String)));
     }

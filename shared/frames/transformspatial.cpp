@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "frames/fieldnames.h"
@@ -21,6 +22,7 @@ Field fieldOfPlaces(std::string name, const Places &places, Read read)
 {
     std::vector<Reduced> values(places.size());
     for (std::size_t row = 0; row < places.size(); ++row) {
+        checkpoint();
         if (places[row])
             values[row] = std::invoke(read, *places[row]);
     }
@@ -35,6 +37,7 @@ struct GeoLeg
 
 GeoLeg legBetween(const GeoPoint &from, const GeoPoint &to)
 {
+    checkpoint();
     const double a = from.latitude * radiansPerDegree;
     const double b = to.latitude * radiansPerDegree;
     const double apart = (to.longitude - from.longitude) * radiansPerDegree;

@@ -1,5 +1,6 @@
 #include "frames/valueformat.h"
 
+#include "base/computation.h"
 #include "base/timeformat.h"
 #include "frames/durationtext.h"
 #include "frames/numbertext.h"
@@ -62,6 +63,7 @@ ValueFormat::Kernel ValueFormat::kernelNamed(std::string_view name)
 
 FormattedValue ValueFormat::format(double value) const
 {
+    checkpoint();
     const Unit &unit = m_definition->unit;
     switch (m_kernel) {
     case Kernel::Fixed:

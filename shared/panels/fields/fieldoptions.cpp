@@ -1,5 +1,6 @@
 #include "panels/fields/fieldoptions.h"
 
+#include "base/computation.h"
 #include "frames/comparisonframes.h"
 #include "frames/fieldmatcher.h"
 #include "frames/fieldnames.h"
@@ -189,6 +190,7 @@ const PanelField *PanelFrame::first(FieldType type) const
 
 const PanelField *PanelFrame::named(std::string_view wanted) const
 {
+    checkpoint();
     const auto found = std::ranges::find_if(fields, [&](const PanelField &one) { return one.name == wanted || one.field.name == wanted; });
     return wanted.empty() || found == fields.end() ? nullptr : &*found;
 }
@@ -212,11 +214,13 @@ std::optional<double> PanelField::numberAt(std::size_t row) const
 
 std::string ViewContext::replaced(std::string_view text) const
 {
+    checkpoint();
     return scope ? interpolate(text, *scope, "text") : std::string(text);
 }
 
 std::string ViewContext::withValues(std::string_view text) const
 {
+    checkpoint();
     return scope ? interpolate(text, *scope) : std::string(text);
 }
 

@@ -1,5 +1,6 @@
 #include "panels/fields/fieldoptionsread.h"
 
+#include "base/computation.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/links/linkrule.h"
@@ -88,6 +89,7 @@ Thresholds readThresholds(const JsonValue &json)
 
 JsonValue CustomOptions::operator[](std::string_view path) const
 {
+    checkpoint();
     const auto descend = [](JsonValue value, std::string_view rest) {
         while (!rest.empty()) {
             const std::size_t dot = std::min(rest.find('.'), rest.size());
@@ -107,6 +109,7 @@ JsonValue CustomOptions::operator[](std::string_view path) const
 
 void setFieldOption(FieldOptions &options, std::string_view id, const JsonValue &value)
 {
+    checkpoint();
     if (id.starts_with("custom."))
         options.custom.set(id.substr(7), value);
     else if (id == "unit")

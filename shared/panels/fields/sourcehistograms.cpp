@@ -1,5 +1,6 @@
 #include "panels/fields/sourcehistograms.h"
 
+#include "base/computation.h"
 #include "frames/cellcounts.h"
 #include "frames/fieldnames.h"
 #include "panels/views/viewbuilders.h"
@@ -102,6 +103,7 @@ std::vector<BucketBounds> commonBuckets(const std::set<BucketBounds> &all, std::
 
 std::size_t SourceHistograms::bucketOf(const Cell &cell) const
 {
+    checkpoint();
     auto found = std::ranges::lower_bound(buckets, cell.bounds.to, {}, &Bounds::to);
     if (std::next(found) != buckets.end() && *std::next(found) == cell.bounds) // a zero bucket without width, after a gap
         ++found;
@@ -128,8 +130,10 @@ SourceHistograms readSourceHistograms(const PanelFrames &frames, std::vector<Not
     std::set<BucketBounds> all;
     for (const PanelFrame &frame : frames) {
         auto histogram = isNativeHistogram(frame) ? nativeCellsOf(frame) : classicCellsOf(frame);
-        for (const SourceHistograms::Cell &cell : histogram.cells)
+        for (const SourceHistograms::Cell &cell : histogram.cells) {
+            checkpoint();
             all.insert(cell.bounds);
+        }
         if (!histogram.cells.empty())
             read.histograms.push_back(std::move(histogram));
     }

@@ -1,5 +1,6 @@
 #include "panels/fields/viewbuckets.h"
 
+#include "base/computation.h"
 #include "base/timeformat.h"
 #include "frames/cellcounts.h"
 #include "frames/numbertext.h"
@@ -64,6 +65,7 @@ std::vector<view::Bucket> columnsAt(const std::vector<std::int64_t> &times, std:
 {
     std::vector<view::Bucket> columns;
     for (std::size_t begin = 0; begin < times.size(); begin += group) {
+        checkpoint();
         const std::size_t next = begin + group;
         const std::int64_t to = next < times.size() ? times[next] : times.back() + interval;
         columns.push_back({formatTimePattern(TimePoint(Millis(times[begin])), context.zone, "YYYY-MM-DD HH:mm:ss"),

@@ -1,5 +1,8 @@
 #include "panels/fields/viewjoin.h"
 
+#include "base/computation.h"
+#include "frames/checkedless.h"
+
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -41,6 +44,7 @@ bool isAscending(const Column &times)
 
 Points pointsOf(const TimedValues &series, std::size_t &notFinite)
 {
+    checkpoint();
     const std::vector<std::int64_t> &times = series.times->times();
     std::vector<std::size_t> order;
     order.reserve(times.size());
@@ -48,7 +52,8 @@ Points pointsOf(const TimedValues &series, std::size_t &notFinite)
         if (!series.times->isNull(row))
             order.push_back(row);
     }
-    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return times[row]; });
+    if (!isAscending(*series.times))
+        std::ranges::stable_sort(order, checkedLess, [&](std::size_t row) { return times[row]; });
     Points points;
     points.times.reserve(order.size());
     points.values.reserve(order.size());
@@ -66,6 +71,7 @@ Points pointsOf(const TimedValues &series, std::size_t &notFinite)
 
 view::Numbers valuesOf(const TimedValues &series, std::size_t &notFinite)
 {
+    checkpoint();
     const std::size_t rows = series.times->size();
     view::Numbers values(rows);
     for (std::size_t row = 0; row < rows; ++row)
@@ -100,14 +106,15 @@ std::vector<std::int64_t> allTimes(const std::vector<TimedValues> &series, const
     std::vector<std::int64_t> times;
     for (std::size_t i = 0; i < series.size(); ++i) {
         const std::vector<std::int64_t> &own = points[i].times;
-        times.insert(times.end(), own.begin(), own.end());
+        if (i == 0 || own != points[i - 1].times)
+            times.insert(times.end(), own.begin(), own.end());
         const double interval = series[i].intervalMs.value_or(0);
         for (std::size_t row = 1; interval > 0 && row < own.size(); ++row) {
             if (static_cast<double>(own[row] - own[row - 1]) > interval)
                 times.push_back(own[row - 1] + static_cast<std::int64_t>(interval));
         }
     }
-    std::ranges::sort(times);
+    std::ranges::sort(times, checkedLess);
     const auto [first, last] = std::ranges::unique(times);
     times.erase(first, last);
     return times;
@@ -132,6 +139,7 @@ std::optional<double> bridgeOf(const Points &points, std::optional<double> inter
 
 view::Numbers placed(const Points &points, const std::vector<std::int64_t> &times)
 {
+    checkpoint();
     view::Numbers values(times.size(), none);
     std::size_t at = 0;
     for (std::size_t row = 0; row < points.times.size(); ++row) {
@@ -181,6 +189,7 @@ JoinedSeries coarselyJoined(const std::vector<Points> &points, std::int64_t firs
         joined.times.push_back(joined.times.back() + width / 2);
     }
     for (const Points &one : points) {
+        checkpoint();
         view::Numbers values(joined.times.size(), none);
         for (std::size_t begin = 0, end = 0; begin < one.times.size(); begin = end) {
             const std::int64_t slice = (one.times[begin] - first) / width;
@@ -237,9 +246,14 @@ bool reduceToColumns(JoinedSeries &joined, std::size_t columns)
     const double width = (static_cast<double>(joined.times.back() - start) + 1) / static_cast<double>(columns);
     JoinedSeries reduced;
     reduced.values.resize(joined.values.size());
+    for (view::Numbers &values : reduced.values) {
+        checkpoint();
+        values.reserve(2 * columns);
+    }
     reduced.notFinite = joined.notFinite;
     reduced.isCoarse = joined.isCoarse;
     for (std::size_t begin = 0, end = 0; begin < rows; begin = end) {
+        checkpoint();
         const double column = std::floor(static_cast<double>(joined.times[begin] - start) / width);
         while (end < rows && std::floor(static_cast<double>(joined.times[end] - start) / width) <= column)
             ++end;

@@ -1,5 +1,7 @@
 #include "panels/fields/viewlong.h"
 
+#include "base/computation.h"
+
 #include <algorithm>
 #include <map>
 
@@ -21,6 +23,7 @@ std::vector<std::pair<Labels, std::vector<std::size_t>>> groupsOf(const PanelFra
     std::vector<std::pair<Labels, std::vector<std::size_t>>> groups;
     std::map<Labels, std::size_t> known;
     for (std::size_t row = 0; row < frame.rows(); ++row) {
+        checkpoint();
         Labels labels;
         for (const PanelField &field : frame.fields) {
             if (field.field.type() == FieldType::String && !field.field.values.isNull(row))

@@ -1,5 +1,6 @@
 #include "panels/fields/viewmacros.h"
 
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewvalue.h"
@@ -239,6 +240,7 @@ view::Links linksFor(const RowMacros &macros, const ViewContext &context)
         return links;
     const Scope scope = rowScope(macros, context);
     for (const LinkTemplate &link : macros.field.options.links) {
+        checkpoint();
         if (link.rule) {
             if (auto resolved = resolveLinkRule(link, macros, scope, context))
                 links.push_back(*std::move(resolved));

@@ -1,5 +1,6 @@
 #include "panels/fields/viewmappings.h"
 
+#include "base/computation.h"
 #include "frames/jsonnumber.h"
 #include "frames/numbertext.h"
 
@@ -50,6 +51,7 @@ ValueMappings ValueMappings::followedBy(const ValueMappings &others) &&
 
 std::optional<ValueMappings::Mapping> ValueMappings::readOne(const JsonValue &json)
 {
+    checkpoint();
     const std::string_view type = json["type"].string();
     const JsonValue options = json["options"];
     Mapping mapping;
@@ -118,6 +120,7 @@ std::optional<ValueMappings::Outcome> ValueMappings::find(const Reduced &value) 
 
 std::optional<ValueMappings::Outcome> ValueMappings::apply(const Mapping &mapping, const Reduced &value)
 {
+    checkpoint();
     const bool isNull = std::holds_alternative<std::monostate>(value);
     const double *number = std::get_if<double>(&value);
     const bool isNan = number && std::isnan(*number);

@@ -1,5 +1,6 @@
 #include "panels/fields/viewreduce.h"
 
+#include "base/computation.h"
 #include "base/regex.h"
 #include "frames/fieldnames.h"
 #include "panels/fields/viewcolours.h"
@@ -72,6 +73,7 @@ std::string rowName(const PanelFrame &frame, const PanelField &field, const std:
 view::Colour colourForName(const JsonValue &overrides, std::string_view name)
 {
     for (const JsonValue &one : overrides.elements()) {
+        checkpoint();
         if (one["matcher"]["options"].string() != name)
             continue;
         for (const JsonValue &property : one["properties"].elements()) {

@@ -1,5 +1,6 @@
 #include "panels/fields/viewvalue.h"
 
+#include "base/computation.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
 
@@ -24,6 +25,7 @@ bool isShort(const Column &times)
 
 std::string unitFor(const PanelField &field)
 {
+    checkpoint();
     const std::string &unit = field.options.unit;
     const UnitDefinition definition = unitDefinition(unit);
     switch (field.field.type()) {
@@ -89,6 +91,7 @@ ShownValue ValueDisplay::show(const Reduced &value) const
 
 ShownValue ValueDisplay::show(const Reduced &value, double min, double max) const
 {
+    checkpoint();
     ShownValue shown;
     shown.number = numberIn(value);
     const bool isNumber = shown.number && !std::isnan(*shown.number) && !m_asText;

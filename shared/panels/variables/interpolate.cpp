@@ -1,5 +1,6 @@
 #include "panels/variables/interpolate.h"
 
+#include "base/computation.h"
 #include "base/percentencoding.h"
 #include "panels/queries/querylexer.h"
 #include "panels/queries/sqlvariables.h"
@@ -25,6 +26,7 @@ std::string replaced(std::string_view text, Replacement replacement, Literal lit
     out.reserve(text.size() + 64);
     std::size_t at = 0;
     for (auto reference = nextReference(text, at); reference && out.size() < longestWritten; reference = nextReference(text, at)) {
+        checkpoint();
         literal(text.substr(at, reference->begin - at));
         out += text.substr(at, reference->begin - at);
         if (const std::optional<std::string> value = replacement(*reference))

@@ -1,5 +1,6 @@
 #include "panels/views/datarows.h"
 
+#include "base/computation.h"
 #include "panels/fields/viewmacros.h"
 
 #include <algorithm>
@@ -8,6 +9,7 @@ namespace mdash {
 
 view::Cell *DataRows::cellIn(const std::string &column, std::string_view type)
 {
+    checkpoint();
     constexpr std::size_t maxWidth = 20;
     const auto position =
         static_cast<std::size_t>(std::ranges::find(m_table.columns, column, &view::TableColumn::name) - m_table.columns.begin());
@@ -47,8 +49,10 @@ ShownValue DataRows::show(const PanelField &field, std::size_t row)
 
 view::TableBody DataRows::take()
 {
-    for (std::vector<view::Cell> &row : m_table.rows)
+    for (std::vector<view::Cell> &row : m_table.rows) {
+        checkpoint();
         row.resize(m_table.columns.size());
+    }
     m_table.total = size();
     return std::move(m_table);
 }

@@ -1,6 +1,7 @@
 #include "panels/views/panelchoices.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "base/regex.h"
 #include "panels/views/builtinoptions.h"
 #include "panels/views/viewbuilders.h"
@@ -44,6 +45,7 @@ constexpr auto fieldNameOptions = std::to_array<std::pair<std::string_view, std:
 
 void addIgnoredNotice(const UserText &problem, std::vector<Notice> &notices)
 {
+    checkpoint();
     constexpr std::size_t maxNotices = 20;
     const Notice notice{"warning", userText("panels.optionIgnored", u"An option is ignored: %1."_s, problem)};
     if (!problem.isEmpty() && notices.size() < maxNotices && std::ranges::find(notices, notice) == notices.end())

@@ -1,5 +1,7 @@
 #include "panels/views/spantree.h"
 
+#include "base/computation.h"
+
 #include <algorithm>
 #include <numeric>
 #include <unordered_map>
@@ -14,6 +16,7 @@ using SpanIndexes = std::vector<std::size_t>;
 /// Servers differ in whether they write leading zeros. Empty for no ID.
 std::string_view comparableSpanId(std::string_view id)
 {
+    checkpoint();
     return id.substr(std::min(id.find_first_not_of('0'), id.size()));
 }
 
@@ -60,6 +63,7 @@ void markCriticalPath(TraceSpans &spans, std::vector<SpanIndexes> children, std:
     const auto endOf = [&spans](std::size_t index) { return spans[index].start + spans[index].duration; };
     std::vector<std::tuple<std::size_t, double, double>> open{{root, spans[root].start, endOf(root)}};
     while (!open.empty()) {
+        checkpoint();
         const auto [index, start, end] = open.back();
         open.pop_back();
         double cursor = end;
@@ -90,8 +94,10 @@ SpanIndexes arrangeSpans(TraceSpans &spans, const std::vector<std::string> &pare
     SpanIndexes parents = findSpanParents(spans, parentIds);
     breakSpanCycles(spans, parents, byStart);
     std::vector<SpanIndexes> children(spans.size() + 1);
-    for (const std::size_t index : byStart)
+    for (const std::size_t index : byStart) {
+        checkpoint();
         children[parents[index]].push_back(index);
+    }
     const SpanIndexes roots = children.back();
     for (SpanIndexes open(roots.rbegin(), roots.rend()); !open.empty();) {
         const std::size_t index = order.emplace_back(open.back());

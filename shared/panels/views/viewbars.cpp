@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "panels/fields/sourcehistograms.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
@@ -163,6 +164,7 @@ void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &
                 series.colour = ValueDisplay(*own, input.context).seriesColour();
         }
         for (const std::optional<std::size_t> &row : rows) {
+            checkpoint();
             series.values.push_back(row ? buckets.fields[i].values.asNumber(*row).value_or(0) : 0);
             series.texts.push_back(plainText(series.values.back()));
         }

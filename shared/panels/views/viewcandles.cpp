@@ -1,4 +1,5 @@
 #include "base/asciitext.h"
+#include "base/computation.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/views/panelchoices.h"
@@ -23,8 +24,10 @@ public:
         : m_all(std::move(all)), m_input(input), m_notices(notices)
     {
         for (const PanelFrame &frame : input.frames) {
-            for (const PanelField &field : frame.fields)
+            for (const PanelField &field : frame.fields) {
+                checkpoint();
                 m_ownNames.emplace(field.name, field.field.name);
+            }
         }
     }
 

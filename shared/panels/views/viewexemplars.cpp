@@ -1,5 +1,6 @@
 #include "panels/views/viewexemplars.h"
 
+#include "base/computation.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/links/linkrule.h"
@@ -77,6 +78,7 @@ void assignExemplarToSeries(FoundExemplar &found, const ViewInput &input)
 {
     view::Exemplar &shown = found.shown;
     for (const PanelFrame &frame : input.frames) {
+        checkpoint();
         if (std::ranges::count(found.refIds, frame.refId) == 0)
             continue;
         const auto field =

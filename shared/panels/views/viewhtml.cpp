@@ -1,5 +1,6 @@
 #include "panels/views/viewhtml.h"
 
+#include "base/computation.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/views/viewhtmltokens.h"
 
@@ -143,6 +144,7 @@ public:
     {
         HtmlTokens tokens(html);
         while (m_nodes < mostNodes) {
+            checkpoint();
             auto token = tokens.next();
             if (!token)
                 break;

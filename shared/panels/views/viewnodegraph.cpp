@@ -1,4 +1,5 @@
 #include "base/asciitext.h"
+#include "base/computation.h"
 #include "frames/transformcontext.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/views/datarows.h"
@@ -18,6 +19,7 @@ constexpr std::size_t maxGraphEdges = 2'000;
 /// Whether the field's own name or display name is @p role, ignoring case. A role that ends with `__` matches as a prefix.
 bool hasGraphRole(const PanelField &field, std::string_view role)
 {
+    checkpoint();
     const auto fits = [&](const std::string &name) {
         return role.ends_with("__") ? lowered(name).starts_with(role) : lowered(name) == role;
     };

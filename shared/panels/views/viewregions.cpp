@@ -1,5 +1,6 @@
 #include "panels/views/viewregions.h"
 
+#include "base/computation.h"
 #include "panels/fields/viewcolours.h"
 
 #include <QDateTime>
@@ -61,6 +62,7 @@ Region readRegion(const JsonValue &json)
 /// The band of @p region that begins on @p day.
 view::TimeRegion bandOn(const Region &region, QDate day, const QTimeZone &zone)
 {
+    checkpoint();
     const QDateTime from(day, region.from, zone);
     int days = (region.toDay - region.fromDay + 7) % 7;
     if (days == 0 && region.to < region.from)

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
@@ -67,6 +68,7 @@ void addShares(std::vector<view::Slice> &slices, const view::Legend &legend, con
     for (const view::Slice &slice : slices)
         total += std::max(slice.number, 0.0);
     for (std::size_t i = 0; i < slices.size(); ++i) {
+        checkpoint();
         view::Slice &slice = slices[i];
         slice.ratio = total > 0 ? std::max(slice.number, 0.0) / total : 0;
         for (const auto &[id, title] : legend.columns)

@@ -1,5 +1,6 @@
 #include "panels/views/viewtable.h"
 
+#include "base/computation.h"
 #include "base/utf8.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
@@ -94,6 +95,7 @@ std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size
     }
     if (!keys.empty()) {
         std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
+            checkpoint();
             for (const auto &[key, desc] : keys) {
                 if (std::isnan(key[a]) != std::isnan(key[b])) // last in both directions, as in the browser
                     return std::isnan(key[b]);
@@ -137,8 +139,9 @@ std::vector<view::Pill> pillsOf(const Shown &column, const std::string &text)
         for (const JsonValue &each : list->root().elements())
             add(each.isString() ? std::string(each.string()) : each.json());
     } else {
-        for (const QString &part : fromUtf8(text).split(u',', Qt::SkipEmptyParts))
-            add(part.trimmed().toStdString());
+        const QString all = fromUtf8(text);
+        for (const QStringView part : all.tokenize(u',', Qt::SkipEmptyParts))
+            add(part.trimmed().toUtf8().toStdString());
     }
     return pills;
 }
@@ -244,6 +247,7 @@ void readOptions(const ViewInput &input, view::TableBody &body)
 
 std::string tableFrameName(const PanelFrame &frame)
 {
+    checkpoint();
     if (!frame.name.empty())
         return frame.name;
     std::size_t numbers = 0;
@@ -267,6 +271,7 @@ std::size_t chosenTableFrame(const ViewInput &input)
 
 view::TableColumn plainTableColumn(const PanelField &field)
 {
+    checkpoint();
     view::TableColumn column;
     column.name = field.name;
     column.type = typeName(field.field.type());
@@ -276,6 +281,7 @@ view::TableColumn plainTableColumn(const PanelField &field)
 
 bool isHiddenInTable(const PanelField &field)
 {
+    checkpoint();
     if (const std::string &ofSource = field.field.config.extraJson; !ofSource.empty()) {
         if (const auto config = JsonDocument::parse(ofSource); config && config->root()["custom"]["hideFrom"]["viz"].boolean())
             return true;

@@ -65,12 +65,24 @@ std::string withClearTables(std::string_view markdown)
 std::string htmlFromMarkdown(const std::string &content)
 {
     const std::string markdown = withClearTables(content);
-    std::string html;
+    struct Output
+    {
+        std::string html;
+        std::exception_ptr failure; // must not pass through the C library
+    } output;
     const auto append = [](const MD_CHAR *text, MD_SIZE size, void *target) {
-        static_cast<std::string *>(target)->append(text, size);
+        auto &[html, failure] = *static_cast<Output *>(target);
+        try {
+            if (!failure)
+                html.append(text, size);
+        } catch (const std::bad_alloc &) {
+            failure = std::current_exception();
+        }
     };
-    md_html(markdown.data(), static_cast<MD_SIZE>(markdown.size()), append, &html, MD_DIALECT_GITHUB, 0);
-    return html;
+    md_html(markdown.data(), static_cast<MD_SIZE>(markdown.size()), append, &output, MD_DIALECT_GITHUB, 0);
+    if (output.failure)
+        std::rethrow_exception(output.failure);
+    return std::move(output.html);
 }
 
 std::vector<view::TextNode> codeNodes(std::string code)

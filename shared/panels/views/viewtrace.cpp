@@ -1,4 +1,5 @@
 #include "base/asciitext.h"
+#include "base/computation.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/links/linkvariables.h"
@@ -112,6 +113,7 @@ void noteTraceDefects(const view::Trace &trace, std::vector<Notice> &notices)
 
 TableRow spanTableRow(const view::Trace &trace, const view::TraceSpan &span)
 {
+    checkpoint();
     const auto text = [](const std::string &value) { return view::Cell{.text = value, .value = value}; };
     const auto millis = [](double value) { return view::Cell{.text = groupedText(value, 3) + " ms", .value = value}; };
     std::string indent;

@@ -1,3 +1,4 @@
+#include "frames/checkedless.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/views/viewaxes.h"
@@ -19,7 +20,7 @@ public:
     TrendTimes(view::Numbers all, bool isLinear) : m_x(std::move(all))
     {
         constexpr double span = 1e12;
-        std::ranges::sort(m_x);
+        std::ranges::sort(m_x, checkedLess);
         m_x.erase(std::unique(m_x.begin(), m_x.end()), m_x.end());
         const auto bent = [&](double x) { return isLinear ? x : m_x.front() > 0 ? std::log(x) : std::asinh(x); };
         for (const double x : m_x) {
@@ -56,7 +57,7 @@ PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendT
         else
             time.field.values.appendNull();
     }
-    std::ranges::sort(taken);
+    std::ranges::sort(taken, checkedLess);
     repeats = repeats || std::ranges::adjacent_find(taken) != taken.end();
     PanelFrame timed{frame.name, frame.refId, {}, {std::move(time)}};
     std::ranges::copy_if(frame.fields, std::back_inserter(timed.fields),

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "base/utf8.h"
 #include "frames/fieldmatcher.h"
 #include "panels/fields/viewcolours.h"
@@ -6,8 +7,6 @@
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
-
-#include <QStringList>
 
 #include <algorithm>
 #include <set>
@@ -105,34 +104,42 @@ std::vector<XySeries> xySeriesIn(const ViewInput &input)
     return all;
 }
 
+/// Removes the first or last word of all @p names and returns it with its space, if they share it and have another.
+std::string_view takeSharedWord(std::vector<std::string_view> &names, bool atStart)
+{
+    checkpoint();
+    if (names.size() < 2 || names.front().find(' ') == std::string_view::npos)
+        return {};
+    const std::string_view first = names.front(), word = atStart ? first.substr(0, first.find(' ') + 1) : first.substr(first.rfind(' '));
+    if (!std::ranges::all_of(names, [&](std::string_view name) { return atStart ? name.starts_with(word) : name.ends_with(word); }))
+        return {};
+    for (std::string_view &name : names)
+        name = name.substr(atStart ? word.size() : 0, name.size() - word.size());
+    return word;
+}
+
 /// Names the series without their common leading and trailing words, and returns those words.
 std::string nameXySeries(std::vector<XySeries> &all, const ViewContext &context)
 {
-    std::vector<QStringList> names;
+    std::vector<std::string> simplified;
+    std::set<std::ptrdiff_t> wordCounts;
     for (XySeries &series : all) {
         const JsonValue option = series.options["name"];
         const std::string name = context.replaced(option.string(option["fixed"].string()));
         series.name = name.empty() ? series.y->name : name;
-        names.push_back(fromUtf8(series.name).simplified().split(u' '));
+        wordCounts.insert(std::ranges::count(simplified.emplace_back(fromUtf8(series.name).simplified().toStdString()), ' '));
     }
-    QStringList common;
-    qsizetype starting = 0;
-    for (const bool atStart : {true, false}) {
-        const auto isShared = [&](const QStringList &words) {
-            const QStringList &first = names.front();
-            return words.size() > 1 &&
-                   (atStart ? words.front() == first.front() : words.size() == first.size() && words.back() == first.back());
-        };
-        while (names.size() > 1 && std::ranges::all_of(names, isShared)) {
-            common.insert(starting, atStart ? names.front().front() : names.front().back());
-            starting += atStart ? 1 : 0;
-            for (QStringList &words : names)
-                words.removeAt(atStart ? 0 : words.size() - 1);
-        }
-    }
-    for (std::size_t i = 0; !common.empty() && i < all.size(); ++i)
-        all[i].name = names[i].join(u' ').toStdString();
-    return common.join(u' ').toStdString();
+    std::vector<std::string_view> names(simplified.begin(), simplified.end());
+    std::size_t leading = 0, trailing = 0;
+    while (const std::size_t length = takeSharedWord(names, true).size())
+        leading += length;
+    while (const std::size_t length = wordCounts.size() == 1 ? takeSharedWord(names, false).size() : 0)
+        trailing += length;
+    if (leading + trailing == 0)
+        return {};
+    for (std::size_t i = 0; i < all.size(); ++i)
+        all[i].name = names[i];
+    return fromUtf8(simplified.front().erase(leading, names.front().size())).simplified().toStdString();
 }
 
 void warnMissingXyFields(const XySeries &series, std::vector<Notice> &notices)
