@@ -1,3 +1,5 @@
+#include "base/computation.h"
+#include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -20,6 +22,17 @@ struct Side
     [[nodiscard]] const Column &keys() const { return frame->fields[key].values; }
 };
 
+template<class T>
+std::vector<T> pickedRows(const std::vector<T> &values, const std::vector<std::size_t> &order, T missing)
+{
+    checkpoint();
+    std::vector<T> picked;
+    picked.reserve(order.size());
+    for (const std::size_t row : order)
+        picked.push_back(row == noRow ? missing : values[row]);
+    return picked;
+}
+
 /// The result of a join before its cells are copied.
 struct JoinPlan
 {
@@ -29,16 +42,9 @@ struct JoinPlan
     /// Keeps the rows of @p order, where noRow is a new row with nothing in it.
     void select(const std::vector<std::size_t> &order)
     {
-        const auto pick = [&order](auto &values, auto missing) {
-            std::remove_reference_t<decltype(values)> picked;
-            picked.reserve(order.size());
-            for (const std::size_t row : order)
-                picked.push_back(row == noRow ? missing : values[row]);
-            values = std::move(picked);
-        };
-        pick(keys, SourceCell());
+        keys = pickedRows(keys, order, SourceCell());
         for (std::vector<std::size_t> &side : rows)
-            pick(side, noRow);
+            side = pickedRows(side, order, noRow);
     }
 };
 
@@ -48,7 +54,11 @@ JoinPlan rowByRow(const std::vector<Side> &sides, std::size_t count)
     const Column &keys = sides.front().keys();
     std::vector<std::size_t> rows(keys.size());
     std::iota(rows.begin(), rows.end(), std::size_t(0));
-    JoinPlan plan{{}, std::vector(count, rows)};
+    JoinPlan plan;
+    while (plan.rows.size() < count) {
+        checkpoint();
+        plan.rows.push_back(rows);
+    }
     for (const std::size_t row : rows)
         plan.keys.push_back({&keys, row});
     return plan;
@@ -71,8 +81,10 @@ Result<JoinPlan> oneRowPerKey(const std::vector<Side> &sides, std::size_t column
         if (const auto fits = checkSize(plan.keys.size(), columns); !fits)
             return tl::unexpected(fits.error());
     }
-    for (std::vector<std::size_t> &rows : plan.rows)
+    for (std::vector<std::size_t> &rows : plan.rows) {
+        checkpoint();
         rows.resize(plan.keys.size(), noRow);
+    }
     return plan;
 }
 
@@ -92,7 +104,8 @@ Result<JoinPlan> outerPlan(const std::vector<Side> &sides, std::size_t columns)
 }
 
 /// Adds @p side as SQL does: every pair of rows with equal keys; then, unless @p inner, the other rows of the left and of the right.
-Result<void> addTable(JoinPlan &plan, const Side &side, bool inner, std::size_t columns)
+/// Leaves the rows of earlier sides as they are, and returns for each new row the one that it continues.
+Result<std::vector<std::size_t>> addTable(JoinPlan &plan, const Side &side, bool inner, std::size_t columns)
 {
     std::unordered_map<std::string, std::vector<std::size_t>> rowsOfKey;
     for (std::size_t row = 0; row < side.keys().size(); ++row) {
@@ -108,8 +121,7 @@ Result<void> addTable(JoinPlan &plan, const Side &side, bool inner, std::size_t 
             unmatched.push_back(row);
             continue;
         }
-        if (const auto fits = checkSize(left.size() + found->second.size(), columns); !fits)
-            return fits;
+        TRY(checkSize(left.size() + found->second.size(), columns));
         for (const std::size_t other : found->second) {
             left.push_back(row);
             right.push_back(other);
@@ -123,21 +135,27 @@ Result<void> addTable(JoinPlan &plan, const Side &side, bool inner, std::size_t 
             std::ranges::copy_if(rows, std::back_inserter(right), [&](std::size_t row) { return !isMatched[row]; });
         left.resize(right.size(), noRow);
     }
-    plan.select(left);
+    plan.keys = pickedRows(plan.keys, left, SourceCell());
     for (std::size_t row = 0; row < left.size(); ++row) {
         if (left[row] == noRow)
             plan.keys[row] = {&side.keys(), right[row]};
     }
     plan.rows.push_back(std::move(right));
-    return checkSize(plan.keys.size(), columns);
+    TRY(checkSize(plan.keys.size(), columns));
+    return left;
 }
 
 Result<JoinPlan> tablePlan(const std::vector<Side> &sides, bool inner, std::size_t columns)
 {
     JoinPlan plan = rowByRow(sides, 1);
-    for (std::size_t i = 1; i < sides.size(); ++i) {
-        if (const auto added = addTable(plan, sides[i], inner, columns); !added)
-            return tl::unexpected(added.error());
+    std::vector<std::vector<std::size_t>> continued(sides.size());
+    for (std::size_t i = 1; i < sides.size(); ++i)
+        continued[i] = TRY(addTable(plan, sides[i], inner, columns));
+    // Following the final rows backwards rearranges each side only once.
+    for (std::size_t i = sides.size() - 1; i > 0; --i) {
+        plan.rows[i - 1] = pickedRows(plan.rows[i - 1], continued[i], noRow);
+        if (i > 1)
+            continued[i - 1] = pickedRows(continued[i - 1], continued[i], noRow);
     }
     return plan;
 }

@@ -23,7 +23,7 @@ namespace {
 /// One bucket before the columns are made: its field and the limit that its name says.
 struct Row
 {
-    const PanelFrame *frame;
+    const PanelField *time;
     const PanelField *field;
     std::optional<double> limit; // no number in the name: nothing; +Inf: infinity
 };
@@ -49,9 +49,10 @@ std::vector<Row> rowsOf(const PanelFrames &frames)
 {
     std::vector<Row> rows;
     for (const PanelFrame &frame : frames) {
+        const PanelField *time = frame.first(FieldType::Time);
         for (const PanelField &field : frame.fields) {
-            if (field.isNumber() && frame.first(FieldType::Time))
-                rows.push_back({&frame, &field, limitOf(field)});
+            if (field.isNumber() && time)
+                rows.push_back({time, &field, limitOf(field)});
         }
     }
     if (std::ranges::all_of(rows, [](const Row &row) { return row.limit.has_value(); }))
@@ -243,7 +244,7 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     }
     std::vector<TimedValues> series;
     for (const Row &row : rows)
-        series.push_back({&row.frame->first(FieldType::Time)->field.values, &row.field->field.values, std::nullopt, false});
+        series.push_back({&row.time->field.values, &row.field->field.values, std::nullopt, false});
     const JoinedSeries joined = joinOnTime(series);
     if (joined.times.empty())
         return std::nullopt;
@@ -274,7 +275,7 @@ std::optional<BucketGrid> countedBuckets(const ViewInput &input)
 {
     std::vector<std::pair<double, double>> points;
     for (const Row &row : rowsOf(input.frames)) {
-        const Column &times = row.frame->first(FieldType::Time)->field.values;
+        const Column &times = row.time->field.values;
         for (std::size_t i = 0; i < times.size(); ++i) {
             const auto value = row.field->field.values.asNumber(i);
             if (value && std::isfinite(*value) && !times.isNull(i))

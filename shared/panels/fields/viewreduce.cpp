@@ -43,9 +43,28 @@ private:
     std::string m_name;
 };
 
+/// What the names of a frame's rows are made of.
+struct RowNaming
+{
+    explicit RowNaming(const PanelFrame &frame)
+    {
+        Frame alone{frame.name, {}, {}, {}};
+        for (const PanelField &field : frame.fields) {
+            alone.fields.push_back(field.field);
+            numbers += field.isNumber() ? 1 : 0;
+            if (field.field.type() == FieldType::String)
+                texts.push_back(&field);
+        }
+        ownNames = fieldDisplayNames(alone);
+    }
+
+    std::vector<std::string> ownNames;
+    std::vector<const PanelField *> texts;
+    int numbers = 0;
+};
+
 /// The name of a row: its texts, and the field's own name where a row has several numbers.
-std::string rowName(const PanelFrame &frame, const PanelField &field, const std::string &ownName, std::size_t row,
-                    const ViewContext &context)
+std::string rowName(const PanelFrame &frame, const PanelField &field, const RowNaming &naming, std::size_t row, const ViewContext &context)
 {
     if (!field.options.displayName.empty()) {
         const RowMacros macros{frame, field, row, std::nullopt};
@@ -54,18 +73,14 @@ std::string rowName(const PanelFrame &frame, const PanelField &field, const std:
     if (!field.field.config.displayName.empty())
         return field.field.config.displayName;
     std::string name;
-    std::size_t otherNumbers = 0;
-    for (const PanelField &other : frame.fields) {
-        if (&other == &field)
+    for (const PanelField *other : naming.texts) {
+        if (other == &field)
             continue;
-        otherNumbers += other.isNumber() ? 1 : 0;
-        if (other.field.type() != FieldType::String)
-            continue;
-        const std::string text = ValueDisplay(other, context).show(textOfValue(valueAt(other.field.values, row))).text;
+        const std::string text = ValueDisplay(*other, context).show(textOfValue(valueAt(other->field.values, row))).text;
         name += (name.empty() || text.empty() ? "" : " ") + text;
     }
-    if (otherNumbers > 0 || name.empty())
-        name += (name.empty() ? "" : " ") + ownName;
+    if (naming.numbers > (field.isNumber() ? 1 : 0) || name.empty())
+        name += (name.empty() ? "" : " ") + naming.ownNames[static_cast<std::size_t>(&field - frame.fields.data())];
     return name;
 }
 
@@ -97,17 +112,11 @@ view::Colour rowColour(const SingleValue &single, std::size_t index, const ViewI
     return options.colour.id == "shades" ? shadeOf(options.colour.fixed, index) : view::Colour();
 }
 
-void addRows(const PanelFrame &frame, const PanelField &field, std::size_t limit, const ViewInput &input,
+void addRows(const PanelFrame &frame, const PanelField &field, const RowNaming &naming, std::size_t limit, const ViewInput &input,
              std::vector<SingleValue> &values)
 {
-    if (values.size() >= limit)
-        return;
-    Frame alone{frame.name, {}, {}, {}};
-    for (const PanelField &one : frame.fields)
-        alone.fields.push_back(one.field);
-    const std::string ownName = fieldDisplayNames(alone)[static_cast<std::size_t>(&field - frame.fields.data())];
     for (std::size_t row = 0; row < field.field.values.size() && values.size() < limit; ++row) {
-        SingleValue single{&frame, &field, row, valueAt(field.field.values, row), rowName(frame, field, ownName, row, input.context), {}};
+        SingleValue single{&frame, &field, row, valueAt(field.field.values, row), rowName(frame, field, naming, row, input.context), {}};
         single.colour = rowColour(single, values.size(), input);
         values.push_back(std::move(single));
     }
@@ -151,12 +160,14 @@ std::vector<SingleValue> singleValues(const ViewInput &input, std::vector<Notice
     std::vector<SingleValue> values;
     std::size_t total = 0;
     for (const PanelFrame &frame : input.frames) {
+        std::optional<RowNaming> naming;
         for (const PanelField &field : frame.fields) {
             if (!isReduced(field))
                 continue;
             total += rows ? field.field.values.size() : calcs.size();
             if (rows) {
-                addRows(frame, field, limit, input, values);
+                if (values.size() < limit)
+                    addRows(frame, field, naming ? *naming : naming.emplace(frame), limit, input, values);
                 continue;
             }
             Reduction reduction(field.field.values);

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -147,6 +148,21 @@ std::vector<std::optional<std::size_t>> barsOfBuckets(const Column &from, const 
     return rows;
 }
 
+/// Of fields with equal names, the first of the last frame counts.
+std::map<std::string_view, view::Colour> fixedColoursByName(const PanelFrames &frames)
+{
+    std::map<std::string_view, view::Colour> colours;
+    for (const PanelFrame &frame : frames) {
+        std::set<std::string_view> seen;
+        for (const PanelField &field : frame.fields) {
+            checkpoint();
+            if (seen.insert(field.name).second && field.options.colour.id == "fixed")
+                colours[field.name] = field.options.colour.fixed;
+        }
+    }
+    return colours;
+}
+
 void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &input, view::BarsBody &body)
 {
     const ValueDisplay display(field, input.context);
@@ -154,15 +170,13 @@ void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &
     for (std::size_t bar = 0; bar < rows.size(); ++bar)
         body.categories.push_back(display.format(body.edges[bar]).joined());
     const auto names = fieldDisplayNames(buckets);
+    const auto fixed = fixedColoursByName(input.frames);
     for (std::size_t i = 2; i < buckets.fields.size(); ++i) {
         view::BarSeries series;
         series.name = names[i];
         series.colour = buckets.fields.size() == 3 ? display.seriesColour() : "series-" + std::to_string(i - 1);
-        for (const PanelFrame &frame : input.frames) {
-            if (const auto own = std::ranges::find(frame.fields, series.name, &PanelField::name);
-                own != frame.fields.end() && own->options.colour.id == "fixed")
-                series.colour = ValueDisplay(*own, input.context).seriesColour();
-        }
+        if (const auto own = fixed.find(series.name); own != fixed.end())
+            series.colour = own->second;
         for (const std::optional<std::size_t> &row : rows) {
             checkpoint();
             series.values.push_back(row ? buckets.fields[i].values.asNumber(*row).value_or(0) : 0);

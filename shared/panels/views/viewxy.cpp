@@ -64,8 +64,8 @@ void addXySeries(const PanelFrame &frame, const JsonValue &options, bool isManua
     const auto requested = dimensionFields(frame, options["y"]);
     const std::vector<JsonValue> excluded = options["exclude"].elements();
     for (const PanelField &field : frame.fields) {
-        const bool isY =
-            (!requested || std::ranges::count(*requested, &field) > 0) && ((isManual && requested) || (&field != size && &field != colour));
+        const bool isY = (!requested || std::ranges::binary_search(*requested, &field)) &&
+                         ((isManual && requested) || (&field != size && &field != colour));
         const bool isHidden = field.options.custom["hideFrom.viz"].boolean() ||
                               std::ranges::any_of(excluded, [&](const JsonValue &name) { return name.string() == field.name; });
         if (!x || &field == x || !field.isNumber() || !isY || isHidden)
@@ -181,6 +181,12 @@ std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &
     };
     const MarkStyle style({size("fixed", 5), size("min", 5), size("max", 50), true}, series.size, series.colour, context);
     layer.key = style.key();
+    std::vector<const PanelField *> inTooltip;
+    for (const PanelField &field : series.frame->fields) {
+        const bool tells = &field == series.size || &field == series.colour || field.field.type() == FieldType::String;
+        if (tells && !field.options.custom["hideFrom.tooltip"].boolean())
+            inTooltip.push_back(&field);
+    }
     std::size_t count = 0;
     for (std::size_t row = 0; row < series.frame->rows(); ++row) {
         const auto x = series.x->numberAt(row);
@@ -194,11 +200,8 @@ std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &
             rows.setText("Series", layer.name);
         rows.setValue(isAlone ? series.x->name : "X", *series.frame, *series.x, row);
         rows.setValue(isAlone ? series.y->name : "Y", *series.frame, *series.y, row);
-        for (const PanelField &field : series.frame->fields) {
-            const bool tells = &field == series.size || &field == series.colour || field.field.type() == FieldType::String;
-            if (tells && !field.options.custom["hideFrom.tooltip"].boolean())
-                rows.setValue(field.name, *series.frame, field, row);
-        }
+        for (const PanelField *field : inTooltip)
+            rows.setValue(field->name, *series.frame, *field, row);
     }
     return count;
 }
