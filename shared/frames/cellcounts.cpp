@@ -130,7 +130,7 @@ Result<Frames> heatmapCells(Frames frames, const TransformContext &context)
     }
     Frame result{{}, {}, {}, {std::move(x), std::move(y), plainField("Count", Column::numbers(std::move(counts)))}};
     result.meta.type = "heatmap-cells";
-    return Frames{std::move(result)};
+    return onlyFrame(std::move(result));
 }
 
 } // namespace mdash

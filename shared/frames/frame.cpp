@@ -137,7 +137,7 @@ bool Column::isAbsent(std::size_t row) const
 void Column::appendFrom(const Column &other, std::size_t row)
 {
     if (other.nested(row))
-        setNested(size(), (*other.m_nested)[row]);
+        setNested(size(), (*other.m_nested)[row].frame, other.nestedRows(row));
     if (other.isNull(row)) {
         const std::uint8_t mark = (*other.m_missing)[row];
         appendNull();
@@ -154,17 +154,22 @@ void Column::appendFrom(const Column &other, std::size_t row)
 
 const Frame *Column::nested(std::size_t row) const
 {
-    return m_nested && row < m_nested->size() ? (*m_nested)[row].get() : nullptr;
+    return m_nested && row < m_nested->size() ? (*m_nested)[row].frame.get() : nullptr;
 }
 
-void Column::setNested(std::size_t row, std::shared_ptr<const Frame> frame)
+const std::vector<std::size_t> &Column::nestedRows(std::size_t row) const
 {
-    using Nested = decltype(m_nested)::element_type;
+    static const std::vector<std::size_t> all;
+    return nested(row) ? (*m_nested)[row].rows : all;
+}
+
+void Column::setNested(std::size_t row, std::shared_ptr<const Frame> frame, std::vector<std::size_t> rows)
+{
     if (m_nested.use_count() != 1)
-        m_nested = m_nested ? std::make_shared<Nested>(*m_nested) : std::make_shared<Nested>();
+        m_nested = std::make_shared<std::vector<Nested>>(m_nested ? *m_nested : std::vector<Nested>());
     if (row >= m_nested->size())
         m_nested->resize(row + 1);
-    (*m_nested)[row] = std::move(frame);
+    (*m_nested)[row] = {std::move(frame), std::move(rows)};
 }
 
 void Column::reserve(std::size_t rows)

@@ -73,17 +73,25 @@ public:
 
     /// The rows that a value sums up: the series of a sparkline, or a nested table; else nullptr. They follow it through appendFrom().
     [[nodiscard]] const Frame *nested(std::size_t row) const;
-    void setNested(std::size_t row, std::shared_ptr<const Frame> frame);
+    /// The rows of nested() that belong to @p row, where several share one frame. Empty if all do.
+    [[nodiscard]] const std::vector<std::size_t> &nestedRows(std::size_t row) const;
+    void setNested(std::size_t row, std::shared_ptr<const Frame> frame, std::vector<std::size_t> rows = {});
 
     friend bool operator==(const Column &a, const Column &b);
 
 private:
+    struct Nested
+    {
+        std::shared_ptr<const Frame> frame;
+        std::vector<std::size_t> rows;
+    };
+
     Data &writable();
     std::vector<std::uint8_t> &writableMissing();
 
     std::shared_ptr<Data> m_data;
     std::shared_ptr<std::vector<std::uint8_t>> m_missing; // by row, not 0 if null; nullptr = no nulls
-    std::shared_ptr<std::vector<std::shared_ptr<const Frame>>> m_nested;
+    std::shared_ptr<std::vector<Nested>> m_nested;
     bool m_isJson = false;
 };
 

@@ -1,5 +1,6 @@
 #include "frames/transformations.h"
 
+#include "base/try.h"
 #include "frames/choices.h"
 #include "frames/comparisonframes.h"
 #include "frames/fieldnames.h"
@@ -80,14 +81,6 @@ const Known *find(std::string_view id)
     return found == known.end() || id.empty() ? nullptr : &*found;
 }
 
-std::size_t cellsIn(const Frames &frames)
-{
-    std::size_t cells = 0;
-    for (const Frame &frame : frames)
-        cells += frame.rows() * frame.fields.size();
-    return cells;
-}
-
 /// The editor offers the names that fields have now, Grafana's the remembered ones. A step may use either.
 void forgetUnusedNames(Frames &frames, const JsonValue &options)
 {
@@ -137,6 +130,14 @@ Result<Frames> onFilteredFrames(const Frames &frames, const Known &step, const J
     return result;
 }
 
+Result<Frames> checkedStep(const Frames &frames, const Known &step, const JsonValue &filter, const TransformContext &context)
+{
+    TRY(checkStepChoices(step.id, context));
+    Frames result = TRY(onFilteredFrames(frames, step, filter, context));
+    TRY(CellLimit(frames).add(cellsIn(result)));
+    return result;
+}
+
 /// Runs one step; a failure is a notice and leaves the frames as they were.
 Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const Replace &replace,
                  const QTimeZone &zone, std::vector<Notice> &notices)
@@ -144,11 +145,10 @@ Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const 
     const JsonValue options = json["options"];
     const TransformContext context{options, replace, zone};
     forgetUnusedNames(frames, options);
-    auto result = checkStepChoices(step.id, context).and_then([&] { return onFilteredFrames(frames, step, json["filter"], context); });
-    if (result && cellsIn(*result) <= std::max(mostCells, cellsIn(frames)))
+    auto result = checkedStep(frames, step, json["filter"], context);
+    if (result)
         return *std::move(result);
-    const UserText reason =
-        result ? userText("transformations.tooManyCells", u"the result would have more than %1 cells"_s, mostCells) : result.error().detail;
+    const UserText &reason = result.error().detail;
     notices.push_back(
         {"warning", userText("transformations.skipped", u"Transformation %1 was skipped: %2."_s, std::string(step.id), reason)});
     return frames;

@@ -73,6 +73,32 @@ Result<void> checkSize(std::size_t rows, std::size_t columns)
     return {};
 }
 
+std::size_t cellsIn(std::span<const Frame> frames)
+{
+    std::size_t cells = 0;
+    for (const Frame &frame : frames)
+        cells += frame.rows() * frame.fields.size();
+    return cells;
+}
+
+CellLimit::CellLimit(const Frames &input) : m_left(std::max(mostCells, cellsIn(input))) {}
+
+Result<void> CellLimit::add(std::size_t cells)
+{
+    if (cells > m_left)
+        return fail(ErrorCode::TooLarge,
+                    userText("transformations.tooManyCells", u"the result would have more than %1 cells"_s, mostCells));
+    m_left -= cells;
+    return {};
+}
+
+Frames onlyFrame(Frame frame)
+{
+    Frames frames;
+    frames.push_back(std::move(frame));
+    return frames;
+}
+
 Column columnOf(const std::vector<Reduced> &values, FieldType type)
 {
     bool anyNumber = false;

@@ -6,6 +6,7 @@
 #include "frames/reducers.h"
 #include "frames/transformations.h"
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -85,6 +86,22 @@ inline constexpr std::size_t mostCells = 1'000'000;
 inline constexpr std::size_t cellsPerField = 5;
 /// Fails if a result of that size is too large.
 [[nodiscard]] Result<void> checkSize(std::size_t rows, std::size_t columns);
+
+/// Adds up the cells of a step's result, so that the step can fail before it has built them all.
+class CellLimit
+{
+public:
+    /// A result may always be as large as the @p input.
+    explicit CellLimit(const Frames &input);
+    [[nodiscard]] Result<void> add(std::size_t cells);
+
+private:
+    std::size_t m_left;
+};
+[[nodiscard]] std::size_t cellsIn(std::span<const Frame> frames);
+
+/// Unlike a list in braces, it does not copy @p frame.
+[[nodiscard]] Frames onlyFrame(Frame frame);
 
 /// A cell of another column. Without a column it is absent.
 struct SourceCell

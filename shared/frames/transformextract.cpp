@@ -1,4 +1,5 @@
 #include "base/computation.h"
+#include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -224,6 +225,7 @@ Result<Frames> extractFields(Frames frames, const TransformContext &context)
     if (!extractor)
         return tl::unexpected(extractor.error());
     const auto names = rememberedNames(frames);
+    CellLimit limit(frames);
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const auto source = fieldNamed(frames[i], names[i], context.text("source"));
         if (!source)
@@ -236,6 +238,7 @@ Result<Frames> extractFields(Frames frames, const TransformContext &context)
             std::erase_if(frames[i].fields, [&](const Field &field) { return !keepTime || field.type() != FieldType::Time; });
         }
         std::ranges::move(*fields, std::back_inserter(frames[i].fields));
+        TRY(limit.add(cellsIn({&frames[i], 1})));
     }
     return frames;
 }

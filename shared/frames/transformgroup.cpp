@@ -89,8 +89,9 @@ Field nestedRows(const Frame &frame, const std::vector<GroupingRule> &rules, con
     Field field = plainField("Rows", Column(FieldType::Number));
     field.config.unit = "none";
     field.config.decimals = 0;
+    const auto shared = std::make_shared<const Frame>(std::move(rest));
     for (const std::vector<std::size_t> &rows : groups) {
-        field.values.setNested(field.values.size(), std::make_shared<Frame>(withRows(rest, rows)));
+        field.values.setNested(field.values.size(), shared, rows);
         field.values.append(static_cast<double>(rows.size()));
     }
     return field;

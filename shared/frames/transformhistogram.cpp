@@ -89,7 +89,7 @@ Result<Frames> bucketsOf(const std::vector<const Field *> &fields, double size, 
             field.values.append(row[i]);
         result.fields.push_back(std::move(field));
     }
-    return Frames{std::move(result)};
+    return onlyFrame(std::move(result));
 }
 
 } // namespace

@@ -16,7 +16,7 @@ constexpr std::size_t noRow = static_cast<std::size_t>(-1);
 /// A frame that takes part in a join, and where its key is.
 struct Side
 {
-    const Frame *frame;
+    Frame *frame; // its labels move into the result
     std::size_t key;
 
     [[nodiscard]] const Column &keys() const { return frame->fields[key].values; }
@@ -181,9 +181,9 @@ Column joinedColumn(const Column &column, const std::vector<std::size_t> &rows, 
 }
 
 /// A field keeps its frame's name, as its own or as a label, so that equal fields stay apart.
-Field joinedField(const Field &field, const std::string &frameName, Column values)
+Field joinedField(Field &field, const std::string &frameName, Column values)
 {
-    Field joined{field.name, field.labels.value_or(Labels{}), std::move(values), field.config};
+    Field joined{field.name, std::move(field.labels).value_or(Labels{}), std::move(values), field.config};
     if (!frameName.empty() && field.name == "Value")
         joined.name = frameName;
     else if (!frameName.empty())
@@ -197,7 +197,7 @@ Frame plannedFrame(const std::vector<Side> &sides, const JoinPlan &plan, bool of
     Field &key = joined.fields.emplace_back(sides.front().frame->fields[sides.front().key]);
     key.values = gatheredColumn(plan.keys, key.type());
     for (std::size_t s = 0; s < sides.size(); ++s) {
-        const Frame &frame = *sides[s].frame;
+        Frame &frame = *sides[s].frame;
         for (std::size_t i = 0; i < frame.fields.size(); ++i) {
             if (i != sides[s].key)
                 joined.fields.push_back(
@@ -238,7 +238,7 @@ Result<Frames> joinedFrames(Frames frames, const std::string &byField, std::stri
         joined = plannedFrame(sides, *plan, ofSeries);
     }
     joined.refId = combinedRefId("joinByField", frames);
-    return Frames{std::move(joined)};
+    return onlyFrame(std::move(joined));
 }
 
 Result<Frames> joinedOnTime(Frames frames)

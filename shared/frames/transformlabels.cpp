@@ -1,4 +1,5 @@
 #include "base/computation.h"
+#include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -13,13 +14,16 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Removes the labels of the fields of @p frame, and adds a column for each value of each label.
-Result<void> addLabelColumns(Frame &frame, const std::vector<std::string> &keep, const std::string &valueLabel)
+using LabelColumns = std::vector<std::pair<std::string, std::string>>; // label, value
+
+/// Removes the labels of the fields of @p frame, and returns each value of each label.
+LabelColumns takeLabelColumns(Frame &frame, const std::vector<std::string> &keep, const std::string &valueLabel)
 {
     std::map<std::string, std::size_t> places; // by first appearance
     std::set<std::pair<std::string, std::string>> seen;
-    std::vector<std::pair<std::string, std::string>> columns; // label, value
+    LabelColumns columns;
     for (Field &field : frame.fields) {
+        checkpoint();
         if (!field.labels)
             continue;
         for (const auto &[label, value] : *field.labels) {
@@ -35,12 +39,8 @@ Result<void> addLabelColumns(Frame &frame, const std::vector<std::string> &keep,
         field.config.displayName.clear();
         field.config.displayNameFromDS.clear();
     }
-    if (const auto fits = checkSize(frame.rows(), columns.size()); !fits)
-        return fits;
     std::ranges::stable_sort(columns, {}, [&](const auto &column) { return places.at(column.first); });
-    for (const auto &[label, value] : columns)
-        frame.fields.push_back(plainField(label, Column::strings(std::vector(frame.rows(), value))));
-    return {};
+    return columns;
 }
 
 /// A table of label and value for every field that has labels.
@@ -127,7 +127,7 @@ Result<Frames> joinedOnLabels(const std::vector<const Field *> &fields, const st
         }
         result.fields.push_back(plainField(name, gatheredColumn(cells, field->type())));
     }
-    return Frames{std::move(result)};
+    return onlyFrame(std::move(result));
 }
 
 } // namespace
@@ -165,9 +165,20 @@ Result<Frames> labelsToFields(Frames frames, const TransformContext &context)
     if (context.text("mode") == "rows")
         return labelTables(std::move(frames), keep);
     const std::string valueLabel = context.text("valueLabel");
+    CellLimit limit(frames);
+    std::size_t cells = cellsIn(frames);
+    std::vector<LabelColumns> columns;
     for (Frame &frame : frames) {
-        if (const auto added = addLabelColumns(frame, keep, valueLabel); !added)
-            return tl::unexpected(added.error());
+        columns.push_back(takeLabelColumns(frame, keep, valueLabel));
+        TRY(checkSize(frame.rows(), columns.back().size()));
+        cells += frame.rows() * columns.back().size();
+    }
+    TRY(limit.add(cells));
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        const std::vector<std::size_t> firstRow(frames[i].rows(), 0);
+        frames[i].fields.reserve(frames[i].fields.size() + columns[i].size());
+        for (const auto &[label, value] : std::exchange(columns[i], {}))
+            frames[i].fields.push_back(plainField(label, Column::strings({value}).selected(firstRow)));
     }
     return frames;
 }

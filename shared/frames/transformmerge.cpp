@@ -18,7 +18,9 @@ public:
     explicit MergedTable(const Frames &frames)
     {
         std::vector<std::size_t> counts; // of frames, by column
+        std::size_t filled = 0;
         for (const Frame &frame : frames) {
+            filled += frame.fields.empty() ? 0 : 1;
             for (const Field &field : frame.fields) {
                 if (!m_places.emplace(field.name, m_fields.size()).second)
                     continue;
@@ -30,7 +32,7 @@ public:
                 ++counts[place];
         }
         for (const std::size_t count : counts)
-            m_isKey.push_back(count == frames.size());
+            m_isKey.push_back(count == filled);
     }
 
     [[nodiscard]] bool hasKey() const { return std::ranges::find(m_isKey, true) != m_isKey.end(); }
@@ -149,18 +151,17 @@ void addFrameName(Field &field, const std::string &frameName, std::string_view m
 
 Result<Frames> merge(Frames frames, const TransformContext &)
 {
-    Frames filled = frames;
-    std::erase_if(filled, [](const Frame &frame) { return frame.fields.empty(); });
-    if (frames.size() < 2 || filled.empty())
+    if (frames.size() < 2)
         return frames;
-    MergedTable table(filled);
+    MergedTable table(frames);
     if (!table.hasKey())
         return frames;
-    for (const Frame &frame : filled) {
+    std::erase_if(frames, [](const Frame &frame) { return frame.fields.empty(); });
+    for (const Frame &frame : frames) {
         if (const auto added = table.add(frame); !added)
             return tl::unexpected(added.error());
     }
-    return Frames{{{}, combinedRefId("merge", filled), {}, table.take()}};
+    return onlyFrame({{}, combinedRefId("merge", frames), {}, table.take()});
 }
 
 Result<Frames> concatenate(Frames frames, const TransformContext &context)
@@ -187,7 +188,7 @@ Result<Frames> concatenate(Frames frames, const TransformContext &context)
             all.fields.push_back(std::move(field));
         }
     }
-    return Frames{std::move(all)};
+    return onlyFrame(std::move(all));
 }
 
 } // namespace mdash

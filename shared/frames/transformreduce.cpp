@@ -55,7 +55,7 @@ Result<Frames> rowsOfSeries(Frames frames, const std::vector<std::string> &reduc
         result.fields.push_back(labelField(reduced, label));
     for (const std::string &reducer : reducers)
         result.fields.push_back(plainField(reducerTitle(reducer), reducerColumn(reduced, reducer)));
-    return Frames{std::move(result)};
+    return onlyFrame(std::move(result));
 }
 
 /// Every frame as one row. The label `reducer` tells several results of a field apart.

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -41,7 +42,11 @@ Result<Frames> matrixOf(const Field &columns, const Field &rows, const Field &va
     const Distinct down(rows.values);
     if (const auto fits = checkSize(down.rows.size(), across.rows.size() + 1); !fits)
         return tl::unexpected(fits.error());
-    std::vector cells(across.rows.size(), std::vector(down.rows.size(), empty));
+    std::vector<std::vector<Reduced>> cells;
+    while (cells.size() < across.rows.size()) {
+        checkpoint();
+        cells.emplace_back(down.rows.size(), empty);
+    }
     for (std::size_t row = 0; row < values.values.size(); ++row)
         cells[across.places.at(keyOf(columns.values, row))][down.places.at(keyOf(rows.values, row))] =
             values.values.isNull(row) ? empty : valueAt(values.values, row);
@@ -52,7 +57,7 @@ Result<Frames> matrixOf(const Field &columns, const Field &rows, const Field &va
     config.displayNameFromDS.clear();
     for (std::size_t i = 0; i < cells.size(); ++i)
         matrix.fields.push_back({wordOf(columns.values, across.rows[i]), std::nullopt, columnOf(cells[i], values.type()), config});
-    return Frames{std::move(matrix)};
+    return onlyFrame(std::move(matrix));
 }
 
 /// A first field of strings or times labels the new fields; without one their row numbers do.

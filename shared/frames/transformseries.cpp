@@ -273,22 +273,27 @@ Result<Frames> seriesToRows(Frames frames, const TransformContext &)
         return frame.fields[frame.fields[0].type() == FieldType::Time ? 1 : 0];
     };
     std::vector<SourceCell> times, values;
-    Column metrics(FieldType::String);
+    Column names(FieldType::String);
+    std::vector<std::size_t> nameOfRow;
     for (Frame &frame : frames) {
         TRY(checkSize(times.size() + frame.rows(), 3));
-        const std::string name = seriesNameOf(frame);
+        names.append(seriesNameOf(frame));
         for (std::size_t row = 0; row < frame.rows(); ++row) {
             times.push_back({&timeOf(frame).values, row});
             values.push_back({&valueOf(frame).values, row});
-            metrics.append(name);
+            nameOfRow.push_back(names.size() - 1);
         }
     }
-    const Frame rows{
-        {},
-        combinedRefId("seriesToRows", frames),
-        {},
-        {fieldLike(timeOf(frames[0]), "Time", times), plainField("Metric", metrics), fieldLike(valueOf(frames[0]), "Value", values)}};
-    return Frames{withRows(rows, orderOfNumbers(rows.fields[0].values, true))};
+    Frame rows{{},
+               combinedRefId("seriesToRows", frames),
+               {},
+               {fieldLike(timeOf(frames[0]), "Time", times), fieldLike(valueOf(frames[0]), "Value", values)}};
+    std::vector<std::size_t> order = orderOfNumbers(rows.fields[0].values, true);
+    rows = withRows(rows, order);
+    for (std::size_t &row : order)
+        row = nameOfRow[row];
+    rows.fields.insert(rows.fields.begin() + 1, plainField("Metric", names.selected(order)));
+    return onlyFrame(std::move(rows));
 }
 
 Result<Frames> partitionByValues(Frames frames, const TransformContext &context)
@@ -307,16 +312,19 @@ Result<Frames> prepareTimeSeries(Frames frames, const TransformContext &context)
     const std::string format = context.text("format");
     if (format.empty() || format == "wide")
         return wideFrames(frames);
+    CellLimit limit(frames);
     Frames result;
     for (const Frame &frame : frames) {
         const auto time = firstFieldOf(frame, FieldType::Time);
         if (!time)
             continue;
         auto stacked = TRY(longFrame(frame, *time));
-        if (format == "long")
+        if (format == "long") {
+            TRY(limit.add(cellsIn({&stacked, 1})));
             result.push_back(std::move(stacked));
-        else
+        } else {
             TRY(addSeriesFrames(result, stacked));
+        }
     }
     return result;
 }

@@ -157,11 +157,11 @@ void resolveThresholds(std::vector<ThresholdStep> &steps, const ViewContext &con
 }
 
 /// What the panel calls the field with the options it has so far.
-std::string shownName(const PanelField &field, const std::string &frameName, const ViewContext &context)
+std::string shownName(const PanelField &field, const Field &source, const std::string &frameName, const ViewContext &context)
 {
     if (field.options.displayName.empty())
         return field.name;
-    const Scope scope = fieldScope(context.scope, field.field, field.name, frameName);
+    const Scope scope = fieldScope(context.scope, source, field.name, frameName);
     const std::string name = interpolate(field.options.displayName, scope, "text");
     return name.empty() ? field.name : name;
 }
@@ -224,12 +224,12 @@ std::string ViewContext::withValues(std::string_view text) const
     return scope ? interpolate(text, *scope) : std::string(text);
 }
 
-PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConfig, const FieldDefaults &defaults,
-                                const ViewContext &context, std::vector<Notice> &notices)
+PanelFrames resolveFieldOptions(Frames frames, const JsonValue &fieldConfig, const FieldDefaults &defaults, const ViewContext &context,
+                                std::vector<Notice> &notices)
 {
     const FieldOptions base = readFieldDefaults(fieldConfig["defaults"], defaults);
     const std::vector<Override> overrides = readOverrides(fieldConfig["overrides"], defaults.nested, notices);
-    const std::vector<std::vector<std::string>> names = fieldDisplayNames(frames);
+    std::vector<std::vector<std::string>> names = fieldDisplayNames(frames);
     Extent all;
     for (const Frame &frame : frames) {
         for (const Field &field : frame.fields)
@@ -239,28 +239,33 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
     PanelFrames resolved;
     std::size_t series = 0;
     for (std::size_t i = 0; i < frames.size(); ++i) {
-        const Frame &frame = frames[i];
+        Frame frame = std::move(frames[i]);
         const auto original = isComparisonFrame(frame) ? std::optional(withoutComparisonMarks(frame)) : std::nullopt;
         PanelFrame &target = resolved.emplace_back(PanelFrame{frame.name, frame.refId, frame.meta, {}});
+        target.fields.reserve(frame.fields.size());
         for (std::size_t k = 0; k < frame.fields.size(); ++k) {
-            PanelField field{
-                .field = frame.fields[k], .name = names[i][k], .series = series, .options = defaultsFor(frame.fields[k].type(), base)};
+            PanelField field{.field = {.values = frame.fields[k].values},
+                             .name = std::move(names[i][k]),
+                             .series = series,
+                             .options = defaultsFor(frame.fields[k].type(), base)};
             series += field.isTime() ? 0 : 1;
             takeFromSource(field.options, frame.fields[k].config);
             orderLimits(field.options);
-            std::string name = shownName(field, frame.name, context);
+            std::string name = shownName(field, frame.fields[k], frame.name, context);
             for (const Override &one : overrides) {
                 if (!overrideApplies(one.matcher, frame, original, k, name))
                     continue;
                 for (const auto &[id, value] : one.properties)
                     setFieldOption(field.options, id, value);
-                name = shownName(field, frame.name, context);
+                name = shownName(field, frame.fields[k], frame.name, context);
             }
             setRange(field, all);
             resolveThresholds(field.options.thresholds.steps, context);
             field.name = std::move(name.append(original && !field.isTime() ? comparisonNameSuffix : ""));
             target.fields.push_back(std::move(field));
         }
+        for (std::size_t k = 0; k < frame.fields.size(); ++k) // only now, because matchers look at the whole frame
+            target.fields[k].field = std::move(frame.fields[k]);
     }
     return resolved;
 }

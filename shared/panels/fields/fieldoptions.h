@@ -131,8 +131,7 @@ struct FieldDefaults
 
 /// Puts defaults and overrides of @p fieldConfig (`{"defaults":{…},"overrides":[…]}`) on the fields of @p frames.
 /// What cannot be understood is left out; a regular expression that is wrong adds to @p notices.
-[[nodiscard]] PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConfig,
-                                              const FieldDefaults &defaults, const ViewContext &context,
-                                              std::vector<Notice> &notices);
+[[nodiscard]] PanelFrames resolveFieldOptions(Frames frames, const JsonValue &fieldConfig, const FieldDefaults &defaults,
+                                              const ViewContext &context, std::vector<Notice> &notices);
 
 } // namespace mdash

@@ -72,7 +72,7 @@ PanelFrames splitLongFrames(const PanelFrames &frames, const JsonValue &fieldCon
             same.fields.push_back(field.field);
         split.push_back(std::move(same));
     }
-    return resolveFieldOptions(split, fieldConfig, {"palette-classic"}, context, notices);
+    return resolveFieldOptions(std::move(split), fieldConfig, {"palette-classic"}, context, notices);
 }
 
 } // namespace mdash

@@ -166,7 +166,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
         view.notices.push_back(
             {"info", userText("panels.transformedToNothing", u"The queries returned data, but none is left after the transformations."_s)});
     const FieldDefaults defaults{kind ? kind->colourMode : "thresholds"};
-    const PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, defaults, context, view.notices);
+    const PanelFrames fields = resolveFieldOptions(std::move(frames), panel.fieldConfig, defaults, context, view.notices);
     if (kind) {
         kind->build({panel, fields, context}, view);
         addExemplars(exemplars, {panel, fields, context}, view);

@@ -40,10 +40,10 @@ PanelFrames dataFramesOf(const PanelModel &panel, Frames frames, const DataChoic
 {
     addFrameNotices(frames, notices);
     if (choice.stage != DataChoice::Stage::Transformed && !choice.isRestricted)
-        return resolveFieldOptions(frames, choice.isFormatted ? panel.fieldConfig : JsonValue(), {}, context, notices);
+        return resolveFieldOptions(std::move(frames), choice.isFormatted ? panel.fieldConfig : JsonValue(), {}, context, notices);
     const auto interpolate = [&context](std::string_view text) { return context.withValues(text); };
     frames = transformed(std::move(frames), panel.transformations, interpolate, context.zone, notices);
-    PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, {}, context, notices);
+    PanelFrames fields = resolveFieldOptions(std::move(frames), panel.fieldConfig, {}, context, notices);
     if (panel.type == "table") {
         for (PanelFrame &frame : fields)
             std::erase_if(frame.fields, isHiddenInTable);

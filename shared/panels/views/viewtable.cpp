@@ -2,6 +2,7 @@
 
 #include "base/computation.h"
 #include "base/utf8.h"
+#include "frames/transformcontext.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
@@ -207,24 +208,27 @@ void linkNestedTables(const std::vector<Shown> &columns, std::size_t row, TableR
     for (std::size_t i = 0; i < columns.size() && frames.size() < mostTableRows; ++i) {
         if (const Frame *frame = columns[i].field->field.values.nested(row); frame && !isSparkline(*frame) && frame->rows() > 0) {
             cells[i].nested = frames.size();
-            frames.push_back(*frame);
+            const std::vector<std::size_t> &rows = columns[i].field->field.values.nestedRows(row);
+            frames.push_back(rows.empty() ? *frame : withRows(*frame, rows));
         }
     }
 }
 
 /// Together they have as many cells as one table may have.
-void addNestedTables(const Frames &frames, const ViewInput &input, view::TableBody &body)
+void addNestedTables(Frames frames, const ViewInput &input, view::TableBody &body)
 {
     if (frames.empty())
         return;
+    const std::size_t cellsOfEach = mostTableCells / frames.size();
     std::vector<Notice> saidBefore;
-    for (const PanelFrame &frame : resolveFieldOptions(frames, input.panel.fieldConfig, {.nested = true}, input.context, saidBefore)) {
+    for (const PanelFrame &frame :
+         resolveFieldOptions(std::move(frames), input.panel.fieldConfig, {.nested = true}, input.context, saidBefore)) {
         view::TableBody &table = body.nested.emplace_back();
         const std::vector<Shown> columns = columnsOf(frame, input.context);
         for (const Shown &column : columns)
             table.columns.push_back(styledTableColumn(*column.field));
         table.total = frame.rows();
-        for (std::size_t row = 0; row < std::min({table.total, mostTableRows, mostTableCells / frames.size() / frame.fields.size()}); ++row)
+        for (std::size_t row = 0; row < std::min({table.total, mostTableRows, cellsOfEach / frame.fields.size()}); ++row)
             table.rows.push_back(tableRowOf(columns, frame, row, input.context));
     }
 }
@@ -336,7 +340,7 @@ void buildTable(const ViewInput &input, PanelView &view)
         return cells;
     };
     addTableRows(rowAt, input.context.allRows, body, view);
-    addNestedTables(nested, input, body);
+    addNestedTables(std::move(nested), input, body);
     if (columns.size() == mostTableColumns && frame.fields.size() > mostTableColumns)
         view.notices.push_back({"warning", userText("panels.columnsLimited", u"The first %1 of %2 columns are shown."_s, mostTableColumns,
                                                     frame.fields.size())});
