@@ -399,13 +399,10 @@ Result<Frame> readFrame(const JsonValue &json)
         auto field = readField(fields[i], values[i], i < entities.size() ? entities[i] : JsonValue());
         if (!field)
             return tl::unexpected(field.error());
-        if (i > 0 && field->values.size() != frame.rows())
-            return fail(ErrorCode::InvalidInput,
-                        withLabel(u"data.values"_s,
-                                  userText("frames.columnLengthMismatch", u"expected columns of equal length, got %1 and %2 rows"_s,
-                                           frame.rows(), field->values.size())));
         frame.fields.push_back(std::move(*field));
     }
+    if (const auto equal = checkColumnLengths({&frame, 1}); !equal)
+        return fail(ErrorCode::InvalidInput, withLabel(u"data.values"_s, equal.error().detail));
     return frame;
 }
 

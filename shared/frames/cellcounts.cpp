@@ -124,7 +124,7 @@ Result<Frames> heatmapCells(Frames frames, const TransformContext &context)
             R"({"custom":{"scaleDistribution":{"type":"log","log":)" + std::to_string(static_cast<int>(up.logBase)) + "}}}";
     for (std::size_t column = 0; column < across.count; ++column) {
         for (std::size_t row = 0; row < up.count; ++row) {
-            x.values.append(static_cast<std::int64_t>(across.boundAt(column)));
+            x.values.append(wholeMillis(across.boundAt(column)));
             y.values.append(up.boundAt(row));
         }
     }

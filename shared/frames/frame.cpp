@@ -1,8 +1,13 @@
 #include "frames/frame.h"
 
 #include "base/computation.h"
+#include "base/try.h"
 
+#include <algorithm>
 #include <charconv>
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -32,6 +37,11 @@ std::shared_ptr<Column::Data> copyOfData(const Column::Data &data)
 
 } // namespace
 
+std::int64_t wholeMillis(double millis)
+{
+    return std::isnan(millis) ? 0 : static_cast<std::int64_t>(std::clamp<double>(millis, -furthestMillis, furthestMillis));
+}
+
 Column::Column(FieldType type)
 {
     switch (type) {
@@ -49,6 +59,8 @@ Column::Column(const Column &other) : m_data(other.m_data), m_missing(other.m_mi
 
 Column Column::times(std::vector<std::int64_t> millis)
 {
+    for (std::int64_t &time : millis)
+        time = std::clamp(time, -furthestMillis, furthestMillis);
     Column column;
     column.m_data = makeData(std::move(millis));
     return column;
@@ -112,7 +124,10 @@ std::vector<std::uint8_t> &Column::writableMissing()
     return *m_missing;
 }
 
-void Column::append(std::int64_t millis) { std::get<0>(writable()).push_back(millis); }
+void Column::append(std::int64_t millis)
+{
+    std::get<0>(writable()).push_back(std::clamp(millis, -furthestMillis, furthestMillis));
+}
 void Column::append(double number) { std::get<1>(writable()).push_back(number); }
 void Column::append(std::string text) { std::get<2>(writable()).push_back(std::move(text)); }
 void Column::append(bool truth) { std::get<3>(writable()).push_back(truth); }
@@ -237,6 +252,25 @@ bool operator==(const Column &a, const Column &b)
             return true;
         },
         *a.m_data);
+}
+
+Result<void> checkColumnLengths(std::span<const Frame> frames)
+{
+    for (const Frame &frame : frames) {
+        for (const Field &field : frame.fields) {
+            checkpoint();
+            const Column &column = field.values;
+            if (column.size() != frame.rows())
+                return fail(ErrorCode::InvalidInput,
+                            userText("frames.columnLengthMismatch", u"expected columns of equal length, got %1 and %2 rows"_s, frame.rows(),
+                                     column.size()));
+            for (std::size_t row = 0; column.hasNested() && row < column.size(); ++row) {
+                if (const Frame *nested = column.nested(row); nested && (row == 0 || nested != column.nested(row - 1)))
+                    TRY(checkColumnLengths({nested, 1}));
+            }
+        }
+    }
+    return {};
 }
 
 Field plainField(std::string name, Column values)

@@ -1,12 +1,14 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/error.h"
 #include "base/usertext.h"
 
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -18,6 +20,11 @@ enum class FieldType { Time, Number, String, Boolean };
 using Labels = std::map<std::string, std::string>;
 
 struct Frame;
+
+/// Columns limit their times to this many milliseconds before and after the epoch, so that a time plus a difference cannot overflow.
+inline constexpr std::int64_t furthestMillis = 3'000'000'000'000'000'000;
+/// Truncates @p millis, and limits it in the same way. NaN gives 0.
+[[nodiscard]] std::int64_t wholeMillis(double millis);
 
 /// The values of one field. Copies share the data until one of them is written (copy on write), so stages may copy freely.
 /// Times are epoch milliseconds. A number may be NaN or infinite, which is not the same as missing.
@@ -46,6 +53,7 @@ public:
     /// A null that a join or merge left where its input had no row. Arithmetic takes other nulls as 0, and these as NaN.
     [[nodiscard]] bool isAbsent(std::size_t row) const;
     [[nodiscard]] bool isJson() const { return m_isJson; }
+    [[nodiscard]] bool hasNested() const { return static_cast<bool>(m_nested); }
     [[nodiscard]] bool hasNulls() const { return static_cast<bool>(m_missing); }
 
     /// Typed access to all values; a null row holds an unspecified value. The type must match.
@@ -152,7 +160,7 @@ struct FrameMeta
     friend bool operator==(const FrameMeta &, const FrameMeta &) = default;
 };
 
-/// Columns of equal length, as `/api/ds/query` answers them.
+/// Columns as `/api/ds/query` answers them. Transformations and panels refuse a frame that fails checkColumnLengths().
 struct Frame
 {
     std::string name;
@@ -165,5 +173,8 @@ struct Frame
 };
 
 using Frames = std::vector<Frame>;
+
+/// Fails if the columns of a frame, or of one that is nested in it, differ in length.
+[[nodiscard]] Result<void> checkColumnLengths(std::span<const Frame> frames);
 
 } // namespace mdash

@@ -132,6 +132,7 @@ Result<Frames> onFilteredFrames(const Frames &frames, const Known &step, const J
 
 Result<Frames> checkedStep(const Frames &frames, const Known &step, const JsonValue &filter, const TransformContext &context)
 {
+    TRY(checkColumnLengths(frames));
     TRY(checkStepChoices(step.id, context));
     Frames result = TRY(onFilteredFrames(frames, step, filter, context));
     TRY(CellLimit(frames).add(cellsIn(result)));

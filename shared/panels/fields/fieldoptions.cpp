@@ -78,12 +78,14 @@ FieldOptions defaultsFor(FieldType type, FieldOptions options)
 /// Steps that start with a value get the panel's base colour before them.
 void takeSourceThresholds(Thresholds &thresholds, const JsonValue &json)
 {
-    const ThresholdStep base = thresholds.steps.front();
+    const ThresholdStep base = thresholds.steps[0];
     const std::vector<JsonValue> steps = json["steps"].elements();
     thresholds = readThresholds(json);
     if (!thresholds.percentage && !steps.empty() && steps.front()["value"].isNumber()) {
-        thresholds.steps.front().from = steps.front()["value"].number();
-        thresholds.steps.insert(thresholds.steps.begin(), base);
+        std::vector<ThresholdStep> all{base};
+        all.insert(all.end(), thresholds.steps.begin(), thresholds.steps.end());
+        all[1].from = steps.front()["value"].number();
+        thresholds.steps = std::move(all);
     }
 }
 
@@ -179,6 +181,11 @@ bool overrideApplies(const FieldMatcher &matcher, const Frame &frame, const std:
 
 } // namespace
 
+void ThresholdSteps::resolve(const ViewContext &context)
+{
+    resolveThresholds(m_steps, context);
+}
+
 const PanelField *PanelFrame::first(FieldType type) const
 {
     for (const PanelField &field : fields) {
@@ -260,7 +267,7 @@ PanelFrames resolveFieldOptions(Frames frames, const JsonValue &fieldConfig, con
                 name = shownName(field, frame.fields[k], frame.name, context);
             }
             setRange(field, all);
-            resolveThresholds(field.options.thresholds.steps, context);
+            field.options.thresholds.steps.resolve(context);
             field.name = std::move(name.append(original && !field.isTime() ? comparisonNameSuffix : ""));
             target.fields.push_back(std::move(field));
         }

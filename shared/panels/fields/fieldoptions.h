@@ -23,12 +23,29 @@ struct ThresholdStep
     std::string expression{}; // with variables; where it gives a number, that counts
 };
 
-struct Thresholds
+/// Always begins with a step from minus infinity.
+class ThresholdSteps
 {
+public:
     static constexpr const char *noStepColour = "#808080";
 
+    ThresholdSteps(std::vector<ThresholdStep> steps = {});
+
+    [[nodiscard]] std::size_t size() const { return m_steps.size(); }
+    [[nodiscard]] const ThresholdStep &operator[](std::size_t index) const { return m_steps[index]; }
+    [[nodiscard]] auto begin() const { return m_steps.begin(); }
+    [[nodiscard]] auto end() const { return m_steps.end(); }
+    /// Replaces the variables, after which the steps ascend.
+    void resolve(const ViewContext &context);
+
+private:
+    std::vector<ThresholdStep> m_steps;
+};
+
+struct Thresholds
+{
     bool percentage = false;
-    std::vector<ThresholdStep> steps{{-std::numeric_limits<double>::infinity(), noStepColour}}; // never empty; ascending in a PanelField
+    ThresholdSteps steps;
 
     /// The colour of @p value; @p ratio, its place from min (0) to max (1) and beyond, decides for percentages.
     [[nodiscard]] const view::Colour &colourAt(double value, double ratio) const;

@@ -59,10 +59,17 @@ std::string readText(const JsonValue &json)
 
 } // namespace
 
+ThresholdSteps::ThresholdSteps(std::vector<ThresholdStep> steps) : m_steps(std::move(steps))
+{
+    if (m_steps.empty())
+        m_steps.push_back({.colour = noStepColour});
+    m_steps.front().from = lowest;
+}
+
 const view::Colour &Thresholds::colourAt(double value, double ratio) const
 {
     const double place = percentage ? ratio * 100 : value;
-    const ThresholdStep *active = &steps.front();
+    const ThresholdStep *active = &steps[0];
     for (const ThresholdStep &step : steps) {
         if (!(place >= step.from))
             break;
@@ -73,18 +80,13 @@ const view::Colour &Thresholds::colourAt(double value, double ratio) const
 
 Thresholds readThresholds(const JsonValue &json)
 {
-    Thresholds thresholds;
-    thresholds.percentage = json["mode"].string() == "percentage";
     std::vector<ThresholdStep> steps;
     for (const JsonValue &step : json["steps"].elements())
-        steps.push_back({stepValue(step["value"]), colourNamed(step["color"].string(Thresholds::noStepColour)),
+        steps.push_back({stepValue(step["value"]), colourNamed(step["color"].string(ThresholdSteps::noStepColour)),
                          std::string(step["valueExpr"].string())});
     if (!json["steps"].exists())
         steps = {{lowest, "green"}, {80, "red"}};
-    if (!steps.empty())
-        thresholds.steps = std::move(steps);
-    thresholds.steps.front().from = lowest;
-    return thresholds;
+    return {json["mode"].string() == "percentage", std::move(steps)};
 }
 
 JsonValue CustomOptions::operator[](std::string_view path) const

@@ -164,8 +164,8 @@ BucketGrid gridOf(CellCounts counted, const ViewInput &input)
     BucketGrid grid;
     std::vector<std::int64_t> times;
     for (std::size_t i = 0; i < across.count; ++i)
-        times.push_back(static_cast<std::int64_t>(across.boundAt(i)));
-    grid.x = columnsAt(times, 1, static_cast<std::int64_t>(across.size), input.context);
+        times.push_back(wholeMillis(across.boundAt(i)));
+    grid.x = columnsAt(times, 1, wholeMillis(across.size), input.context);
     const ValueFormat format = bucketFormat(input, {});
     for (std::size_t j = 0; j < up.count; ++j)
         grid.y.push_back({format.format(up.boundAt(j + 1)).joined(), up.boundAt(j), up.boundAt(j + 1)});
@@ -244,7 +244,7 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     }
     std::vector<TimedValues> series;
     for (const Row &row : rows)
-        series.push_back({&row.time->field.values, &row.field->field.values, std::nullopt, false});
+        series.push_back({row.time->field.values, row.field->field.values, std::nullopt, false});
     const JoinedSeries joined = joinOnTime(series);
     if (joined.times.empty())
         return std::nullopt;

@@ -45,20 +45,20 @@ bool isAscending(const Column &times)
 Points pointsOf(const TimedValues &series, std::size_t &notFinite)
 {
     checkpoint();
-    const std::vector<std::int64_t> &times = series.times->times();
+    const std::vector<std::int64_t> &times = series.times.times();
     std::vector<std::size_t> order;
     order.reserve(times.size());
     for (std::size_t row = 0; row < times.size(); ++row) {
-        if (!series.times->isNull(row))
+        if (!series.times.isNull(row))
             order.push_back(row);
     }
-    if (!isAscending(*series.times))
+    if (!isAscending(series.times))
         std::ranges::stable_sort(order, checkedLess, [&](std::size_t row) { return times[row]; });
     Points points;
     points.times.reserve(order.size());
     points.values.reserve(order.size());
     for (const std::size_t row : order) {
-        const double value = numberAt(*series.values, row, notFinite);
+        const double value = numberAt(series.values, row, notFinite);
         if (!points.times.empty() && points.times.back() == times[row]) {
             points.values.back() = value;
             continue;
@@ -72,10 +72,10 @@ Points pointsOf(const TimedValues &series, std::size_t &notFinite)
 view::Numbers valuesOf(const TimedValues &series, std::size_t &notFinite)
 {
     checkpoint();
-    const std::size_t rows = series.times->size();
+    const std::size_t rows = series.times.size();
     view::Numbers values(rows);
     for (std::size_t row = 0; row < rows; ++row)
-        values[row] = numberAt(*series.values, row, notFinite);
+        values[row] = numberAt(series.values, row, notFinite);
     return values;
 }
 
@@ -91,11 +91,11 @@ bool haveGaps(const std::vector<std::int64_t> &times, std::optional<double> inte
 /// All series have the same times, ascending and without gaps: nothing to join.
 bool shareTimes(const std::vector<TimedValues> &series)
 {
-    const Column &first = *series.front().times;
+    const Column &first = series.front().times;
     if (!isAscending(first))
         return false;
     return std::ranges::all_of(series, [&](const TimedValues &one) {
-        const bool same = one.times == &first || (!one.times->hasNulls() && one.times->times() == first.times());
+        const bool same = &one.times == &first || (!one.times.hasNulls() && one.times.times() == first.times());
         return same && !haveGaps(first.times(), one.intervalMs);
     });
 }
@@ -213,7 +213,7 @@ JoinedSeries joinOnTime(const std::vector<TimedValues> &series)
         return joined;
     joined.values.reserve(series.size());
     if (shareTimes(series)) {
-        joined.times = series.front().times->times();
+        joined.times = series.front().times.times();
         for (const TimedValues &one : series)
             joined.values.push_back(valuesOf(one, joined.notFinite));
         joined.bridges.resize(series.size());

@@ -9,11 +9,11 @@
 
 namespace mdash {
 
-/// One series before it is joined with others. The columns have equal length.
+/// One series before it is joined with others. Times beyond the last value have none.
 struct TimedValues
 {
-    const Column *times = nullptr;    // type Time
-    const Column *values = nullptr;   // type Number or Boolean
+    const Column &times; // type Time
+    const Column &values; // type Number or Boolean
     std::optional<double> intervalMs; // distance that its points should have: a longer one is a gap
     bool nullsAsZero = false;
 };

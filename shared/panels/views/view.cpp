@@ -196,6 +196,8 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
 
 PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
 {
+    if (const auto equal = checkColumnLengths(frames); !equal)
+        return buildErrorView(panel, {"panel.invalidData", equal.error().detail, {}, {}}, context);
     auto view = withRegexBudget([&] { return Result<PanelView>(unwatchedPanelView(panel, std::move(frames), context)); });
     return view ? *std::move(view) : buildErrorView(panel, {"regex.limit", view.error().detail, {}, {}}, context);
 }

@@ -99,7 +99,7 @@ void AxisSet::addThresholds(Entry &entry, const PanelField &field)
     if (mode != "line" && mode != "area" && mode != "line+area")
         return;
     entry.hasThresholds = true;
-    const std::vector<ThresholdStep> &steps = field.options.thresholds.steps;
+    const ThresholdSteps &steps = field.options.thresholds.steps;
     const auto place = [&](double value) {
         return field.options.thresholds.percentage ? field.min + (field.max - field.min) * value / 100 : value;
     };

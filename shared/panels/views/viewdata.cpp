@@ -132,6 +132,8 @@ PanelView buildDataView(const PanelModel &panel, Frames frames, const DataChoice
 {
     if (choice.isRestricted && panel.type != "table" && panel.type != "timeseries")
         return buildPanelView(panel, std::move(frames), context);
+    if (const auto equal = checkColumnLengths(frames); !equal)
+        return buildErrorView(panel, {"panel.invalidData", equal.error().detail, {}, {}}, context);
     auto view = withRegexBudget([&] { return Result<PanelView>(unwatchedDataView(panel, std::move(frames), choice, context)); });
     return view ? *std::move(view) : buildErrorView(panel, {"regex.limit", view.error().detail, {}, {}}, context);
 }

@@ -47,9 +47,9 @@ constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
 /// away.
 std::int64_t endOf(std::int64_t time, std::int64_t next, const RowRules &rules)
 {
-    const auto interval = static_cast<std::int64_t>(rules.intervalMs);
+    const auto interval = wholeMillis(rules.intervalMs);
     if (rules.longestMs > 0 && static_cast<double>(std::min(next, rules.end) - time) > rules.longestMs)
-        return time + static_cast<std::int64_t>(rules.longestMs);
+        return time + wholeMillis(rules.longestMs);
     if (next == never)
         return rules.merge ? std::max(rules.end, time)
                            : std::min(time + std::max<std::int64_t>(interval, 1), std::max(rules.end, time + 1));

@@ -57,7 +57,7 @@ std::optional<view::Spark> sparkOf(const SingleValue &single, int width)
     const PanelField *time = single.frame->first(FieldType::Time);
     if (!time || single.row || !single.field->isNumber() || single.frame->rows() < 2)
         return std::nullopt;
-    JoinedSeries joined = joinOnTime({{&time->field.values, &single.field->field.values, std::nullopt, false}});
+    JoinedSeries joined = joinOnTime({{time->field.values, single.field->field.values, std::nullopt, false}});
     reduceToColumns(joined, static_cast<std::size_t>(std::clamp(width, 40, 800)) / 2);
     view::Spark spark;
     spark.x.assign(joined.times.begin(), joined.times.end());

@@ -119,7 +119,7 @@ bool isSparkline(const Frame &nested)
 view::Numbers cellSparkline(const Frame &series)
 {
     constexpr std::size_t stretches = 50;
-    JoinedSeries line = joinOnTime({{&series.fields.at(0).values, &series.fields.at(1).values, std::nullopt, false}});
+    JoinedSeries line = joinOnTime({{series.fields.at(0).values, series.fields.at(1).values, std::nullopt, false}});
     reduceToColumns(line, stretches);
     return std::move(line.values.at(0));
 }

@@ -159,7 +159,7 @@ JoinedSeries joined(const std::vector<Candidate> &candidates, const std::vector<
     for (std::size_t i = 0; i < candidates.size(); ++i) {
         const Candidate &one = candidates[i];
         const bool isFilled = fillerOf(*one.field).has_value();
-        timed.push_back({isFilled ? &filled[i].times : &one.time->field.values, isFilled ? &filled[i].values : &one.field->field.values,
+        timed.push_back({isFilled ? filled[i].times : one.time->field.values, isFilled ? filled[i].values : one.field->field.values,
                          longestStepOf(one, panel), one.field->options.custom["nullsAsZero"].boolean()});
     }
     return joinOnTime(timed);
