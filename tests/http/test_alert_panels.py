@@ -8,8 +8,7 @@ pytestmark = pytest.mark.only_on("sqlite")
 KIND = "camptocamp-prometheus-alertmanager-datasource"
 
 
-@pytest.fixture(scope="module")
-def source(node, origin):  # noqa: F811
+def source_with_alerts(node, origin):  # noqa: F811
     api = origin + "/alertmanager/api/v2/"
     requests.post(api + "silences", json=SILENCE, timeout=30).raise_for_status()
     alerts = [{"labels": {"host": host, "severity": severity, "note": "label"}, "annotations": annotations,
@@ -19,6 +18,11 @@ def source(node, origin):  # noqa: F811
     client = SourceClient(node, KIND, origin + "/alertmanager")
     client.range = {"from": "now-1h", "to": "now+100y"}
     return client
+
+
+@pytest.fixture(scope="module")
+def source(node, origin):  # noqa: F811
+    return source_with_alerts(node, origin)
 
 
 def test_an_alert_is_a_row_with_its_annotations_before_its_labels(source):

@@ -17,6 +17,13 @@ sqlite_only = pytest.mark.only_on("sqlite")
 OVER_TIME = {"id": "t", "type": "date_histogram", "settings": {"interval": "auto"}}
 BY_HOST = {"id": "h", "type": "terms", "field": "host", "settings": {"size": "0", "orderBy": "1"}}
 AVERAGE = {"id": "1", "type": "avg", "field": "load"}
+BUCKET = {"key": BEGIN, "doc_count": 2, "1": {"value": 7}}
+BUCKETS = {"responses": [{"aggregations": {"h": {"buckets": [{**BUCKET, "key": "a", "t": {"buckets": [BUCKET]}}]}}}]}
+DOCUMENTS = {"responses": [{"hits": {"hits": [{"_source": each, "fields": {"@timestamp": [str(BEGIN)]}}
+                                              for each in ({"log": {"text": "started"}, "code": 1}, {"code": "none"})]}}]}
+GRAPHITE_SERIES = [{"target": "a.load", "datapoints": [[9, BEGIN // 1000], [None, BEGIN // 1000 + 60]]}]
+FLUX_EVENTS = ("#datatype,string,long,dateTime:RFC3339,string,string,string\n#group,false,false,false,false,false,true\n"
+               ",result,table,_time,_value,title,tags\n,,0,2023-11-14T22:15:00Z,deployed,v1,shop\n")
 
 
 class Scripted(http.server.BaseHTTPRequestHandler):
@@ -47,7 +54,7 @@ def upstream():
 
 @pytest.fixture
 def graphite(node, upstream):
-    upstream.response = [{"target": "a.load", "datapoints": [[9, BEGIN // 1000], [None, BEGIN // 1000 + 60]]}]
+    upstream.response = GRAPHITE_SERIES
     return SourceClient(node, "graphite", upstream.url)
 
 
@@ -83,8 +90,7 @@ def test_graphite_has_variables_and_events(graphite, upstream):
 
 @sqlite_only
 def test_buckets_become_series_or_a_table(elastic, upstream):
-    step = {"key": BEGIN, "doc_count": 2, "1": {"value": 7}}
-    upstream.response = {"responses": [{"aggregations": {"h": {"buckets": [{**step, "key": "a", "t": {"buckets": [step]}}]}}}]}
+    upstream.response = BUCKETS
     metrics = [AVERAGE, {"id": "2", "type": "derivative", "field": "1"}]
     assert elastic.columns(metrics=metrics, bucketAggs=[BY_HOST, OVER_TIME]) == {
         "Time": [BEGIN], "a Average load": [7], "a Derivative Average load": [None]}
@@ -99,9 +105,7 @@ def test_buckets_become_series_or_a_table(elastic, upstream):
 
 @sqlite_only
 def test_documents_become_rows_lines_and_events(elastic, upstream):
-    documents = [{"log": {"text": "started"}, "code": 1}, {"code": "none"}]
-    upstream.response = {"responses": [{"hits": {"hits": [{"_source": each, "fields": {"@timestamp": [str(BEGIN)]}}
-                                                          for each in documents]}}]}
+    upstream.response = DOCUMENTS
     rows = elastic.columns(metrics=[{"type": "raw_data"}])
     assert (rows["@timestamp"], rows["log.text"], rows["code"]) == ([BEGIN] * 2, ["started", None], ["1", "none"])
     assert elastic.preview(elastic.dashboard([{"metrics": [{"type": "logs"}]}],
@@ -165,8 +169,7 @@ def test_an_annotation_query_that_cannot_be_sent_is_reported(node, upstream):
 
 @sqlite_only
 def test_a_flux_table_becomes_annotations(node, upstream):
-    upstream.response = b"#datatype,string,long,dateTime:RFC3339,string,string,string\n#group,false,false,false,false,false,true\n" \
-                      b",result,table,_time,_value,title,tags\n,,0,2023-11-14T22:15:00Z,deployed,v1,shop\n"
+    upstream.response = FLUX_EVENTS.encode()
     [event] = SourceClient(node, "influxdb", upstream.url, jsonData={"version": "Flux"}).events(target={"query": 'from(bucket: "b")'})
     assert (event["time"], event["title"], event["text"], event["tags"]) == (BEGIN, "v1", "deployed", ["shop"])
 

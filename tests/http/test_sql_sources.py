@@ -16,6 +16,8 @@ pytestmark = pytest.mark.only_on("postgres", "mysql")
 POSTGRES = SERVER.startswith("postgres")
 SLEEP = "pg_sleep" if POSTGRES else "sleep"
 MANY = "generate_series(1, 100000) seq" if POSTGRES else "seq_1_to_100000"
+CREATE_LOADS = """CREATE TABLE loads (at TIMESTAMP NULL, host VARCHAR(20), busy DECIMAL(5, 1));
+    INSERT INTO loads VALUES ('2023-11-14 22:17:10', 'a', 3.5), ('2023-11-14 22:15:10', 'a', 1), ('2023-11-14 22:16:00', 'b', 9)"""
 LOADS = "SELECT at AS time, host AS metric, busy FROM loads"
 
 
@@ -32,8 +34,7 @@ def make_source(node):
         return SourceClient(node, kind, url, user=user, secureJsonData=secrets,
                             jsonData={"database": place.path[1:], "timezone": "UTC", **more})
 
-    table(make(allowWrites=True), """CREATE TABLE loads (at TIMESTAMP NULL, host VARCHAR(20), busy DECIMAL(5, 1));
-        INSERT INTO loads VALUES ('2023-11-14 22:17:10', 'a', 3.5), ('2023-11-14 22:15:10', 'a', 1), ('2023-11-14 22:16:00', 'b', 9)""")
+    table(make(allowWrites=True), CREATE_LOADS)
     make.port = place.port
     return make
 

@@ -29,6 +29,18 @@ TRACES = {SLOW: {"resourceSpans": [
     span(1, 0, 10, 110), span(2, 1, 20, 50), span(3, 1, 30, 100, "pay/bank", status={"code": 2}, attributes=attributes(code=502, at=0.5),
                                                   events=[{"name": "retry", "timeUnixNano": str((BEGIN + 40) * 10**6)}])]},
     FAST: {"resourceSpans": [span(9, 0, 500, 502, trace=FAST)]}}
+BROKEN_TRACE = {"status": "PARTIAL", "message": "too large", "trace": {"resourceSpans": [
+    span(1, 0, 5, 9), span(2, 1, 0, 1), span(2, 1, 6, 7), span(3, 99, 7, 8), span(4, 5, 8, 9), span(5, 4, 9, 9)]}}
+FOUND_SPAN = {"spanID": "03", "startTimeUnixNano": str(BEGIN * 10**6), "durationNanos": "700", "attributes": attributes(code=502)}
+SEARCH = {"traces": [{"traceID": "ab", "startTimeUnixNano": "1000000", "spanSets": [{"spans": [FOUND_SPAN]}]},
+                     {"traceID": "cd", "startTimeUnixNano": "2000000", "durationMs": 5}]}
+METRICS = {"series": [{"labels": attributes(name="pay"), "samples": [{"timestampMs": "2000", "value": 7}, {"timestampMs": "1000"}]}]}
+
+
+def service_graph_metrics(request):
+    value = "1" if "failed" in request.target else "2" if "seconds" in request.target else "4"
+    result = [{"metric": {"client": "a", "server": "b"}, "value": [1, value]}]
+    return 200, {"status": "success", "data": {"resultType": "vector", "result": result}}
 
 
 @pytest.fixture(scope="module")
@@ -101,8 +113,7 @@ def test_a_gateways_error_is_no_result(scripted):
 
 
 def test_a_broken_trace_says_what_is_wrong(scripted):
-    spans = [span(1, 0, 5, 9), span(2, 1, 0, 1), span(2, 1, 6, 7), span(3, 99, 7, 8), span(4, 5, 8, 9), span(5, 4, 9, 9)]
-    scripted.body = {"trace": {"resourceSpans": spans}, "status": "PARTIAL", "message": "too large"}
+    scripted.body = BROKEN_TRACE
     view = scripted.source.view({"query": SLOW}, kind="traces")
     assert [each.get("defect") for each in view["table"]["trace"]["spans"]] == [
         None, "beforeParent", "repeatedId", "missingParent", "cycle", None]
@@ -139,9 +150,7 @@ def test_each_kind_of_search_becomes_traceql(scripted, model, text):
 
 
 def test_a_search_links_its_traces_and_spans(scripted):
-    found = {"spanID": "03", "startTimeUnixNano": str(BEGIN * 10**6), "durationNanos": "700", "attributes": attributes(code=502)}
-    scripted.body = {"traces": [{"traceID": "ab", "startTimeUnixNano": "1000000", "spanSets": [{"spans": [found]}]},
-                                {"traceID": "cd", "startTimeUnixNano": "2000000", "durationMs": 5}]}
+    scripted.body = SEARCH
     table = scripted.source.columns(query="{}")
     assert (table["Trace ID"], table["Duration"]) == (["cd", "ab"], [5, None])
     assert table["nested"][1][0]["data"]["values"] == [["ab"], ["03"], [BEGIN], [""], [502], [700]]
@@ -164,8 +173,7 @@ def test_every_panel_type_shows_a_search(scripted, table):
 
 
 def test_metrics_count_an_omitted_value_as_zero_and_rules_need_all_of_them(scripted):
-    samples = [{"timestampMs": "2000", "value": 7}, {"timestampMs": "1000"}]
-    scripted.body, model = {"series": [{"labels": attributes(name="pay"), "samples": samples}]}, {"query": "{} | rate() by (name)"}
+    scripted.body, model = dict(METRICS), {"query": "{} | rate() by (name)"}
     assert scripted.source.columns(**model) == {"time": [1000, 2000], "pay": [0, 7]}
     assert scripted.source.states(**model) == {'"pay"': "Alerting"}
     scripted.body |= {"status": "PARTIAL", "message": "too many series"}
@@ -173,13 +181,8 @@ def test_metrics_count_an_omitted_value_as_zero_and_rules_need_all_of_them(scrip
 
 
 def test_the_service_graph_comes_from_prometheus(node, scripted):
-    def respond(request):
-        value = "1" if "failed" in request.target else "2" if "seconds" in request.target else "4"
-        result = [{"metric": {"client": "a", "server": "b"}, "value": [1, value]}]
-        return 200, {"status": "success", "data": {"resultType": "vector", "result": result}}
-
     assert "serviceMap" in scripted.source.query(queryType="serviceMap")["error"]
-    with HttpMock(respond) as metrics:
+    with HttpMock(service_graph_metrics) as metrics:
         settings = {"serviceMap": {"datasourceUid": SourceClient(node, "prometheus", metrics.url).uid}}
         graph = SourceClient(node, "tempo", scripted.url, jsonData=settings).columns(queryType="serviceMap", serviceMapQuery='{a="b"}')
         assert (graph["mainstat"], graph["secondarystat"], graph["arc__failed"]) == ([500], [4], [0, 0.25])

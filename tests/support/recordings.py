@@ -23,13 +23,18 @@ def key_of(request):
     return unquote(" ".join([request.method, request.target, request.body, *(each for each in headers if "AWS4" not in each)])).strip()
 
 
+def replay(name):
+    """The `respond` of an HttpMock that never asks the real server."""
+    responses = {key: response for key, *response in map(json.loads, (FOLDER / f"{name}.jsonl").read_text().splitlines())}
+    return lambda request: responses.get(key_of(request), (400, f"not recorded: {key_of(request)}"))
+
+
 @contextlib.contextmanager
 def recorded(name, make_server):
     """Yields an HttpMock. `make_server()` returns a context manager with a `url`."""
     path = FOLDER / f"{name}.jsonl"
     if not PROGRAMS:
-        responses = {key: response for key, *response in map(json.loads, path.read_text().splitlines())}
-        with HttpMock(lambda request: responses.get(key_of(request), (400, f"not recorded: {key_of(request)}"))) as mock:
+        with HttpMock(replay(name)) as mock:
             yield mock
         return
 
