@@ -45,6 +45,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   image           builds the container image and runs it under runc, alone and as three nodes that are replaced; needs root
   tidy            clang-tidy on all code since the first release
   sanitizers      the unit tests and real nodes with the address, undefined behaviour and thread sanitizers
+  panels          200,000 generated panels with the address and undefined behaviour sanitizers
   databases       each HTTP test on each database; then checks that the default run leaves out no SQL statement
   timing          the tests with time limits, which are enforced only here; needs an idle machine
   debian12        both commands of the README, as an ordinary user of a minimal system; tests the last commit, and needs root
@@ -59,7 +60,8 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
   MDASH_RULES       prometheus: directory of rule files, instead of generated rules
   MDASH_MINUTES     prometheus: length of the run; 10
-  MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; 1
+  MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; panels: the first; 1
+  MD_TEST_SEEDS     panels: number of cases; 200000
   MDASH_STEPS       dashboards: number of steps; 2000
   MDASH_HOURS       dashboards: hours of refreshes, which run without pauses; 8
   MDASH_WEB_DIST    dashboards, tutorial: the built browser UI, as for the browser tests
@@ -102,6 +104,17 @@ part_all() { sh tests/run.sh --all "$1"; }
 
 steps_sanitizers=$(sh tests/run.sh --steps memory threads) inputs_sanitizers='tests/http tests/sanitizers tests/unit'
 part_sanitizers() { sh tests/run.sh "$1"; }
+
+inputs_panels='tests/unit tests/vectors'
+# shellcheck disable=SC2046
+part_panels() {
+    install_packages $(packages_of resources/packages.build) $(packages_of resources/packages.test | grep libclang-rt)
+    cmake --preset asan -B build/panels -DMDASH_TEST_FOLDERS=OFF -DMDASH_RENDERER=OFF -DMDASH_WEB=OFF >/dev/null &&
+        cmake --build build/panels --target tst_generatedpanels || return 1
+    # An abort makes the test name its seed. Stacks of allocations are slow to record: run that seed alone to get them.
+    ASAN_OPTIONS='abort_on_error=1 malloc_context_size=0' UBSAN_OPTIONS='abort_on_error=1 print_stacktrace=1' \
+        QTEST_FUNCTION_TIMEOUT=7200000 MD_TEST_SEEDS=${MD_TEST_SEEDS:-200000} build/panels/tests/unit/panels/tst_generatedpanels
+}
 
 steps_timing=$(sh tests/run.sh --steps timing | sed 's/timing\.//g') inputs_timing='tests/app tests/http tests/unit tests/web'
 part_timing() { sh tests/run.sh "timing.$1"; }
@@ -344,7 +357,7 @@ passes() { /usr/bin/python3 -B tests/support/passes.py "$@"; }
 
 # The parts that are not named here test the node of the release directory, so it must be of this source.
 build_for() {
-    case $1 in all | archives | arm64 | databases | debian1? | gcc | image | models | sanitizers | tidy | timing) return 0 ;; esac
+    case $1 in all | archives | arm64 | databases | debian1? | gcc | image | models | panels | sanitizers | tidy | timing) return 0 ;; esac
     [ -z "${MDASH_SERVER:-}" ] || return 0
     LOGS=build/logs
     # shellcheck disable=SC2046

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/json.h"
+#include "frames/choices.h"
 #include "frames/frame.h"
 
 #include <QTimeZone>
@@ -23,5 +24,7 @@ using Replace = std::function<std::string(std::string_view text)>;
 
 /// The ids of all transformations, for what the server claims to support.
 [[nodiscard]] std::vector<std::string_view> knownTransformations();
+/// Their options that have a fixed set of values.
+[[nodiscard]] std::span<const OptionChoice> transformationChoices();
 
 } // namespace mdash

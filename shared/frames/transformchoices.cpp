@@ -53,6 +53,11 @@ constexpr auto stepChoices = std::to_array<OptionChoice>({
 
 } // namespace
 
+std::span<const OptionChoice> transformationChoices()
+{
+    return stepChoices;
+}
+
 Result<void> checkStepChoices(std::string_view id, const TransformContext &context)
 {
     for (const OptionChoice &choice : stepChoices) {

@@ -1,1 +1,2 @@
+mdash_add_test(tst_generatedpanels LINKS mdash_panels mdash_api mdash_allocation)
 mdash_add_tests(LINKS mdash_panels mdash_api)

@@ -309,7 +309,7 @@ private Q_SLOTS:
         }
         std::vector<TimedValues> series;
         for (std::size_t i = 0; i < count; ++i)
-            series.push_back({&times[i], &values[i], std::nullopt, false});
+            series.push_back({times[i], values[i], std::nullopt, false});
         const JoinedSeries joined = joinOnTime(series);
         QVERIFY(joined.isCoarse);
         QVERIFY(joined.times.size() * count <= 8'000'000);
