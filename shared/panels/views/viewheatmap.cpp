@@ -108,10 +108,8 @@ void buildHeatmap(const ViewInput &input, PanelView &view)
     filterCells(options["filterValues"], body);
     const JsonValue values = options["cellValues"];
     const std::string_view unit = values["unit"].string("short");
-    const auto decimals = numberIn(values["decimals"]);
-    const ValueFormat format(
-        unit, decimals ? std::optional(static_cast<int>(std::clamp(*decimals, 0.0, 20.0))) : std::nullopt,
-        input.context.format());
+    const auto decimals = numberWithin(values["decimals"], 0, 20);
+    const ValueFormat format(unit, decimals ? std::optional(static_cast<int>(*decimals)) : std::nullopt, input.context.format());
     setScale(options["color"], format, body);
     setRamp(options["color"], body);
     body.axis.bound = buckets->namedBound;
