@@ -36,13 +36,15 @@ Field fieldLike(const Field &model, std::string name, const std::vector<SourceCe
 /// Groups rows by the first key, then by the second, and so on. Groups are in order of first appearance.
 std::vector<std::vector<std::size_t>> nestedParts(const Frame &frame, const std::vector<std::size_t> &keys)
 {
-    std::vector<std::vector<std::size_t>> parts = rowsByValues(frame, keys);
-    for (std::vector<std::size_t> outer = keys; outer.size() > 1;) {
-        outer.pop_back();
-        std::vector<std::size_t> firstOfGroup(frame.rows());
-        for (const std::vector<std::size_t> &rows : rowsByValues(frame, outer))
-            std::ranges::for_each(rows, [&](std::size_t row) { firstOfGroup[row] = rows.front(); });
-        std::ranges::stable_sort(parts, {}, [&](const std::vector<std::size_t> &rows) { return firstOfGroup[rows.front()]; });
+    std::vector<std::vector<std::size_t>> parts = rowsByValues(frame, {});
+    for (const std::size_t key : keys) {
+        for (const std::vector<std::size_t> &rows : std::exchange(parts, {})) {
+            std::unordered_map<std::string, std::size_t> places;
+            for (const std::size_t row : rows) {
+                const auto [place, isNew] = places.try_emplace(wordOf(frame.fields[key].values, row), parts.size());
+                (isNew ? parts.emplace_back() : parts[place->second]).push_back(row);
+            }
+        }
     }
     return parts;
 }
@@ -73,7 +75,7 @@ Frame partOf(const Frame &frame, const std::vector<std::size_t> &rows, const std
     }
     for (std::size_t i = 0; i < frame.fields.size(); ++i) {
         const Field &field = frame.fields[i];
-        if (std::ranges::count(keys, i) > 0 && !options["keepFields"].boolean())
+        if (std::ranges::binary_search(keys, i) && !options["keepFields"].boolean())
             continue;
         part.fields.push_back({field.name, labels, field.values.selected(rows), field.config});
         if (field.labels)
