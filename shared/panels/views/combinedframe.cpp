@@ -69,6 +69,7 @@ std::optional<PanelFrame> partsJoinedByTime(const CombinedParts &parts, const Me
             return std::nullopt;
     }
     PanelFrame joined;
+    joined.fields.reserve(width);
     joined.fields.emplace_back(*parts.front()->first(FieldType::Time)).field.values = Column::times(times);
     for (const PanelFrame *frame : parts)
         appendJoinedFields(*frame, times, joined);

@@ -77,8 +77,10 @@ view::Series derivedPrice(view::Series like, std::string name, Value value)
 {
     like.name = std::move(name);
     like.hidden.legend = true;
-    for (std::size_t row = 0; row < like.values.size(); ++row)
+    for (std::size_t row = 0; row < like.values.size(); ++row) {
+        checkpoint();
         like.values[row] = value(row);
+    }
     return like;
 }
 
@@ -109,6 +111,7 @@ std::vector<view::Series> takePrices(CandleParts &parts)
 /// Merges the values @p before and @p next of two consecutive periods for series number @p part.
 double candleExtended(const view::Candles &candles, std::size_t part, double before, double next)
 {
+    checkpoint();
     if (std::isnan(before) || std::isnan(next))
         return std::isnan(before) ? next : before;
     if (part == candles.high || part == candles.low)

@@ -103,7 +103,9 @@ PanelView unwatchedDataView(const PanelModel &panel, Frames data, const DataChoi
     // A budget of its own, because one that was exceeded would refuse the single frames too.
     const MemoryCharge combined{MemoryBudget(MemoryBudget::Owner::Request)};
     chooseDataFrame(panel, frames, context, body, view.notices, combined);
-    const PanelFrame &frame = frames[body.frame];
+    const PanelFrame frame = std::move(frames[body.frame]);
+    frames.clear(); // makes room for the cells
+    body.columns.reserve(frame.fields.size());
     body.total = frame.rows();
     std::vector<ValueDisplay> displays;
     for (const PanelField &field : frame.fields) {

@@ -1,3 +1,4 @@
+#include "frames/checkedless.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewbuilders.h"
@@ -17,6 +18,7 @@ namespace {
 
 constexpr std::size_t mostSpanRows = 500;
 constexpr std::size_t mostSpans = 50'000; // of a panel
+constexpr std::size_t mostSpansOfRow = 500'000; // more would not fit into the memory of a panel
 constexpr std::size_t mostLegendItems = 50;
 
 /// The rows of @p times in ascending order, without those that have no time.
@@ -27,7 +29,7 @@ std::vector<std::size_t> timeOrder(const Column &times)
         if (!times.isNull(row))
             order.push_back(row);
     }
-    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return times.times()[row]; });
+    std::ranges::stable_sort(order, checkedLess, [&](std::size_t row) { return times.times()[row]; });
     return order;
 }
 
@@ -104,7 +106,7 @@ std::vector<std::size_t> withoutBridgedRows(const std::vector<std::size_t> &orde
 }
 
 view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const PanelField &field, const RowRules &rules,
-                    const ViewContext &context)
+                    const ViewContext &context, std::vector<Notice> &notices)
 {
     const ValueDisplay display(field, context);
     const std::vector<std::int64_t> &times = time.field.values.times();
@@ -117,6 +119,10 @@ view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const Panel
     const bool mergesRanges = rules.merge && field.isNumber() && field.options.mappings.isEmpty();
     const std::vector<view::LegendItem> ranges = mergesRanges ? rangeItems(field, context) : std::vector<view::LegendItem>();
     for (std::size_t i = 0; i < order.size(); ++i) {
+        if (row.spans.size() == mostSpansOfRow) {
+            notices.push_back({"warning", userText("panels.valuesLimited", u"The first %1 of %2 values are shown."_s, i, order.size())});
+            break;
+        }
         const Reduced value = valueAt(field.field.values, order[i]);
         const std::int64_t at = times[order[i]];
         const std::int64_t next = i + 1 < order.size() ? times[order[i + 1]] : never;
@@ -201,7 +207,7 @@ void build(const ViewInput &input, bool merge, PanelView &view)
             const RowRules rules{merge && options["mergeValues"].boolean(true), bridges.boolean() ? INFINITY : bridges.number(),
                                  known || !merge ? intervalOf(*time) : 0, body.range.to,
                                  merge ? field.options.custom["insertNulls"].number() : 0};
-            body.rows.push_back(rowOf(frame, *time, field, rules, input.context));
+            body.rows.push_back(rowOf(frame, *time, field, rules, input.context, view.notices));
             body.rows.back().lineWidth = numberWithin(field.options.custom["lineWidth"], 0, 10).value_or(merge ? 0 : 1);
             spans += body.rows.back().spans.size();
         }

@@ -127,6 +127,13 @@ private Q_SLOTS:
         QCOMPARE_LE(run.peak, 9 * mebibyte);
     }
 
+    void rowWithTooManyStates_isCutWithANotice()
+    {
+        const Frame frame = series("a", std::vector(500'001, 1.0), 1);
+        const PanelView view = PanelFixture(jsonText("{'type':'status-history'}")).view({frame});
+        QCOMPARE(view.notices.at(0).text.toStdString(), "The first 500000 of 500001 values are shown.");
+    }
+
     void columnsOfDifferentLengths_giveAnError()
     {
         Frame frame = series("a", {1, 2});
