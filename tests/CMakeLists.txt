@@ -1,7 +1,7 @@
 add_custom_target(unit-tests)
 add_subdirectory(support)
 # Unit tests: one folder a part, one file a class.
-foreach(part IN ITEMS base config crypto net http storage cluster frames panels api runtime features alerting frontend health live nodes queries)
+foreach(part IN ITEMS base config crypto net http storage cluster frames panels api runtime features alerting frontend health live nodes queries work)
     if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${part}/CMakeLists.txt)
         add_subdirectory(unit/${part})
     endif()

@@ -1,5 +1,7 @@
 #include "base/failpoint.h"
 
+#include "base/computation.h"
+
 #include <QStringList>
 
 #include <array>
@@ -17,7 +19,7 @@ namespace mdash {
 
 namespace {
 
-enum class Action { Exit, Stop, Error, Delay, CutDatabase };
+enum class Action { Exit, Stop, Error, Delay, CutDatabase, Throw, Abort, Spin, Hang, Allocate };
 
 struct PointName
 {
@@ -42,7 +44,20 @@ constexpr std::array pointNames{PointName{FailPoint::MigrationStatement, "migrat
                                 PointName{FailPoint::MoveLeft, "move.left"_L1},
                                 PointName{FailPoint::OAuthRefreshClaimed, "oauth.refresh_claimed"_L1},
                                 PointName{FailPoint::OAuthRefreshReceived, "oauth.refresh_received"_L1},
-                                PointName{FailPoint::WatchReading, "watch.reading"_L1}};
+                                PointName{FailPoint::WatchReading, "watch.reading"_L1},
+                                PointName{FailPoint::WorkRequest, "work.request"_L1},
+                                PointName{FailPoint::WorkDashboard, "work.dashboard"_L1},
+                                PointName{FailPoint::WorkPanel, "work.panel"_L1},
+                                PointName{FailPoint::WorkQuery, "work.query"_L1},
+                                PointName{FailPoint::WorkParse, "work.parse"_L1},
+                                PointName{FailPoint::WorkImage, "work.image"_L1},
+                                PointName{FailPoint::WorkReport, "work.report"_L1},
+                                PointName{FailPoint::WorkRule, "work.rule"_L1},
+                                PointName{FailPoint::WorkState, "work.state"_L1},
+                                PointName{FailPoint::WorkGroup, "work.group"_L1},
+                                PointName{FailPoint::WorkTemplate, "work.template"_L1},
+                                PointName{FailPoint::WorkNotification, "work.notification"_L1},
+                                PointName{FailPoint::WorkJob, "work.job"_L1}};
 
 struct ActionName
 {
@@ -50,9 +65,16 @@ struct ActionName
     QLatin1StringView name;
     bool hasValue; // delay=MILLISECONDS, cut-database=PORT
 };
-constexpr std::array actionNames{ActionName{Action::Exit, "exit"_L1, false}, ActionName{Action::Stop, "stop"_L1, false},
-                                 ActionName{Action::Error, "error"_L1, false}, ActionName{Action::Delay, "delay"_L1, true},
-                                 ActionName{Action::CutDatabase, "cut-database"_L1, true}};
+constexpr std::array actionNames{ActionName{Action::Exit, "exit"_L1, false},
+                                 ActionName{Action::Stop, "stop"_L1, false},
+                                 ActionName{Action::Error, "error"_L1, false},
+                                 ActionName{Action::Delay, "delay"_L1, true},
+                                 ActionName{Action::CutDatabase, "cut-database"_L1, true},
+                                 ActionName{Action::Throw, "throw"_L1, false},
+                                 ActionName{Action::Abort, "abort"_L1, false},
+                                 ActionName{Action::Spin, "spin"_L1, false},
+                                 ActionName{Action::Hang, "hang"_L1, false},
+                                 ActionName{Action::Allocate, "allocate"_L1, false}};
 
 template<class Names>
 const auto *find(const Names &names, QStringView name)
@@ -76,12 +98,29 @@ void cutConnectionsTo(int port)
     }
 }
 
+[[noreturn]] void spinForEver(bool hasCheckpoints)
+{
+    for (std::atomic<unsigned> rounds{0};; ++rounds) {
+        if (hasCheckpoints)
+            checkpoint();
+    }
+}
+
+/// Where no limit stops it, the memory runs out after 512 MiB.
+[[noreturn]] void allocateForEver()
+{
+    for (std::vector<std::string> blocks; blocks.size() < 8'192; checkpoint())
+        blocks.emplace_back(64u << 10, 'x');
+    throw std::bad_alloc();
+}
+
 } // namespace
 
 struct FailPoints::Rule
 {
     FailPoint point{};
     Action action{};
+    std::string item; // ends with '/'; empty: any
     int value = 0;
     int which = 0; // the how manieth time; 0: each
     std::atomic<int> reached{0};
@@ -116,7 +155,10 @@ Result<std::shared_ptr<FailPoints::Rule>> FailPoints::parseRule(QStringView text
     if (colon < 0)
         return refuse(u"name:action or name:action@number"_s);
     auto rule = std::make_shared<Rule>();
-    const PointName *point = find(pointNames, text.left(colon));
+    const qsizetype slash = text.startsWith(u"work.") ? text.left(colon).indexOf(u'/') : -1;
+    if (slash >= 0)
+        rule->item = text.left(colon).mid(slash + 1).toString().toStdString() + '/';
+    const PointName *point = find(pointNames, text.left(slash < 0 ? colon : slash));
     if (!point)
         return refuse(u"one of the names "_s + names().join(u", "_s));
     rule->point = point->point;
@@ -127,17 +169,18 @@ Result<std::shared_ptr<FailPoints::Rule>> FailPoints::parseRule(QStringView text
     if (named && named->hasValue)
         rule->value = action.mid(equals + 1).toInt(&isNumber);
     if (!named || named->hasValue != (equals >= 0) || !isNumber || rule->value < 0)
-        return refuse(u"an action exit, stop, error, delay=MILLISECONDS or cut-database=PORT"_s);
+        return refuse(u"an action exit, stop, error, throw, abort, spin, hang, allocate, delay=MILLISECONDS or cut-database=PORT"_s);
     rule->action = named->action;
     if (at >= 0 && (rule->which = text.mid(at + 1).toInt()) < 1)
         return refuse(u"a number from 1 after @"_s);
     return rule;
 }
 
-Result<void> FailPoints::reach(FailPoint point) const
+Result<void> FailPoints::reach(FailPoint point, std::string_view item) const
 {
     for (const auto &rule : m_rules) {
-        if (rule->point != point || (++rule->reached != rule->which && rule->which != 0))
+        if (rule->point != point || !(std::string(item) + '/').starts_with(rule->item) ||
+            (++rule->reached != rule->which && rule->which != 0))
             continue;
         switch (rule->action) {
         case Action::Exit: kill(getpid(), SIGKILL); break;
@@ -145,6 +188,11 @@ Result<void> FailPoints::reach(FailPoint point) const
         case Action::Error: return fail(ErrorCode::Unavailable, u"error injected by MD_FAILPOINT"_s);
         case Action::Delay: std::this_thread::sleep_for(std::chrono::milliseconds(rule->value)); break;
         case Action::CutDatabase: cutConnectionsTo(rule->value); break;
+        case Action::Throw: throw std::runtime_error("injected by MD_FAILPOINT");
+        case Action::Abort: std::abort();
+        case Action::Spin: spinForEver(true);
+        case Action::Hang: spinForEver(false);
+        case Action::Allocate: allocateForEver();
         }
     }
     return {};
@@ -162,10 +210,10 @@ const Result<FailPoints> &environmentFailPoints()
 
 const bool failPointsAreOn = !qEnvironmentVariableIsEmpty("MD_FAILPOINT");
 
-Result<void> reachFailPoint(FailPoint point)
+Result<void> reachFailPoint(FailPoint point, std::string_view item)
 {
     const auto &points = environmentFailPoints();
-    return points ? points->reach(point) : Result<void>();
+    return points ? points->reach(point, item) : Result<void>();
 }
 
 std::optional<QString> failPointProblem()

@@ -33,6 +33,20 @@ enum class FailPoint {
     OAuthRefreshClaimed, // the node has claimed a token refresh, but has not called the provider
     OAuthRefreshReceived, // the provider has returned new tokens, which are not stored yet
     WatchReading, // a watch of the resource API is about to read changes
+    // Inside the boundary of each kind of work:
+    WorkRequest,
+    WorkDashboard,
+    WorkPanel,
+    WorkQuery,
+    WorkParse,
+    WorkImage,
+    WorkReport,
+    WorkRule,
+    WorkState,
+    WorkGroup,
+    WorkTemplate,
+    WorkNotification,
+    WorkJob,
 };
 
 /// What a text such as `dashboard.saved:exit@3` makes fail. Thread-safe once made.
@@ -44,8 +58,8 @@ public:
     [[nodiscard]] static QStringList names();
 
     /// Does what the text says for this time that @p point is reached. May not return, or return late. Fails with
-    /// Unavailable if that is what the text says.
-    Result<void> reach(FailPoint point) const;
+    /// Unavailable if that is what the text says. @p item is "object/part", for a text such as `work.panel/object:throw`.
+    Result<void> reach(FailPoint point, std::string_view item = {}) const;
 
 private:
     struct Rule;
@@ -58,7 +72,7 @@ private:
 /// Whether the environment variable MD_FAILPOINT had a text when this process started.
 extern const bool failPointsAreOn;
 /// FailPoints::reach() of the text of MD_FAILPOINT; success if failPointProblem() is something.
-[[nodiscard]] Result<void> reachFailPoint(FailPoint point);
+[[nodiscard]] Result<void> reachFailPoint(FailPoint point, std::string_view item = {});
 /// What is wrong with that text; nothing if it is fine or not set.
 [[nodiscard]] std::optional<QString> failPointProblem();
 

@@ -1,10 +1,14 @@
 #include "base/memorybudget.h"
 
+#include "base/computation.h"
+
 #include <algorithm>
 #include <atomic>
 
 #ifdef __GLIBC__
 #include <malloc.h>
+
+#include <QVarLengthArray>
 #endif
 
 using namespace Qt::Literals::StringLiterals;
@@ -35,16 +39,37 @@ private:
 
 MemoryBudget::Limits memoryLimits;
 MemoryPool memoryOfNode, memoryOfRequests;
+std::array<MemoryPool, 4'096> memoryOfCallers; // by hash
+constinit thread_local std::string_view callerOfThread;
 
-bool takeFromPools(std::size_t bytes, MemoryBudget::Owner owner, bool isSmallJob)
+struct LimitedPool
 {
-    const bool isRequest = owner == MemoryBudget::Owner::Request;
-    if (isRequest && !memoryOfRequests.take(bytes, memoryLimits.node / 3 * 2, isSmallJob))
-        return false;
-    if (memoryOfNode.take(bytes, memoryLimits.node, isSmallJob))
+    MemoryPool *pool;
+    std::size_t limit;
+};
+using LimitedPools = QVarLengthArray<LimitedPool, 3>;
+
+LimitedPools poolsOf(MemoryBudget::Owner owner)
+{
+    if (Computation::current() && Computation::current()->measuresMemory())
+        return {}; // it charges the node for the same bytes
+    LimitedPools pools{{&memoryOfNode, memoryLimits.node}};
+    if (owner == MemoryBudget::Owner::Node)
+        return pools;
+    const std::size_t ofRequests = memoryLimits.node / 3 * 2;
+    pools.append({&memoryOfRequests, ofRequests});
+    if (!callerOfThread.empty()) // a share always has room for one large job
+        pools.append({&memoryOfCallers[std::hash<std::string_view>()(callerOfThread) % memoryOfCallers.size()],
+                      std::max(ofRequests / 8 * 7, memoryLimits.each / 4 * 5)});
+    return pools;
+}
+
+bool takeFromPools(std::size_t bytes, const LimitedPools &pools, bool isSmallJob)
+{
+    const auto full = std::ranges::find_if(pools, [&](const LimitedPool &each) { return !each.pool->take(bytes, each.limit, isSmallJob); });
+    if (full == pools.end())
         return true;
-    if (isRequest)
-        memoryOfRequests.release(bytes);
+    std::for_each(pools.begin(), full, [&](const LimitedPool &each) { each.pool->release(bytes); });
     return false;
 }
 
@@ -53,7 +78,7 @@ bool takeFromPools(std::size_t bytes, MemoryBudget::Owner owner, bool isSmallJob
 class MemoryBudget::Account
 {
 public:
-    Account(Owner owner, std::size_t held) : m_owner(owner), m_used(held) {}
+    Account(Owner owner, std::size_t held) : m_pools(poolsOf(owner)), m_used(held) {}
     Account(const Account &) = delete;
     Account &operator=(const Account &) = delete;
 
@@ -72,7 +97,7 @@ public:
         if (used > memoryLimits.each)
             m_isExceeded = true;
         const bool isExceeded = m_isExceeded;
-        if (!isExceeded && takeFromPools(bytes, m_owner, used <= smallJob)) {
+        if (!isExceeded && takeFromPools(bytes, m_pools, used <= smallJob)) {
             if (used > largeJob)
                 m_wasLarge = true;
             return {};
@@ -89,16 +114,17 @@ public:
                     MemoryCharge::nodeIsFull);
     }
 
+    [[nodiscard]] std::size_t room() const { return memoryLimits.each - std::min(memoryLimits.each, m_used.load()); }
+
     void release(std::size_t bytes)
     {
         m_used -= bytes;
-        memoryOfNode.release(bytes);
-        if (m_owner == Owner::Request)
-            memoryOfRequests.release(bytes);
+        for (const LimitedPool &each : m_pools)
+            each.pool->release(bytes);
     }
 
 private:
-    const Owner m_owner;
+    const LimitedPools m_pools;
     std::atomic<std::size_t> m_used;
     std::atomic<bool> m_isExceeded{false}, m_wasLarge{false};
 };
@@ -121,6 +147,11 @@ void MemoryBudget::setLimits(Limits limits)
     memoryLimits = limits;
 }
 
+void MemoryBudget::setCallerOfThread(std::string_view caller)
+{
+    callerOfThread = caller;
+}
+
 std::size_t MemoryBudget::usedByNode()
 {
     return memoryOfNode.used();
@@ -141,6 +172,11 @@ Result<void> MemoryCharge::add(std::size_t bytes) const
     if (taken)
         m_part->bytes += bytes;
     return taken;
+}
+
+std::size_t MemoryCharge::room() const
+{
+    return m_part ? m_part->account->room() : SIZE_MAX;
 }
 
 void MemoryCharge::release(std::size_t bytes) const

@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// The memory limit of one request, rule evaluation or parsed file, within the node's limit for all of them. Sizes are estimates that the
-/// code charges before or while it allocates. Copies share one account. Thread-safe.
+/// The memory limit of one request, rule evaluation or parsed file, within the node's limit for all of them. A Computation measures its
+/// use. Other code charges estimates before or while it allocates. Copies share one account. Thread-safe.
 class MemoryBudget
 {
 public:
@@ -28,6 +28,8 @@ public:
     /// Sets the limits for the whole process. Call it before other threads use a budget.
     static void setLimits(Limits limits);
     [[nodiscard]] static std::size_t usedByNode();
+    /// The budgets that this thread creates for requests count towards the share of @p caller, which must stay valid until the next call.
+    static void setCallerOfThread(std::string_view caller);
 
 private:
     friend class MemoryCharge;
@@ -53,6 +55,8 @@ public:
     /// Fails with TooLarge over the budget's own limit, and from then on for any size, so that the rest of the job ends quickly. Fails with
     /// TooManyRequests over the node's limit. A rejected size is not charged.
     [[nodiscard]] Result<void> add(std::size_t bytes) const;
+    /// How many more bytes the budget's own limit allows.
+    [[nodiscard]] std::size_t room() const;
     /// Releases at most what is charged.
     void release(std::size_t bytes) const;
     /// Adds or releases the difference. No other thread may use the charge meanwhile.

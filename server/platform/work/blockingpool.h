@@ -25,7 +25,7 @@ public:
             --m_pending;
             return std::nullopt;
         }
-        // As a continuation, the task's exceptions are logged instead of ending the process.
+        // As a continuation, the task is a step of the current Work.
         const auto turn = std::make_shared<QPromise<bool>>();
         turn->start();
         auto result = whenFinished(turn->future(), [task = std::move(task)](bool) mutable { return task(); });

@@ -1,6 +1,8 @@
 #include "platform/work/continuation.h"
 
+#include "base/computation.h"
 #include "platform/work/threadsanitizer.h"
+#include "platform/work/work.h"
 
 #include <QDebug>
 
@@ -23,18 +25,21 @@ struct Continuable : QFutureInterfaceBase
 void continueOnce(const QFutureInterfaceBase &future, std::function<void(const QFutureInterfaceBase &)> step)
 {
     // Qt's two calls never overlap, because it stores the function where only one thread can access it.
-    std::function<void(const QFutureInterfaceBase &)> next = [step = std::move(step)](const QFutureInterfaceBase &finished) mutable {
+    std::function<void(const QFutureInterfaceBase &)> next = [step = std::move(step),
+                                                              attached = Work::current()](const QFutureInterfaceBase &finished) mutable {
         reportAcquire(&handOver);
         const auto once = std::exchange(step, nullptr);
+        const Work work = std::exchange(attached, {});
         reportRelease(&handOver);
         if (!once || finished.isCanceled())
             return;
-        try {
-            once(finished);
-        } catch (const std::exception &error) {
-            qCritical() << "a continuation failed"
-                        << "exception" << error.what();
-        }
+        std::optional<Computation> withoutLimits; // of the step that has finished the future
+        if (Computation::current())
+            withoutLimits.emplace(Computation::Limits());
+        if (work)
+            work.run([&] { once(finished); });
+        else // an exception must not pass through Qt
+            static_cast<void>(work.attempt([&] { once(finished); }));
     };
     reportRelease(&handOver);
     Continuable(future).setContinuation(std::move(next));

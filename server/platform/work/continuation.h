@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// Runs @p step once when @p future has its result, or drops it if the future is cancelled. Exceptions from @p step are logged.
+/// Runs @p step once when @p future has its result, or drops it if the future is cancelled. It is a step of the current Work.
 void continueOnce(const QFutureInterfaceBase &future, std::function<void(const QFutureInterfaceBase &)> step);
 
 /// Calls @p next with the result of @p future, or with the finished future if it accepts that. It runs immediately, or on the thread that

@@ -1,5 +1,9 @@
 #include "platform/work/workers.h"
 
+#include "base/computation.h"
+#include "platform/work/fairqueue.h"
+#include "platform/work/stuckthreads.h"
+
 #include <algorithm>
 #include <chrono>
 
@@ -11,8 +15,7 @@ constexpr qint64 longestWait = 1'000; // ms, of a job for a worker
 
 qint64 steadyMs()
 {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now().time_since_epoch())
-        .count();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
 } // namespace
@@ -24,9 +27,13 @@ struct WorkerPool::Shared
     {
         Job job;
         qint64 since; // ms, by waitTime()
+        Work work;
     };
     std::mutex mutex;
     std::deque<Waiting> queue;
+    FairQueue<Waiting> viewers;
+    int freeForViewers = 0; // threads
+    Computation::Micros cpuLimitOfViewers = Computation::Micros::max();
     std::vector<Worker *> idle; // the one that became idle last is woken first: its caches are warm
     std::size_t queueLimit = 0;
     std::size_t slowQueueLimit = 0; // while jobs wait for long
@@ -36,9 +43,13 @@ struct WorkerPool::Shared
     WaitClock waitClock;
 
     void run(Worker &worker);
-    void runNext(Worker &worker, std::unique_lock<std::mutex> &lock);
+    [[nodiscard]] std::optional<Waiting> takeNext(Worker &worker);
+    void runJob(Worker &worker, Waiting next, std::unique_lock<std::mutex> &lock);
+    /// An idle worker for which there is a job, or null. The caller must wake it.
+    [[nodiscard]] Worker *takeNeededWorker();
     void removeIdle(Worker &worker) { std::erase(idle, &worker); }
     [[nodiscard]] bool isFull(qint64 now) const;
+    [[nodiscard]] bool isFullFor(const std::string &viewer, qint64 now) const;
 };
 
 bool WorkerPool::Shared::isFull(qint64 now) const
@@ -47,19 +58,65 @@ bool WorkerPool::Shared::isFull(qint64 now) const
     return queue.size() >= (isSlow ? slowQueueLimit : queueLimit);
 }
 
-void WorkerPool::Shared::runNext(Worker &worker, std::unique_lock<std::mutex> &lock)
+/// A caller who fills the queue is turned away, but not the others.
+bool WorkerPool::Shared::isFullFor(const std::string &viewer, qint64 now) const
 {
-    if (!worker.m_own.empty()) {
-        const auto job = std::move(worker.m_own.front());
-        worker.m_own.pop_front();
-        lock.unlock();
-        job();
-    } else {
-        const Job job = std::move(queue.front().job);
-        queue.pop_front();
-        lock.unlock();
-        job(worker);
+    const auto *own = viewers.itemsOf(viewer);
+    const bool isSlow = !viewers.empty() && now - (own ? own->front() : viewers.front()).since > longestWait;
+    if (isSlow)
+        return (own ? viewers.size() : viewers.callerCount()) >= slowQueueLimit;
+    return viewers.size() + (own ? own->size() : 0) >= 2 * queueLimit;
+}
+
+std::optional<WorkerPool::Shared::Waiting> WorkerPool::Shared::takeNext(Worker &worker)
+{
+    const bool mayServeViewer = freeForViewers > 0 || isStopping;
+    if (auto &own = worker.m_own.empty() && mayServeViewer ? worker.m_ownForViewers : worker.m_own; !own.empty()) {
+        Waiting next{[job = std::move(own.front().run)](Worker &) { job(); }, 0, std::move(own.front().work)};
+        own.pop_front();
+        return next;
     }
+    // Views that have begun on other workers come before new ones.
+    const bool takesViewer = mayServeViewer && !viewers.empty() && (queue.empty() || viewers.front().since < queue.front().since);
+    const auto hasBegun = [](const Worker *other) { return !other->m_ownForViewers.empty(); };
+    if (takesViewer && std::ranges::none_of(idle, hasBegun))
+        return viewers.take();
+    if (queue.empty())
+        return std::nullopt;
+    Waiting next = std::move(queue.front());
+    queue.pop_front();
+    return next;
+}
+
+Worker *WorkerPool::Shared::takeNeededWorker()
+{
+    auto needed = std::ranges::find_if(idle, [this](const Worker *each) { return freeForViewers > 0 && !each->m_ownForViewers.empty(); });
+    if (needed == idle.end() && !idle.empty() && (!queue.empty() || (freeForViewers > 0 && !viewers.empty())))
+        needed = idle.end() - 1;
+    if (needed == idle.end())
+        return nullptr;
+    Worker *const worker = *needed;
+    idle.erase(needed);
+    return worker;
+}
+
+void WorkerPool::Shared::runJob(Worker &worker, Waiting next, std::unique_lock<std::mutex> &lock)
+{
+    const bool isForViewer = next.work.label().isForViewer;
+    freeForViewers -= isForViewer ? 1 : 0;
+    const auto step = [&, cpuLimit = cpuLimitOfViewers] {
+        std::optional<Computation> limited;
+        if (isForViewer)
+            limited.emplace(Computation::Limits{.cpuTime = cpuLimit});
+        next.job(worker);
+    };
+    lock.unlock();
+    next.work.run(std::cref(step));
+    next = {};
+    noteThreadProgress();
+    lock.lock();
+    freeForViewers += isForViewer ? 1 : 0;
+    progressAt = steadyMs();
 }
 
 void WorkerPool::Shared::run(Worker &worker)
@@ -69,10 +126,11 @@ void WorkerPool::Shared::run(Worker &worker)
         return;
     std::unique_lock lock(mutex);
     for (;;) {
-        if (!worker.m_own.empty() || !queue.empty()) {
-            runNext(worker, lock);
-            lock.lock();
-            progressAt = steadyMs();
+        auto next = takeNext(worker);
+        if (Worker *other = takeNeededWorker()) // for a job that this one has left
+            other->m_wake.notify_one();
+        if (next) {
+            runJob(worker, *std::move(next), lock);
         } else if (isStopping) {
             break;
         } else {
@@ -90,6 +148,7 @@ WorkerPool::WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph,
     m_shared->waitClock = std::move(waitClock);
     m_shared->queueLimit = queueLimit;
     m_shared->slowQueueLimit = std::min(queueLimit, static_cast<std::size_t>(threads) * 4);
+    m_shared->freeForViewers = threads;
     m_shared->makeGraph = std::move(makeGraph);
     for (int index = 0; index < threads; ++index)
         m_workers.emplace_back(new Worker(index, m_shared));
@@ -107,21 +166,29 @@ std::chrono::milliseconds WorkerPool::waitTime() const
     return m_shared->waitClock ? m_shared->waitClock() : std::chrono::milliseconds(steadyMs());
 }
 
+void WorkerPool::limitViewers(int threads, std::chrono::microseconds cpuLimit)
+{
+    const std::lock_guard lock(m_shared->mutex);
+    m_shared->freeForViewers = threads;
+    m_shared->cpuLimitOfViewers = cpuLimit;
+}
+
 bool WorkerPool::post(Job job)
 {
     const qint64 now = waitTime().count();
     Worker *woken = nullptr;
     {
         const std::lock_guard lock(m_shared->mutex);
-        if (m_shared->isStopping || m_shared->isFull(now))
+        const WorkLabel &label = Work::current().label();
+        if (m_shared->isStopping || (label.isForViewer ? m_shared->isFullFor(label.caller, now) : m_shared->isFull(now)))
             return false;
-        if (m_shared->queue.empty())
+        if (m_shared->queue.empty() && m_shared->viewers.empty())
             m_shared->progressAt = steadyMs();
-        m_shared->queue.push_back({std::move(job), now});
-        if (!m_shared->idle.empty()) {
-            woken = m_shared->idle.back();
-            m_shared->idle.pop_back();
-        }
+        if (label.isForViewer)
+            m_shared->viewers.push(label.caller, {std::move(job), now, Work::current()});
+        else
+            m_shared->queue.push_back({std::move(job), now, Work::current()});
+        woken = m_shared->takeNeededWorker();
     }
     if (woken)
         woken->m_wake.notify_one();
@@ -131,13 +198,13 @@ bool WorkerPool::post(Job job)
 qint64 WorkerPool::stalledForMs() const
 {
     const std::lock_guard lock(m_shared->mutex);
-    return m_shared->queue.empty() ? 0 : std::max<qint64>(0, steadyMs() - m_shared->progressAt);
+    return m_shared->queue.empty() && m_shared->viewers.empty() ? 0 : std::max<qint64>(0, steadyMs() - m_shared->progressAt);
 }
 
 std::size_t WorkerPool::queueLength() const
 {
     const std::lock_guard lock(m_shared->mutex);
-    return m_shared->queue.size();
+    return m_shared->queue.size() + m_shared->viewers.size();
 }
 
 void WorkerPool::stop()
@@ -161,7 +228,7 @@ void Worker::post(std::function<void()> job)
         const std::lock_guard lock(m_shared->mutex);
         if (m_shared->isStopping)
             return;
-        m_own.push_back(std::move(job));
+        (Work::current().label().isForViewer ? m_ownForViewers : m_own).push_back({std::move(job), Work::current()});
         m_shared->removeIdle(*this);
     }
     m_wake.notify_one();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/work/continuation.h"
+#include "platform/work/work.h"
 
 #include <chrono>
 #include <condition_variable>
@@ -16,7 +17,8 @@ namespace mdash {
 class Worker;
 
 /// Threads that run handlers, each with an object graph of its own (database connection, stores, services, routes).
-/// A job goes to whichever worker is idle; a continuation can be posted to one worker. Thread-safe.
+/// A job goes to whichever worker is idle; a continuation can be posted to one worker. Both are steps of the Work that
+/// posts them. Thread-safe.
 class WorkerPool
 {
 public:
@@ -33,8 +35,10 @@ public:
     WorkerPool(const WorkerPool &) = delete;
     WorkerPool &operator=(const WorkerPool &) = delete;
 
+    /// At most @p threads work for viewers at once, and each such job ends after @p cpuLimit. Call before the first post().
+    void limitViewers(int threads, std::chrono::microseconds cpuLimit);
     /// False when the queue is full, or is four times as long as there are workers while its first job waits for more than a
-    /// second, as behind a slow database: the caller answers 503.
+    /// second, as behind a slow database: the caller answers 503. Viewers have a queue of their own, in which callers take turns.
     [[nodiscard]] bool post(Job job);
     /// The present reading of the clock for waits.
     [[nodiscard]] std::chrono::milliseconds waitTime() const;
@@ -69,7 +73,12 @@ private:
     int m_index;
     std::shared_ptr<WorkerPool::Shared> m_shared;
     std::shared_ptr<void> m_graph;
-    std::deque<std::function<void()>> m_own; // guarded by the pool's mutex
+    struct OwnJob
+    {
+        std::function<void()> run;
+        Work work;
+    };
+    std::deque<OwnJob> m_own, m_ownForViewers; // guarded by the pool's mutex
     std::condition_variable m_wake;
     std::thread m_thread;
 };
