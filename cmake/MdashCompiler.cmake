@@ -71,6 +71,8 @@ target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_C
     QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS
     QT_WARN_DEPRECATED_UP_TO=0x060400) # what later versions deprecate has no replacement in 6.4
 mdash_add_options_if_supported(LINK -Wl,-z,relro,-z,now -Wl,--as-needed -fuse-ld=mold)
+# Only the server reports its crashes, and needs its line tables for that.
+target_link_options(mdash_options INTERFACE "$<$<AND:$<CONFIG:Release>,$<NOT:$<BOOL:$<TARGET_PROPERTY:MDASH_KEEPS_LINES>>>>:-Wl,-S>")
 if(CMAKE_UNITY_BUILD) # several files in one: a name of one file's own is then seen by the next
     target_compile_options(mdash_options INTERFACE -Wno-shadow -Wshadow=local -Wno-subobject-linkage)
 endif()

@@ -17,6 +17,7 @@ install(FILES resources/icons/NOTICE DESTINATION share/doc/${console} RENAME NOT
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/CPackConsole.cmake @ONLY CONTENT [[
 include("@PROJECT_BINARY_DIR@/CPackConfig.cmake")
 set(CPACK_INSTALL_CMAKE_PROJECTS "@PROJECT_BINARY_DIR@;@PROJECT_NAME@;console;/")
+set(CPACK_STRIP_FILES ON)
 set(CPACK_PACKAGE_NAME @console@)
 set(CPACK_PACKAGE_FILE_NAME @console@)
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "desktop console for Metrics Dashboard clusters")

@@ -87,6 +87,10 @@ function(mdash_add_library name)
     set_target_properties(${name} PROPERTIES MDASH_HOT ${ARG_HOT} UNITY_BUILD OFF) # it is one already
     target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR}/shared ${PROJECT_SOURCE_DIR}/server)
     target_link_libraries(${name} PUBLIC mdash_options ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
+    cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE folder)
+    if(MDASH_SERVER AND folder MATCHES "^(server|shared)") # line tables, for the backtraces of crash reports
+        target_compile_options(${name} PRIVATE "$<$<CONFIG:Release>:-gdwarf-4;-g1;-fdebug-prefix-map=${PROJECT_SOURCE_DIR}=.>")
+    endif()
     if(NOT name STREQUAL "mdash_base")
         target_precompile_headers(${name} REUSE_FROM mdash_base)
     endif()

@@ -51,7 +51,7 @@ bundle_qt_plugins() {
 add_programs() {
     for program in "$@"; do
         [ -x "$build/$program" ] || die "expected the program $program in $build."
-        install -D --strip -t "$top/libexec" "$build/$program"
+        install -D -t "$top/libexec" "$build/$program"
     done
 }
 

@@ -25,10 +25,12 @@ add_subdirectory(runtime)
 add_subdirectory(issuer)
 
 add_library(mdash_main OBJECT main.cpp commandline.cpp) # tests/support/nextrelease links it too
-target_link_libraries(mdash_main PUBLIC mdash_runtime)
+target_link_libraries(mdash_main PUBLIC mdash_runtime mdash_allocation)
+target_link_options(mdash_main INTERFACE -Wl,--compress-debug-sections=zlib)
 target_precompile_headers(mdash_main REUSE_FROM mdash_base)
 add_executable(metrics-dashboard-server)
 target_link_libraries(metrics-dashboard-server PRIVATE mdash_main)
+set_target_properties(metrics-dashboard-server PROPERTIES MDASH_KEEPS_LINES ON)
 if(MDASH_RENDERER)
     add_subdirectory(renderer)
 endif()

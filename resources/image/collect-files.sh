@@ -7,7 +7,7 @@ programs=$1 target=$2
 resources=$(dirname "$0")/..
 documents=$target/usr/share/doc/metrics-dashboard
 
-install -D --strip -t "$target/usr/bin" "$programs/metrics-dashboard-server" "$programs/metrics-dashboard-renderer"
+install -D -t "$target/usr/bin" "$programs/metrics-dashboard-server" "$programs/metrics-dashboard-renderer"
 install "$resources/image/run.sh" "$target/run.sh"
 install "$resources/image/health.sh" "$target/usr/bin/metrics-dashboard-health"
 install -D "$resources/image/grafana.sh" "$target/usr/share/grafana/bin/grafana"
