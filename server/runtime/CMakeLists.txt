@@ -4,7 +4,7 @@ mdash_add_library(mdash_runtime
             databaserights.cpp httpoptionsof.cpp log.cpp logfile.cpp nodefeatures.cpp nodefigures.cpp nodeoptions.cpp nodeschema.cpp periodicjobs.cpp publishedsettings.cpp
             importalerts.cpp secretkey.cpp serverruntime.cpp stopsignals.cpp workergraph.cpp
             checkconfig.cpp commandnode.cpp confignotices.cpp importdatabase.cpp migrateddatabase.cpp dbmigrationwatcher.cpp
-            backupcommands.cpp commandlock.cpp databasecredentials.cpp restarthost.cpp
+            backupcommands.cpp commandlock.cpp databasecredentials.cpp restarthost.cpp watchdog.cpp
             connectionmonitor.cpp knowndatabase.cpp sharedsecretkey.cpp copyruntime.cpp ownprogram.cpp eventbuswarnings.cpp nodeaddress.cpp
     LINKS mdash_feature mdash_maintenance mdash_outage mdash_routes mdash_http)
 set_target_properties(mdash_runtime PROPERTIES AUTOMOC ON)

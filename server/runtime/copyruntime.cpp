@@ -63,7 +63,7 @@ CopyFeatures::CopyFeatures(const OutageRuntime &owner, const DatabaseOptions &da
 CopyFeatures::~CopyFeatures()
 {
     features->stop();
-    node.workers.detach();
+    node.detach();
     if (workers)
         workers->stop();
     node.mailer.stop();
@@ -105,7 +105,7 @@ Result<void> CopyFeatures::startWorkers(int count)
     started->wait();
     if (!router)
         return fail(ErrorCode::Internal, u"%1 cannot be opened"_s.arg(node.database.path));
-    node.workers.attach(*workers);
+    node.attach(*workers, count);
     features->attach(*workers);
     node.health.setState(NodeState::Ready);
     cluster->wake();

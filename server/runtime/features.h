@@ -35,6 +35,7 @@
 #include "features/maintenance/maintenancefeature.h"
 #include "features/operations/administration/administrationfeature.h"
 #include "features/operations/audit/auditfeature.h"
+#include "features/operations/crashes/crashesfeature.h"
 #include "features/operations/dbmigration/dbmigrationfeature.h"
 #include "features/operations/health/healthfeature.h"
 #include "features/operations/licence/licencefeature.h"
@@ -55,13 +56,13 @@ namespace mdash {
 
 /// The node parts of all features. They are thread-safe and outlive the workers. Each is listed after its dependencies.
 struct NodeFeatureParts final
-    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode, SignInSettingsNode,
-               ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, IntegrationsNode,
-               EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, PlaceholderNode, AlertDeliveryNode, AlertingMonitorNode,
-               BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode,
-               LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode,
-               ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode,
-               OutageNode, MaintenanceNode>
+    : PartList<NodeBase, const NoParts, CrashesNode, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode,
+               SignInSettingsNode, ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode,
+               IntegrationsNode, EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, PlaceholderNode, AlertDeliveryNode,
+               AlertingMonitorNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode,
+               NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode,
+               SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
 {
     using PartList::PartList;
 };
@@ -73,13 +74,13 @@ struct WorkerFeatureParts final
                PreferencesWorker, PermissionsWorker, ServiceAccountsWorker, ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker,
                ContentRightsWorker, AnnotationsWorker, LibraryWorker, SearchWorker, TrashWorker, AccessControlWorker, StarsWorker,
                PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker,
-               SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker,
-               AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker, SnapshotsWorker,
-               PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ConvertWorker,
-               ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ReportsWorker,
-               ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker, OpenApiWorker,
-               FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker,
-               ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker, MaintenanceWorker>
+               SelfMetricsWorker, CrashesWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker,
+               AlertingWorker, AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker,
+               SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
+               ConvertWorker, ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker,
+               ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker,
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker,
+               SimulationWorker, ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker, MaintenanceWorker>
 {
     using PartList::PartList;
 };

@@ -28,6 +28,13 @@ void addJobs(std::vector<PeriodicJob> &all, NodeBase &node)
         static_assert(!requires { &Part::jobs; }, "a part with jobs() must derive from HasJobs");
 }
 
+/// Such as "LicenceWorker".
+template<class Part>
+std::string nameOfPart()
+{
+    return QString::fromLatin1(QMetaType::fromType<Part *>().name()).section(u':', -1).chopped(1).toStdString();
+}
+
 } // namespace
 
 Result<void> NodeFeatures::check(const Settings &settings)
@@ -90,9 +97,11 @@ void NodeFeatures::attach(WorkerPool &workers)
 {
     m_parts->each([&workers]<class Part>(NodePartWithWorker<Part> &part) {
         part.attach([&workers](std::function<void(Part &)> job) {
-            return workers.post([job = std::move(job)](Worker &worker) {
+            static const WorkLabelPtr label = makeLabel({.object = nameOfPart<Part>()});
+            const auto step = [job = std::move(job)](Worker &worker) {
                 job(static_cast<WorkerGraph &>(worker.graph<HandlerContext>()).parts().template get<Part>());
-            });
+            };
+            return contained(label, [&] { return Result<bool>(workers.post(step)); }).value_or(false);
         });
     });
 }

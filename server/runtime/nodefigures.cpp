@@ -38,9 +38,16 @@ void NodeFigures::refresh(std::chrono::milliseconds interval, std::size_t waitin
             seconds += std::chrono::duration<double>(database->statementTime()).count();
         }
     }
+    if (statements > m_statements.Value())
+        m_statementAt = now;
     moveTo(m_statements, statements);
     moveTo(m_statementSeconds, seconds);
     m_queueLength.Set(static_cast<double>(waitingForWorkers));
+}
+
+std::chrono::milliseconds NodeFigures::timeWithoutStatements() const
+{
+    return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - m_statementAt.load());
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "platform/storage/database.h"
 
+#include <atomic>
 #include <prometheus/registry.h>
 
 #include <chrono>
@@ -21,6 +22,8 @@ public:
     [[nodiscard]] std::shared_ptr<void> watch(const Database &database);
     /// Call every @p interval; how late it is says how busy the main loop is.
     void refresh(std::chrono::milliseconds interval, std::size_t waitingForWorkers);
+    /// Since a watched connection last began a statement. Any thread.
+    [[nodiscard]] std::chrono::milliseconds timeWithoutStatements() const;
 
 private:
     struct Watched
@@ -31,6 +34,7 @@ private:
 
     const std::shared_ptr<Watched> m_watched = std::make_shared<Watched>();
     std::chrono::steady_clock::time_point m_tickedAt;
+    std::atomic<std::chrono::steady_clock::time_point> m_statementAt{m_tickedAt};
     prometheus::Counter &m_statements, &m_statementSeconds;
     prometheus::Gauge &m_lag, &m_queueLength;
 };

@@ -27,6 +27,7 @@
 #include "runtime/nodeschema.h"
 #include "runtime/restarthost.h"
 #include "runtime/sharedsecretkey.h"
+#include "runtime/watchdog.h"
 #include "runtime/workergraph.h"
 
 #include <QTimer>
@@ -107,6 +108,7 @@ struct ServerRuntime::Private
     std::unique_ptr<DatabaseMetrics> databaseMetrics;
     std::unique_ptr<DatabaseProbe> probe;
     std::unique_ptr<DbMigrationWatcher> moveWatch;
+    std::optional<Watchdog> watchdog;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
     std::atomic<bool> waitsForDatabase{false}, isStarted{false};
     std::atomic<std::chrono::steady_clock::time_point> stepHangsAt{never}; // the database then counts as failed
@@ -124,6 +126,7 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
 {
     connect(&d->tick, &QTimer::timeout, this, [this] {
         d->node.health.onMainLoopTick();
+        static_cast<void>(d->node.health.isAlive()); // finds and logs a stuck thread, even if nobody asks
         d->figures.refresh(Tick, d->workers ? d->workers->queueLength() : 0);
         d->cluster->refreshFigures();
         d->node.health.setEventLag(d->bus->lag());
@@ -150,13 +153,14 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
 ServerRuntime::~ServerRuntime()
 {
     d->isStopping = true;
+    d->watchdog.reset();
     if (d->features)
         d->outage().end();
     if (d->http)
         d->http->stop();
     if (d->features)
         d->features->stop();
-    d->node.workers.detach();
+    d->node.detach();
     if (d->workers)
         d->workers->stop();
     d->node.mailer.stop(); // a job may wait for it
@@ -444,9 +448,12 @@ void ServerRuntime::Private::startWorkers()
     workers = std::make_unique<WorkerPool>(
         options.server.workerThreads, QueueLimit, [this](Worker &worker) { return makeGraph(worker); },
         [this] { return gate->timeWithoutPauses(); }); // requests that queue up during a pause are no overload
-    node.workers.attach(*workers);
+    node.attach(*workers, options.server.workerThreads);
     features->attach(*workers);
-    node.health.setStallProbe([this] { return workers->stalledForMs(); });
+    node.health.setStallProbe([this] {
+        const Millis notForDatabase = gate->isOpen() ? figures.timeWithoutStatements() - database.statementTimeout : 0ms;
+        return std::max(std::min<qint64>(workers->stalledForMs(), notForDatabase.count()), node.computations.stalledForMs());
+    });
     const auto canServe = [this] { return gate->isOpen() && !cluster->isOutdated() && !cluster->isEmptied(); };
     const int writers = std::max(1, options.server.workerThreads - 1);
     http->serve(*workers, *router.get(), {canServe, AdmissionPatience, toError(SqlFailure::ConnectionLost), writers});
@@ -489,6 +496,8 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
         return tl::unexpected(secretKey.error());
     d->node.secretKey = *secretKey;
     d->features = std::make_unique<NodeFeatures>(d->node);
+    d->features->parts().get<CrashesNode>().begin();
+    d->watchdog.emplace([this] { return d->node.health.isAlive(); });
     DirectRoutes direct;
     d->features->declare(direct);
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);

@@ -399,7 +399,7 @@ def refusals(call):
             ("POST", "/api/cluster/nodes/none/retire", None, 404), ("POST", "/api/cluster/restart", None, 409),
             ("POST", "/api/cluster/nodes/none/restart", None, 404), ("POST", "/api/cluster/tasks/99/confirm", {"sha256": "0"}, 404),
             ("POST", "/api/cluster/tasks/99/cancel", None, 404), ("POST", "/api/admin/database/backup", None, 403),
-            ("POST", "/api/cluster/nodes/none/queries/1/cancel", None, 404),
+            ("POST", "/api/cluster/nodes/none/queries/1/cancel", None, 404), ("DELETE", "/api/cluster/refusals/none", None, 404),
             ("POST", "/api/alerting/acknowledge", {"ruleUid": "none", "fingerprint": "0"}, 404),
             ("POST", "/api/alerting/notifications/none/settle", {"as": "sent"}, 404)):
         call(method, path, body, status)

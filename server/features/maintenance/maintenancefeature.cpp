@@ -35,7 +35,8 @@ void MaintenanceNode::runInBackground(std::function<void()> work)
     const std::lock_guard lock(m_mutex);
     std::erase_if(m_background, [](const std::future<void> &each) { return each.wait_for(0s) == std::future_status::ready; });
     if (!m_isStopping)
-        m_background.push_back(std::async(std::launch::async, std::move(work)));
+        m_background.push_back(
+            std::async(std::launch::async, Work::current().withLabel(makeLabel({.object = "maintenance"})).bind(std::move(work))));
 }
 
 void MaintenanceNode::follow(EventBus &bus)

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/usertextjson.h"
+#include "platform/work/stuckthreads.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,6 +12,7 @@ namespace {
 
 constexpr qint64 MaxTickMs = 10'000;
 constexpr qint64 MaxStallMs = 60'000;
+constexpr std::chrono::seconds maxCpuTimeWithoutProgress{60};
 constexpr qint64 DatabaseReadyMs = 10'000;
 
 } // namespace
@@ -48,6 +50,11 @@ QString HealthService::waitingFor() const
 
 bool HealthService::isAlive() const
 {
+    const auto stuck = findStuckThread(maxCpuTimeWithoutProgress); // also in outage mode, while the node is still starting
+    if (!m_wasStuck.exchange(stuck.has_value()) && stuck)
+        qCritical().noquote() << "a thread is stuck in a computation:" << *stuck;
+    if (stuck)
+        return false;
     if (m_state == NodeState::Starting)
         return true; // a migration may take long; the migrator aborts if it stalls
     const std::lock_guard lock(m_mutex);

@@ -47,7 +47,7 @@ public:
     /// How far behind the event bus this node is.
     void setEventLag(std::chrono::milliseconds lag) { m_eventLagMs = lag.count(); }
 
-    /// Main loop ticked ≤ 10 s ago and workers finished something ≤ 60 s ago, or had nothing to do.
+    /// Main loop ticked ≤ 10 s ago and workers finished something ≤ 60 s ago, or had nothing to do. No watched thread is stuck.
     [[nodiscard]] bool isAlive() const;
     /// State ready, and the database answered ≤ 10 s ago and has no problem.
     [[nodiscard]] bool isReady() const;
@@ -67,6 +67,7 @@ private:
     std::atomic<NodeState> m_state{NodeState::Starting};
     std::atomic<bool> m_isEnding{false}, m_isDatabaseReadOnly{false};
     std::atomic<qint64> m_tickedAt{Never}, m_databaseAt{Never}, m_drainingSince{Never}; // ms
+    mutable std::atomic<bool> m_wasStuck{false};
     std::atomic<qint64> m_eventLagMs{0};
     mutable std::mutex m_mutex; // for what follows
     std::function<qint64()> m_stalledForMs;

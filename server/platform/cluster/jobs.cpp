@@ -1,6 +1,7 @@
 #include "platform/cluster/jobs.h"
 
 #include "platform/storage/tabledeclaration.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 
@@ -109,7 +110,10 @@ Jobs::Run Jobs::work(Database &database, const PeriodicJob &job, const Lease &le
     const JobGuard guard = [&] { return m_leases.guard(database, lease); };
     Result<qint64> rows = batchRows;
     while (rows && *rows >= batchRows && !m_stops && m_leases.isHeld(lease)) {
-        rows = job.batch(database, guard);
+        rows = contained(makeLabel({.object = job.name.toStdString()}), [&] {
+            workFailPoint(FailPoint::WorkJob);
+            return job.batch(database, guard);
+        });
         run.rows += rows.value_or(0);
     }
     message = u"%1 rows"_s.arg(run.rows);

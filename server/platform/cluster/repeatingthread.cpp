@@ -1,5 +1,8 @@
 #include "platform/cluster/repeatingthread.h"
 
+#include "platform/work/crashhandler.h"
+#include "platform/work/stuckthreads.h"
+
 namespace mdash {
 
 RepeatingThread::RepeatingThread(std::chrono::milliseconds interval, std::function<void()> run, std::function<void()> end)
@@ -28,11 +31,13 @@ void RepeatingThread::wake()
 
 void RepeatingThread::loop()
 {
+    prepareThreadForCrash();
     std::unique_lock lock(m_mutex);
     while (!m_isStopping) {
         m_isWoken = false;
         lock.unlock();
         m_run();
+        noteThreadProgress();
         lock.lock();
         m_changed.wait_for(lock, m_interval, [this] { return m_isWoken || m_isStopping; });
     }

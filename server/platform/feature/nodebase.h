@@ -11,6 +11,7 @@
 #include "platform/feature/partlist.h"
 #include "platform/net/mailer.h"
 #include "platform/storage/databaseoptions.h"
+#include "platform/work/computepool.h"
 #include "platform/work/idleworker.h"
 
 #include <QUrl>
@@ -34,6 +35,22 @@ struct NodeBase
     /// The path of the root URL without its trailing slash. Every URL in a response starts with it.
     [[nodiscard]] QString subUrl() const { return rootUrl.path().chopped(1); }
 
+    /// Starts `workers` and `computations`, and reserves a quarter of the @p threads of @p pool for what is not for viewers.
+    void attach(WorkerPool &pool, int threads)
+    {
+        const int forViewers = std::max(1, threads * 3 / 4);
+        const Millis cpuLimit = settings->duration(QStringLiteral("server"), QStringLiteral("cpu_time_limit"));
+        pool.limitViewers(forViewers, cpuLimit);
+        computations.start(forViewers, cpuLimit);
+        workers.attach(pool);
+    }
+    /// Call before the pool stops.
+    void detach()
+    {
+        computations.stop();
+        workers.detach();
+    }
+
     const std::shared_ptr<const Settings> settings; // never null
     const QUrl rootUrl; // its path ends with '/'
     const SystemClock clock;
@@ -44,6 +61,7 @@ struct NodeBase
     OwnFindings warnings; // any part may raise a cluster warning about this node here
     OutageControl outage{boot};
     IdleWorker workers;
+    ComputePool computations;
 
     // Set before the parts are created:
     Secret secretKey;

@@ -51,6 +51,7 @@ public:
 };
 
 /// Runs a function with a feature's worker part on an idle worker. Returns false if all workers are too busy. Any thread.
+/// If the function throws, the node goes on and the Work that posted it fails, so it must reset its flags with a scope guard.
 template<class Part>
 using PostTo = std::function<bool(std::function<void(Part &)>)>;
 

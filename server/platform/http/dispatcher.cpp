@@ -9,6 +9,7 @@
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
 #include "platform/http/websocket.h"
+#include "platform/work/knowncrashes.h"
 #include "platform/work/workers.h"
 
 #include <QScopeGuard>
@@ -86,17 +87,60 @@ bool copes(const Route &route, const Authentication &who)
     return route.withoutDatabase == WithoutDatabase::Serves || (route.withoutDatabase == WithoutDatabase::Remembers && who.principal.staleFor);
 }
 
-/// Runs @p handler; what it throws is a mistake of ours, which ends this request only.
-Reply guarded(const auto &handler, const Request &request, const Principal &caller)
+/// The visitors of one public link are one caller, whoever they are.
+std::optional<std::string> linkOf(const Route &route, const Request &request)
 {
-    try {
-        return handler(request, caller);
-    } catch (const std::exception &error) {
-        return Reply(fail(ErrorCode::Internal, u"exception: %1"_s.arg(QString::fromUtf8(error.what()))));
-    }
+    if (route.access.kind != Access::Kind::Public || !route.isForViewers)
+        return std::nullopt;
+    return "link:" + shortHashOf(request.param("code").toStdString());
+}
+
+std::string nameOfCaller(const Principal &caller)
+{
+    if (caller.userId.isSet())
+        return "user:" + std::to_string(caller.userId.value);
+    return caller.tokenId.isSet() ? "key:" + std::to_string(caller.tokenId.value) : "anonymous";
+}
+
+/// The response to an exception has always had the code's own messageId.
+Error asRequestError(Error error)
+{
+    if (error.messageId == workFailed)
+        error.messageId.clear();
+    return error;
+}
+
+/// Runs the handler of @p route. Its exception becomes a reply here, so that the audit log sees it.
+Reply guarded(const Route &route, const Request &request, const Principal &caller)
+{
+    const auto link = linkOf(route, request);
+    const auto label = makeLabel({.kind = WorkKind::Request,
+                                  .orgId = link ? 0 : caller.orgId.value,
+                                  .object = route.pattern,
+                                  .variant = route.isForViewers ? shortHashOf(request.path) : std::string(),
+                                  .caller = link.value_or(nameOfCaller(caller)),
+                                  .isForViewer = route.isForViewers});
+    auto reply = containedUnlessRefused(label, [&] {
+        workFailPoint(FailPoint::WorkRequest);
+        return Result<Reply>(tl::in_place, route.handler(request, caller));
+    });
+    return reply ? *std::move(reply) : Reply(tl::unexpected(asRequestError(reply.error())));
 }
 
 } // namespace
+
+Work Dispatcher::workOf(const Job &job, const Route *route) const
+{
+    const Request &request = job.request;
+    WorkLabel label{.kind = WorkKind::Request, .object = route ? route->pattern : "unknown", .isForViewer = route && route->isForViewers};
+    if (label.isForViewer)
+        label.caller = linkOf(*route, request).value_or(nameOfCaller(m_recentCallers.guess(request)));
+    const auto respond = [reply = std::weak_ptr(job.reply), path = request.path, trace = request.traceId](const Error &error) {
+        if (const auto sink = reply.lock())
+            sink->answer(toResponseAt(path, asRequestError(error), trace));
+    };
+    return {makeLabel(std::move(label)), respond, request.isUnwanted};
+}
 
 bool isApiPath(std::string_view path)
 {
@@ -185,13 +229,13 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
     if (!who.redirect.empty() && !isPublic)
         return Reply(Result<Response>(Response::redirect(who.redirect)));
     if (who.error && route.withoutDatabase != WithoutDatabase::Remembers)
-        return guarded(route.handler, job.request, Principal{});
+        return guarded(route, job.request, Principal{});
     if (isFromForeignSite(job.request, who)) {
         m_metrics.refusedOrigins.Increment();
         return fail(ErrorCode::Forbidden, userText("http.originNotAllowed", u"origin not allowed"_s), u"origin.notAllowed"_s);
     }
     const Principal caller = std::move(who.principal);
-    return guarded([&](const Request &request, const Principal &) { return run(context, route, request, caller); }, job.request, caller);
+    return run(context, route, job.request, caller);
 }
 
 Reply Dispatcher::run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const
@@ -207,7 +251,7 @@ Reply Dispatcher::run(HandlerContext &context, const Route &route, const Request
                         u"session.readOnly"_s);
         if (auto error = refusal(context, route, caller))
             return tl::unexpected(std::move(*error));
-        return guarded(route.handler, request, caller);
+        return guarded(route, request, caller);
     };
     Auditor *const auditor = isWrite && route.effect.audited() ? context.auditor() : nullptr;
     return auditor ? auditor->serve(route, request, caller, ifAllowed) : ifAllowed(request, caller);

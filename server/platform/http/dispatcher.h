@@ -3,6 +3,7 @@
 #include "platform/http/handlercontext.h"
 #include "platform/http/originpolicy.h"
 #include "platform/http/recentcallers.h"
+#include "platform/work/work.h"
 
 #include <functional>
 #include <memory>
@@ -14,7 +15,8 @@ struct CopyBackend;
 class HttpMetrics;
 class Worker;
 
-/// Where an answer goes. answer() is called once, from any thread; a sink that dies unanswered answers for itself.
+/// Where an answer goes. answer() is called from any thread, and only its first call counts;
+/// a sink that dies unanswered answers for itself.
 class ReplySink
 {
 public:
@@ -41,6 +43,8 @@ public:
     /// @p subUrl is the path of the root URL without a slash at the end, "" for the root.
     Dispatcher(const HttpOptions &options, std::string subUrl, HttpMetrics &metrics);
 
+    /// The Work of @p job, with a guess at its caller. Its failure becomes the response. @p route may be null. Any thread.
+    [[nodiscard]] Work workOf(const Job &job, const Route *route) const;
     /// On @p worker's thread, whose graph is a HandlerContext.
     void serve(Worker &worker, const std::shared_ptr<Job> &job) const;
 

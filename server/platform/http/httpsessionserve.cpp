@@ -51,7 +51,7 @@ public:
     }
     void answer(Response response) override
     {
-        if (!m_session)
+        if (m_isAnswered.exchange(true))
             return;
         auto &io = m_session->m_thread.io();
         boost::asio::post(io, [session = std::move(m_session), serial = m_serial, response = std::move(response)]() mutable {
@@ -62,6 +62,7 @@ public:
 private:
     std::shared_ptr<HttpSession> m_session;
     const quint64 m_serial;
+    std::atomic<bool> m_isAnswered{false};
 };
 
 /// Finds the canonical path below the sub path. Answers by itself and says false if there is none.
@@ -297,7 +298,11 @@ void HttpSession::hand(const std::shared_ptr<Job> &job)
     if (const auto copy = m_copy || !job->route ? nullptr : m_context.copy(); copy && copy->completes(backend->router.at(*job->route)))
         job->offeredCopy = copy;
     const bool isLimited = !m_copy && job->route && mayWrite(backend->router.at(*job->route));
-    const bool isTaken = isLimited ? backend->writes->post(serve) : (m_copy ? m_copy->workers : backend->workers).post(serve);
+    bool isTaken = false;
+    const auto post = [&] {
+        isTaken = isLimited ? backend->writes->post(serve) : (m_copy ? m_copy->workers : backend->workers).post(serve);
+    };
+    dispatcher.workOf(*job, matchedRoute()).run(std::cref(post));
     if (!isTaken)
         job->reply->answer(
             toResponseAt(m_path, {ErrorCode::Unavailable, userText("live.serverBusy", u"the server is too busy"_s), {}, {}}, m_traceId));

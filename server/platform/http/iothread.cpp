@@ -3,6 +3,7 @@
 #include "platform/http/httpsession.h"
 #include "platform/http/responsehead.h"
 #include "platform/http/servercontext.h"
+#include "platform/work/crashhandler.h"
 
 #include <boost/asio/post.hpp>
 
@@ -30,6 +31,7 @@ void IoThread::start()
     tick();
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), ("http-io-" + std::to_string(m_index)).c_str());
+        prepareThreadForCrash();
         m_io.run();
     });
 }

@@ -95,7 +95,16 @@ struct Route
     /// always use `pattern`.
     std::string standardPattern{};
     OnCopy onCopy = OnCopy::Reads; // set by Router::add()
+    bool isForViewers = false; // set by forViewers()
 };
+
+/// For a route that queries or draws data. Such routes together cannot take every worker, their callers take turns, and a request that
+/// has crashed a node is refused.
+[[nodiscard]] inline Route forViewers(Route route)
+{
+    route.isForViewers = true;
+    return route;
+}
 
 /// The routes of one worker. Every worker declares the same routes in the same order, so an index found in one router is
 /// valid in all; handlers run on the worker whose router they are in. Static segments win over parameters.

@@ -10,7 +10,7 @@ constexpr std::chrono::seconds slowWriteWait{1};
 
 bool mayWrite(const Route &route)
 {
-    return route.effect.kind() != Effect::Kind::Read && !route.access.action.ends_with(":query");
+    return route.effect.kind() != Effect::Kind::Read && !route.isForViewers && !route.access.action.ends_with(":query");
 }
 
 bool WriteLimiter::post(WorkerPool::Job job)
@@ -25,22 +25,26 @@ bool WriteLimiter::post(WorkerPool::Job job)
     const bool isSlow = !m_waiting.empty() && now - m_waiting.front().since > slowWriteWait;
     if (m_waiting.size() >= (isSlow ? maxWaitingWritesWhenSlow : maxWaitingWrites))
         return false;
-    m_waiting.push_back({std::move(job), now});
+    m_waiting.push_back({std::move(job), now, Work::current()});
     return true;
 }
 
 void WriteLimiter::run(Worker &worker, WorkerPool::Job job)
 {
-    do {
-        job(worker);
-        const std::lock_guard lock(m_mutex);
+    Work work = Work::current();
+    for (bool isPosted = false; !isPosted;) { // a job that has been accepted runs here if the pool is full or stopping
+        work.run([&] { job(worker); });
+        std::unique_lock lock(m_mutex);
         if (m_waiting.empty()) {
             ++m_free;
             return;
         }
         job = std::move(m_waiting.front().job);
+        work = std::move(m_waiting.front().work);
         m_waiting.pop_front();
-    } while (!postToPool(job)); // it has been accepted, so it runs here if the pool is full or stopping
+        lock.unlock();
+        work.run([&] { isPosted = postToPool(job); });
+    }
 }
 
 bool WriteLimiter::postToPool(const WorkerPool::Job &job)

@@ -23,6 +23,7 @@ private:
     {
         WorkerPool::Job job;
         std::chrono::milliseconds since; // by WorkerPool::waitTime()
+        Work work;
     };
     void run(Worker &worker, WorkerPool::Job job);
     [[nodiscard]] bool postToPool(const WorkerPool::Job &job);

@@ -2,6 +2,7 @@
 
 #include "platform/net/smtptokens.h"
 #include "platform/net/smtptransfer.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 #include <QPromise>
@@ -73,9 +74,9 @@ QFuture<Result<Value>> Mailer::enqueue(MailHooks hooks, std::function<Result<Val
                     userText("passwordReset.smtpNotConfigured", u"SMTP not configured, check [smtp] in the configuration"_s),
                     u"mail.off"_s));
     else
-        m_threads.start([this, hooks = std::move(hooks), talk = std::move(talk), finish] {
-            runInPool(hooks, [&](const MailHooks &pooled) { finish(talk(pooled)); });
-        });
+        m_threads.start(Work::current().bind([this, hooks = std::move(hooks), talk = std::move(talk), finish] {
+            runInPool(hooks, [&](const MailHooks &pooled) { finish(contained([&] { return talk(pooled); })); });
+        }));
     return promise->future();
 }
 

@@ -1,6 +1,7 @@
 #include "features/api/resources/resourcewatches.h"
 
 #include "features/api/resources/resourcewatch.h"
+#include "platform/work/work.h"
 
 #include <atomic>
 
@@ -68,7 +69,7 @@ void ResourceWatches::run(const std::shared_ptr<Open> &open, const Advance &adva
     open->isDue = false;
     ResourceWatch &watch = *open->watch;
     const bool isLast = open->age > watch.request.seconds;
-    const auto isAllNotified = advance(watch);
+    const auto isAllNotified = contained([&] { return advance(watch); });
     if (!isAllNotified)
         watch.failWith(isAllNotified.error());
     else if (!*isAllNotified)

@@ -3,6 +3,7 @@
 #include "features/operations/live/livehub.h"
 #include "features/operations/live/liveprotocol.h"
 #include "features/operations/live/liveservice.h"
+#include "platform/work/work.h"
 
 #include <QUuid>
 
@@ -25,7 +26,8 @@ void LiveClient::onMessage(std::string text)
     if (text == "{}")
         return readNext(); // the answer to our ping
     const bool isTaken = m_hub.run([self = shared_from_this(), text = std::move(text)](LiveService &service) {
-        self->isPushing() ? self->publish(text) : service.serve(*self, text);
+        if (!Work::current().attempt([&] { self->isPushing() ? self->publish(text) : service.serve(*self, text); }))
+            self->close(LiveEnd::serverError, "internal error");
     });
     if (!isTaken)
         close(LiveEnd::serverError, "the server is too busy");

@@ -5,6 +5,7 @@
 #include "features/operations/live/livehub.h"
 #include "features/operations/live/liveservice.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 
@@ -31,7 +32,7 @@ bool run(const LiveHub &hub, std::function<Result<void>(LiveService &)> task)
 void runReview(LiveHub &hub, std::function<Result<void>(LiveService &)> task)
 {
     const bool isTaken = run(hub, [&hub, task = std::move(task)](LiveService &service) {
-        return task(service).or_else([&hub](const Error &) { hub.isReviewDue = true; });
+        return contained([&] { return task(service); }).or_else([&hub](const Error &) { hub.isReviewDue = true; });
     });
     if (!isTaken)
         hub.isReviewDue = true;

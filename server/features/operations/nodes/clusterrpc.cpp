@@ -75,7 +75,7 @@ void ClusterRpc::respondIfAddressed(const ClusterRequest &rpcRequest)
         else
             m_live.publishToPeers(rpcResponseTopic, call.toStdString() + ' ' + m_node.nodeId.toStdString() + ' ' + result);
     };
-    handler->second(rpcRequest, [deliver, onWorker = m_node.workers.executor()](std::string json) {
+    handler->second(rpcRequest, [deliver, onWorker = m_node.computations.executor()](std::string json) {
         onWorker([deliver, result = std::move(json)] { deliver(result); });
     });
 }

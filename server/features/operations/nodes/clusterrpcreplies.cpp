@@ -34,7 +34,7 @@ QFuture<ClusterRpc::Responses> responsesTo(ClusterRpc &rpc, ClusterRequest rpcRe
 
 Reply ClusterRpcReplies::after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond)
 {
-    return thenOn(m_node.workers.executor(), responsesTo(m_rpc, std::move(rpcRequest)), std::move(respond));
+    return thenOn(m_node.computations.executor(), responsesTo(m_rpc, std::move(rpcRequest)), std::move(respond));
 }
 
 Reply ClusterRpcReplies::afterAll(ClusterRequest rpcRequest, WriteReport write)

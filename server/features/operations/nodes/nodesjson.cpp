@@ -3,6 +3,7 @@
 #include "api/cluster.h"
 #include "api/describedjson.h"
 #include "platform/http/response.h"
+#include "platform/work/crash.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -91,6 +92,10 @@ UserText textOf(const ClusterEventRow &event)
         return userText("nodes.started", u"%1 started (%2)."_s, first, second);
     if (event.kind == "node-restarted"_L1)
         return userText("nodes.restartedAfterCrash", u"%1 restarted (%2) after it stopped unexpectedly."_s, first, second);
+    if (const auto crash = event.kind == "node-crashed"_L1 ? Crash::parse(event.detail) : std::nullopt)
+        return userText("nodes.crashedWith", u"%1 crashed with %2. %3"_s, first, crash->signal, crash->cause());
+    if (event.kind == "refusal-lifted"_L1)
+        return userText("nodes.refusalLifted", u"%1 lifted a refusal after a crash."_s, first);
     if (event.kind == "node-left"_L1)
         return userText("nodes.shutDown", u"%1 was shut down."_s, first);
     if (event.kind == "node-lost"_L1)

@@ -56,7 +56,8 @@ Result<void> ProvisioningNode::start()
     const auto givesUpAt = std::chrono::steady_clock::now() + MaxProvisioningTime;
     for (;;) {
         std::promise<Result<Outcome>> applied;
-        const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(poll(worker, true)); });
+        const bool isPosted =
+            m_post([this, &applied](Worker &worker) { applied.set_value(contained([&] { return poll(worker, true); })); });
         const auto outcome = isPosted ? applied.get_future().get() : Result<Outcome>(Outcome::Applied);
         const bool shouldRetry =
             outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/outage/mode/outagehost.h"
+#include "platform/work/work.h"
 
 namespace mdash {
 
@@ -19,7 +20,7 @@ public:
         if (!isPending()) {
             m_state = std::make_shared<State>();
             auto run = [state = m_state, job = std::move(job)](OutageWork &work) {
-                state->result = job(work);
+                state->result = contained([&]() -> Result<T> { return job(work); });
                 state->isDone = true;
             };
             workers(std::move(run), patience);

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/cluster/outagetimers.h"
+#include "platform/work/knowncrashes.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -30,6 +31,8 @@ void Peers::add(const PeerStatus &node)
 void Peers::remember(PeerStatus status, const QString &url)
 {
     add(status);
+    KnownCrashes &crashes = KnownCrashes::ofProcess();
+    crashes.add(crashesOf(std::exchange(status.crashes, {}), crashes.now()));
     Responder &known = m_responders[status.id];
     if (known.status.journalId != status.journalId)
         known.position = 0;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/described.h"
+#include "features/operations/crashes/crashexchange.h"
 
 namespace mdash {
 
@@ -37,6 +38,7 @@ struct PeerStatus
     std::optional<std::vector<SourceReach>> sources{}; // while it evaluates on its copy; those that some node has failed to reach
     qint64 databaseTime = 0; // 0 unless it has the database, and has measured that clock
     QString shards{}; // those whose results it passes on, as a hexadecimal bit mask; empty if it does not share the evaluation
+    std::vector<CrashRecord> crashes{}; // only in responses
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
 };
 template<>
@@ -61,6 +63,7 @@ inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &Peer
                                                        sparse("alertedAt", &PeerStatus::alertedAt),
                                                        sparse("sources", &PeerStatus::sources),
                                                        sparse("databaseTime", &PeerStatus::databaseTime),
-                                                       sparse("shards", &PeerStatus::shards)};
+                                                       sparse("shards", &PeerStatus::shards),
+                                                       sparse("crashes", &PeerStatus::crashes)};
 
 } // namespace mdash

@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/http/uri.h"
+#include "platform/work/knowncrashes.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -47,6 +48,7 @@ PeerStatus StatusBoard::statusFor(const std::optional<PeerStatus> &caller)
     if (caller && caller->clusterId == m_status.clusterId && caller->id != m_status.id)
         m_callers.insert_or_assign(caller->id, *caller);
     PeerStatus status = m_status;
+    status.crashes = crashesForPeers(KnownCrashes::ofProcess());
     if (m_boot.now() - m_publishedAt > timers::stuckRound) {
         status.isCandidate = status.isSender = status.isFinishing = false;
         status.copiedAt = 0;

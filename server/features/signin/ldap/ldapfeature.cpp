@@ -37,7 +37,11 @@ struct LdapNode::Gate
             promise->finish();
         };
         const std::lock_guard lock(m_mutex);
-        if (!m_post || !m_post([attempt, finish](LdapWorker &worker) { whenFinished(worker.signIn.verify(attempt), finish); })) {
+        const auto step = [attempt, finish](LdapWorker &worker) { // other requests with the same password wait for it too
+            const auto refuse = [finish](const Error &error) { finish({.refusal = error, .isOutage = true}); };
+            Work::current().withFailurePath(refuse).run([&] { whenFinished(worker.signIn.verify(attempt), finish); });
+        };
+        if (!m_post || !m_post(step)) {
             const UserText busy = userText("auth.tooManySignIns", u"Too many sign-ins at once, please try again"_s);
             finish({.refusal = Error{ErrorCode::TooManyRequests, busy, u"login.busy"_s}, .isOutage = true});
         }

@@ -6,6 +6,7 @@
 #include "features/signin/oauth/openid.h"
 #include "features/signin/oauth/userreader.h"
 #include "model/failurereason.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 
@@ -59,7 +60,7 @@ void AccessRefresher::applyWithRetries(const std::shared_ptr<Update> &update)
             return finish(*update, result);
         whenFinished(m_delay.after(250ms), [this, update](const Result<void> &) { applyWithRetries(update); });
     };
-    if (!m_post([this, update, next](GrantsStore &grants) { next(apply(grants, *update)); }))
+    if (!m_post([this, update, next](GrantsStore &grants) { next(contained([&] { return apply(grants, *update); })); }))
         next(tooBusyForSignIn());
 }
 

@@ -2,6 +2,8 @@
 
 #include "model/failurereason.h"
 
+#include <QScopeGuard>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -52,12 +54,12 @@ void RefreshWarnings::review(const PostTo<GrantsStore> &post)
     if (failures.empty() || m_isReviewPosted.exchange(true))
         return;
     const bool isPosted = post([this, failures](GrantsStore &grants) {
+        const auto done = qScopeGuard([this] { m_isReviewPosted = false; });
         for (const auto &[id, failure] : failures) {
             if (failure.age.hasExpired(lifetimeMillis) ||
                 (failure.step == Step::Tokens && grants.isWorking(failure.grant.uid).value_or(false)))
                 record(failure.step, failure.grant, {});
         }
-        m_isReviewPosted = false;
     });
     if (!isPosted)
         m_isReviewPosted = false;

@@ -5,6 +5,7 @@
 #include "features/signin/oauth/tokenendpoint.h"
 #include "model/failurereason.h"
 #include "platform/storage/sqlfailure.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 
@@ -141,7 +142,7 @@ std::shared_ptr<TokenRefresher::Refresh> TokenRefresher::startIfDue(GrantsStore 
     refresh->grant = grant;
     refresh->provider = provider ? std::optional(*provider) : std::nullopt;
     refresh->promise.start();
-    const auto called = m_pool.run([this, refresh] { return callProvider(*refresh); });
+    const auto called = m_pool.run([this, refresh] { return contained([&] { return callProvider(*refresh); }); });
     if (!called)
         return nullptr;
     ++m_running;
@@ -178,7 +179,7 @@ void TokenRefresher::storeWithRetries(const std::shared_ptr<Refresh> &refresh, c
         }
         --m_running;
     };
-    if (!m_post([=, this](GrantsStore &grants) { finish(store(grants, refresh->grant, result).has_value()); }))
+    if (!m_post([=, this](GrantsStore &grants) { finish(contained([&] { return store(grants, refresh->grant, result); }).has_value()); }))
         finish(false);
 }
 

@@ -3,6 +3,8 @@
 #include "features/signin/settings/signinconfiguration.h"
 #include "platform/cluster/eventbus.h"
 
+#include <QScopeGuard>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -113,9 +115,9 @@ void SignInSettingsNode::reloadIfStale()
     if (!m_isRunning || !m_isStale || m_isReloadPosted.exchange(true))
         return;
     const bool isPosted = m_post([this](Worker &worker) {
+        const auto done = qScopeGuard([this] { m_isReloadPosted = false; });
         while (m_isStale && reload(worker.database)) {
         }
-        m_isReloadPosted = false;
     });
     if (!isPosted)
         m_isReloadPosted = false;

@@ -1,0 +1,1 @@
+mdash_add_feature(STORE crashesstore.cpp SERVICE crashexchange.cpp ROUTES crashesfeature.cpp crashesroutes.cpp)

@@ -1,0 +1,47 @@
+#include "features/operations/crashes/crashesfeature.h"
+
+#include "api/crashes.h"
+#include "api/describedjson.h"
+#include "base/epochtime.h"
+#include "base/try.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void CrashesWorker::declare(Router &router)
+{
+    router.add({Method::Get, "/api/cluster/crashes", Access::to("cluster:read"), 0, handler(this, &CrashesWorker::list)});
+    const Effect lifts =
+        Effect::command("other", "id").worded(userText("auditAction.liftedRefusal", u"{actor} lifted a refusal after a crash"_s));
+    router.add(
+        {Method::Delete, "/api/cluster/refusals/:id", Access::to("cluster:write"), lifts, 1_KiB, handler(this, &CrashesWorker::lift)});
+}
+
+Result<Response> CrashesWorker::list(const Request &, const Principal &)
+{
+    TRY(readStored());
+    const auto timeOf = [offset = m_node.clockOffset()](TimePoint own) { return epochMillisOf(own + offset); };
+    CrashList list;
+    for (const Crash &crash : m_known.all())
+        list.crashes.push_back({crash.id, timeOf(crash.at), crash.node, crash.version, crash.signal, crash.cause(), crash.text});
+    std::ranges::reverse(list.crashes);
+    for (const Refusal &refusal : m_known.refusals())
+        list.refusals.push_back({refusal.crashIds.back(), refusal.work.description(), refusal.crashIds.size(), timeOf(refusal.until)});
+    return Response::json(jsonOf(list));
+}
+
+Result<Response> CrashesWorker::lift(const Request &request, const Principal &caller)
+{
+    TRY(readStored());
+    const QString id = request.param("id");
+    const auto refusals = m_known.refusals();
+    const auto refusal = std::ranges::find_if(refusals, [&](const Refusal &each) { return each.crashIds.contains(id); });
+    if (refusal == refusals.end())
+        return fail(ErrorCode::NotFound, userText("crashes.refusalNotFound", u"Refusal \"%1\" not found: it may have ended"_s, id));
+    TRY(m_store.lift(refusal->crashIds, caller.login));
+    TRY(readStored());
+    return Response::message("Refusal lifted");
+}
+
+} // namespace mdash

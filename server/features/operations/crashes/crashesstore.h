@@ -1,0 +1,25 @@
+#pragma once
+
+#include "features/operations/crashes/crashexchange.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+inline constexpr QLatin1StringView crashTopic{"crash"};
+
+/// Crashes and lifted refusals, as events in cluster_history. Each change is announced under crashTopic.
+class CrashesStore
+{
+public:
+    explicit CrashesStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] Result<std::vector<CrashRecord>> newest(Millis maxAge, qint64 limit);
+    /// Does nothing if it is stored already.
+    Result<void> add(const QString &id, const QString &node, const CrashRecord &record);
+    Result<void> lift(const QStringList &crashIds, const QString &login);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

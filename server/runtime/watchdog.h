@@ -1,0 +1,28 @@
+#pragma once
+
+#include "platform/cluster/repeatingthread.h"
+
+#include <QByteArray>
+
+#include <optional>
+
+namespace mdash {
+
+/// Under systemd, switches its watchdog on for this object's lifetime, and feeds it while the node is alive. The unit sets no WatchdogSec,
+/// because it may start an older program, and a rolling restart may execute one.
+class Watchdog
+{
+public:
+    /// @p isAlive is called on another thread.
+    explicit Watchdog(std::function<bool()> isAlive);
+    ~Watchdog();
+
+private:
+    void notify(const QByteArray &message) const;
+
+    const QByteArray m_socket = qgetenv("NOTIFY_SOCKET");
+    int m_descriptor = -1;
+    std::optional<RepeatingThread> m_thread;
+};
+
+} // namespace mdash
