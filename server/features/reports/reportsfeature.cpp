@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/reports/reportmail.h"
 #include "platform/work/continuation.h"
+#include "platform/work/knowncrashes.h"
 
 #include <QLoggingCategory>
 #include <QScopeGuard>
@@ -71,7 +72,8 @@ void ReportsNode::send(const std::vector<PendingNotification> &runs)
 {
     pthread_setname_np(pthread_self(), "report-sending");
     const auto sent = Database::open(m_node.database).and_then([&](const std::unique_ptr<Database> &database) {
-        return ReportSender(*database, m_node, std::bind_front(&ReportsNode::compose, this), m_isStopping).send(runs);
+        ReportSender sender(*database, m_node, std::bind_front(&ReportsNode::compose, this), m_isStopping);
+        return contained(makeLabel({.object = "report-sending"}), [&] { return sender.send(runs); });
     });
     if (!sent)
         qCWarning(lcReports).noquote() << "sending reports is postponed:" << sent.error().detail;
@@ -85,7 +87,11 @@ QFuture<Result<ComposedReport>> ReportsNode::compose(const ClaimedNotification &
         promise->addResult(std::move(mail));
         promise->finish();
     };
-    if (!m_post([run, isUnwanted, finish](Worker &worker) { worker.compose(run, isUnwanted, finish); }))
+    const auto step = [run, isUnwanted, finish](Worker &worker) {
+        const Work work = Work::current().withFailurePath([finish](const Error &error) { finish(tl::unexpected(error)); });
+        work.run([&] { worker.compose(run, isUnwanted, finish); });
+    };
+    if (!m_post(step))
         finish(fail(ErrorCode::Unavailable, userText("reports.nodeBusy", u"The node was too busy to render the report."_s)));
     return promise->future();
 }
@@ -124,7 +130,18 @@ void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<cons
     const auto viewer = report.and_then([this](const StoredReport &stored) { return m_service.viewerOf(stored); });
     if (!viewer)
         return done(tl::unexpected(viewer.error()));
-    const Language language = m_rendering.languages.of(viewer->orgId, viewer->userId);
+    const std::string id = std::to_string(report->id);
+    const auto label = makeLabel({WorkKind::Report, run.orgId.value, id, {}, report->updatedAt, {}, "report:" + id});
+    if (const auto allowed = KnownCrashes::ofProcess().allow(*label); !allowed)
+        return done(tl::unexpected(allowed.error()));
+    Work::current().withLabel(label).run([&] { render(*report, *viewer, run, std::move(isUnwanted), done); });
+}
+
+void ReportsWorker::render(const StoredReport &report, const Principal &viewer, const ClaimedNotification &run, Work::Unwanted isUnwanted,
+                           const std::function<void(Result<ComposedReport>)> &done)
+{
+    workFailPoint(FailPoint::WorkReport);
+    const Language language = m_rendering.languages.of(viewer.orgId, viewer.userId);
     const bool isScheduled = ReportRunsStore(m_database).isScheduled(run.idempotencyKey).value_or(true);
     const bool mayRetry = run.fence < (isScheduled ? lastScheduledAttempt : lastRequestedAttempt);
     const auto failed = std::make_shared<FailedPanels>();
@@ -134,9 +151,9 @@ void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<cons
             return fail(ErrorCode::BadGateway, failed->summary());
         return {};
     };
-    const RenderJob job{reportRenderRequest(report->definition, language), std::chrono::minutes(5), std::move(isUnwanted), checkView};
-    whenFinished(m_rendering.routes.draw(*viewer, report->shown().dashboard.uid, job, reportView(*report, run)),
-                 [done, failed, run, stored = *report, rootUrl = m_node.rootUrl, tag = language.tag()](const Result<std::string> &pdf) {
+    const RenderJob job{reportRenderRequest(report.definition, language), std::chrono::minutes(5), std::move(isUnwanted), checkView};
+    whenFinished(m_rendering.routes.draw(viewer, report.shown().dashboard.uid, job, reportView(report, run)),
+                 [done, failed, run, stored = report, rootUrl = m_node.rootUrl, tag = language.tag()](const Result<std::string> &pdf) {
                      done(pdf.map([&](const std::string &bytes) {
                          Mail mail = reportMail(stored, run, rootUrl, Language({tag}), *failed);
                          mail.document.bytes = bytes;

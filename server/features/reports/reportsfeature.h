@@ -58,6 +58,9 @@ public:
                  const std::function<void(Result<ComposedReport>)> &done);
 
 private:
+    void render(const StoredReport &report, const Principal &viewer, const ClaimedNotification &run, Work::Unwanted isUnwanted,
+                const std::function<void(Result<ComposedReport>)> &done);
+
     const NodeBase &m_node;
     Database &m_database;
     LicenceService &m_licences;

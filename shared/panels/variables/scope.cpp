@@ -24,6 +24,14 @@ std::shared_ptr<const ScopeValue> Scope::find(std::string_view name, std::string
     return nullptr;
 }
 
+Scope Scope::copyUpTo(const Scope &outer) const
+{
+    Scope copy(&outer);
+    for (const Scope *scope = this; scope && scope != &outer; scope = scope->m_outer)
+        copy.m_values.insert(scope->m_values.begin(), scope->m_values.end());
+    return copy;
+}
+
 QTimeZone Scope::zone() const
 {
     for (const Scope *scope = this; scope; scope = scope->m_outer) {

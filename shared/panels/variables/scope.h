@@ -54,6 +54,8 @@ public:
     [[nodiscard]] QTimeZone zone() const;
     /// Every variable set in this scope and further out, by name, inner ones winning; without built-ins (`__…`).
     [[nodiscard]] std::map<std::string, std::shared_ptr<const ScopeValue>> variables() const;
+    /// A copy with the values of all scopes inside @p outer, so that it does not see their later changes.
+    [[nodiscard]] Scope copyUpTo(const Scope &outer) const;
 
 private:
     const Scope *m_outer;

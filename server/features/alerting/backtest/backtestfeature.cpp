@@ -75,25 +75,27 @@ Reply BacktestNode::run(std::shared_ptr<const BacktestPlan> plan, std::shared_pt
     const auto promise = std::make_shared<QPromise<Result<Response>>>();
     promise->start();
     auto response = promise->future();
-    m_running.push_back(std::async(std::launch::async, [this, promise, shouldContinue, planned = std::move(plan)]() mutable {
-        const auto report = runBacktest(*std::exchange(planned, nullptr), m_queries.backendsOn(m_node.workers.executor()), shouldContinue);
-        promise->addResult(report.map([](const BacktestReport &created) { return Response::json(jsonOf(created)); }));
-        promise->finish();
-    }));
+    m_running.push_back(
+        std::async(std::launch::async, Work::current().bind([this, promise, shouldContinue, planned = std::move(plan)]() mutable {
+            const auto report =
+                runBacktest(*std::exchange(planned, nullptr), m_queries.backendsOn(m_node.computations.executor()), shouldContinue);
+            promise->addResult(report.map([](const BacktestReport &created) { return Response::json(jsonOf(created)); }));
+            promise->finish();
+        })));
     return response;
 }
 
 BacktestWorker::BacktestWorker(WorkerBase &worker, Dependencies deps)
     : m_database(worker.database), m_rootUrl(worker.node.rootUrl.toString(QUrl::FullyEncoded).toStdString()),
       m_node(deps.get<BacktestNode>()), m_alerting(deps.get<AlertingWorker>()), m_queries(deps.get<QueriesWorker>().service),
-      m_previews(m_alerting, m_queries, worker.node.workers.executor())
+      m_previews(m_alerting, m_queries, worker.node.computations.executor())
 {}
 
 void BacktestWorker::declare(Router &router)
 {
     m_previews.declare(router);
-    router.add({Method::Post, "/api/alerting/rehearse", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
-                handler(this, &BacktestWorker::runBacktest)});
+    router.add(forViewers({Method::Post, "/api/alerting/rehearse", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
+                           handler(this, &BacktestWorker::runBacktest)}));
 }
 
 Result<void> BacktestWorker::readWindow(BacktestPlan &plan, const JsonValue &body, OrgId orgId)

@@ -4,6 +4,7 @@
 #include "features/alerting/states/alertinstance.h"
 #include "features/views/rendering/rendererprogram.h"
 #include "platform/work/continuation.h"
+#include "platform/work/knowncrashes.h"
 
 #include <QPromise>
 
@@ -18,6 +19,13 @@ constexpr std::size_t maxImageVariablesLength = 1'200; // keeps the link within 
 QFuture<Result<std::string>> cachedImage(Result<std::string> png)
 {
     return QtFuture::makeReadyFuture(std::move(png));
+}
+
+WorkLabelPtr labelOfImage(const AlertImage &image, int dashboardVersion)
+{
+    const std::string rule = image.ruleUid.toStdString();
+    return makeLabel({WorkKind::Image, image.orgId.value, rule, std::to_string(image.panelId), dashboardVersion,
+                      shortHashOf(image.dashboardUid.toStdString()), "image:" + rule});
 }
 
 } // namespace
@@ -42,7 +50,8 @@ std::string AlertImagesNode::urlOf(ImageAccess &access, const AlertInstance &ale
     const std::string variables = stored == alert.annotations.end() ? std::string() : stored->second;
     const qint64 panelId = fromUtf8(panel->second).toLongLong();
     const AlertImage image{alert.orgId, second, panelId, fromUtf8(dashboard->second), alert.ruleUid, fromUtf8(variables)};
-    if (variables.size() > maxImageVariablesLength || !access.mayShow(image))
+    const auto mayShow = [&] { return Result<bool>(access.mayShow(image)); };
+    if (variables.size() > maxImageVariablesLength || !containedUnlessRefused(labelOfImage(image, 0), mayShow).value_or(false))
         return {};
     return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" + m_links.nameOf(image);
 }
@@ -64,21 +73,26 @@ QFuture<Result<std::string>> AlertImagesNode::png(const QString &url)
         promise->addResult(drawn);
         promise->finish();
     };
-    if (!m_post([finish, image](Worker &worker) { whenFinished(worker.draw(*image), finish); }))
+    const auto draw = [finish, image](Worker &worker) {
+        const Work work(labelOfImage(*image, 0), [finish](const Error &error) { finish(tl::unexpected(error)); });
+        work.run([&] { whenFinished(worker.draw(*image), finish); });
+    };
+    if (!m_post(draw))
         finish(fail(ErrorCode::Unavailable, userText("notifications.imageNodeBusy", u"this node is too busy to render images"_s)));
     return promise->future();
 }
 
 AlertImagesWorker::AlertImagesWorker(WorkerBase &worker, Dependencies deps)
     : m_node(deps.get<AlertImagesNode>()), m_access(worker.database, deps.get<ContentNode>().catalogue, *worker.node.settings),
-      m_rendering(deps.get<RenderingWorker>().routes),
+      m_panels(deps.get<PanelsWorker>().service), m_rendering(deps.get<RenderingWorker>().routes),
       m_timeout(worker.node.settings->duration(u"unified_alerting.screenshots"_s, u"capture_timeout"_s))
 {}
 
 void AlertImagesWorker::declare(Router &router)
 {
-    router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0,
-                [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
+    router.add(forViewers({Method::Get, "/render/alerts/:code", Access::everyone(), 0, [this](const Request &request, const Principal &) {
+                               return fileReply(m_node.png(request.param("code")), "image/png");
+                           }}));
 }
 
 QFuture<Result<std::string>> AlertImagesWorker::draw(const AlertImage &image)
@@ -89,8 +103,15 @@ QFuture<Result<std::string>> AlertImagesWorker::draw(const AlertImage &image)
     view.from = std::to_string(image.at - imageTimeRange.count());
     view.to = std::to_string(image.at);
     view.hasUntrustedVariables = !view.variables.empty(); // an annotation's template can insert any label value
-    return m_rendering.draw(m_access.viewerOf(image), image.dashboardUid,
-                            {{.panelId = image.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout}, std::move(view));
+    const Principal viewer = m_access.viewerOf(image);
+    const RenderJob job{{.panelId = image.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout};
+    const auto drawing = m_panels.load(viewer, image.dashboardUid).and_then([&](const PanelsService::Loaded &loaded) {
+        return containedUnlessRefused(labelOfImage(image, loaded.stored.version), [&] {
+            workFailPoint(FailPoint::WorkImage);
+            return Result<QFuture<Result<std::string>>>(m_rendering.draw(viewer, image.dashboardUid, job, std::move(view)));
+        });
+    });
+    return drawing ? *drawing : cachedImage(tl::unexpected(drawing.error()));
 }
 
 } // namespace mdash

@@ -37,7 +37,7 @@ private:
 class AlertImagesWorker final : public WorkerPart
 {
 public:
-    using Dependencies = Uses<AlertImagesNode, ContentNode, RenderingWorker>;
+    using Dependencies = Uses<AlertImagesNode, ContentNode, PanelsWorker, RenderingWorker>;
     AlertImagesWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
 
@@ -46,6 +46,7 @@ public:
 private:
     AlertImagesNode &m_node;
     ImageAccess m_access;
+    PanelsService &m_panels;
     RenderRoutes &m_rendering;
     const Millis m_timeout;
 };

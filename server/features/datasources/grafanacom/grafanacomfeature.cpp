@@ -25,7 +25,7 @@ Result<Response> sharedDashboardOf(const EgressResponse &response, const QString
 } // namespace
 
 GrafanaComWorker::GrafanaComWorker(WorkerBase &worker, Dependencies deps)
-    : m_egress(deps.get<QueriesNode>().egress()), m_executor(worker.node.workers.executor()),
+    : m_egress(deps.get<QueriesNode>().egress()), m_executor(worker.node.computations.executor()),
       m_isEnabled(worker.node.settings->boolean(u"grafana_com"_s, u"enabled"_s)),
       m_url(worker.node.settings->text(u"grafana_com"_s, u"url"_s))
 {

@@ -4,6 +4,7 @@
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "platform/work/continuation.h"
+#include "platform/work/work.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -61,6 +62,7 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
 {
     if (!response)
         return tl::unexpected(response.error());
+    workFailPoint(FailPoint::WorkParse);
     const bool isCut = response->isCut;
     if (isCut)
         closeTruncatedResponse(response->body);

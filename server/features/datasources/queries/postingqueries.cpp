@@ -24,16 +24,12 @@ Route routeForQueries(std::string path, Access access, std::size_t maxBody, Hand
     const Effect effect = Effect::command("query")
                               .worded(userText("auditAction.ranPostQuery", u"{actor} ran an unsaved query with the method POST"_s))
                               .unless(onlyHasReadingQueries);
-    return {Method::Post,
-            std::move(path),
-            std::move(access),
-            effect,
-            maxBody,
-            [serve = std::move(serve)](const Request &request, const Principal &caller) -> Reply {
-                if (caller.role < OrgRole::Editor && !onlyHasReadingQueries(request, caller))
-                    return refusePostingQuery();
-                return serve(request, caller);
-            }};
+    return forViewers({Method::Post, std::move(path), std::move(access), effect, maxBody,
+                       [serve = std::move(serve)](const Request &request, const Principal &caller) -> Reply {
+                           if (caller.role < OrgRole::Editor && !onlyHasReadingQueries(request, caller))
+                               return refusePostingQuery();
+                           return serve(request, caller);
+                       }});
 }
 
 } // namespace mdash

@@ -100,7 +100,8 @@ void QueriesNode::tick()
 QueryBackends QueriesNode::backendsOn(const Executor &executor)
 {
     const auto delay = [this](Millis wait, std::function<void()> job) {
-        QMetaObject::invokeMethod(&m_timers, [this, wait, job = std::move(job)] { QTimer::singleShot(wait, &m_timers, job); });
+        QMetaObject::invokeMethod(&m_timers,
+                                  [this, wait, job = Work::current().bind(std::move(job))] { QTimer::singleShot(wait, &m_timers, job); });
     };
     const auto testData = std::make_shared<TestDataBackend>(delay, executor, QRandomGenerator::global()->generate64());
     QueryBackends backends;
@@ -132,10 +133,10 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
 }
 
 QueriesWorker::QueriesWorker(WorkerBase &worker, Dependencies deps)
-    : backends(deps.get<QueriesNode>().backendsOn(worker.node.workers.executor())),
-      service(deps.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
-      routes(service, worker.node.workers.executor(), worker.node.clock, returnsMultiStatus(*worker.node.settings)),
-      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock,
+    : backends(deps.get<QueriesNode>().backendsOn(worker.node.computations.executor())),
+      service(deps.get<DataSourcesWorker>().service, backends, worker.node.computations.executor()),
+      routes(service, worker.node.computations.executor(), worker.node.clock, returnsMultiStatus(*worker.node.settings)),
+      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.computations.executor(), worker.node.clock,
                   deps.get<QueriesNode>().forwardedTokens())
 {}
 

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "features/datasources/queries/querymodel.h"
 #include "platform/work/executor.h"
+#include "platform/work/work.h"
 
 #include <QDateTime>
 
@@ -56,6 +57,7 @@ struct RunningQueries::Query
     std::shared_ptr<const std::atomic<bool>> isCallerGone; // may be null
     const std::shared_ptr<std::atomic<bool>> isUnwanted = std::make_shared<std::atomic<bool>>(false); // the flag that the backend checks
     std::optional<QPromise<QueryResults>> promise; // finished by the code that removes the query from the running set
+    std::optional<Error> failure; // guarded by the set's mutex, like id
 };
 
 /// A query's entry in the running set. It is also removed if the result is discarded.
@@ -96,8 +98,16 @@ QFuture<QueryResults> RunningQueries::run(DataSourceBackend &backend, const Data
         query->isCallerGone = std::exchange(each.isUnwanted, query->isUnwanted); // all have the same requester
     }
     *query->isUnwanted = query->isCallerGone && *query->isCallerGone;
-    const auto result = backend.query(source, std::move(queries));
-    if (result.isFinished())
+    const auto onFailure = [all = weak_from_this(), weak = std::weak_ptr(query)](const Error &error) {
+        if (const auto [self, failed] = std::pair(all.lock(), weak.lock()); self && failed)
+            self->endIfFailed(*failed, error);
+    };
+    QFuture<QueryResults> result;
+    Work::current().withFailurePath(onFailure, query->isUnwanted).run([&] {
+        workFailPoint(FailPoint::WorkQuery);
+        result = backend.query(source, std::move(queries));
+    });
+    if (result.isFinished() && !result.isCanceled())
         return result;
     query->orgId = source.orgId;
     query->sourceUid = source.uid;
@@ -106,9 +116,9 @@ QFuture<QueryResults> RunningQueries::run(DataSourceBackend &backend, const Data
     QPromise<QueryResults> &promise = query->promise.emplace();
     promise.start();
     const auto future = promise.future();
-    whenFinished(result, [place = std::make_unique<Place>(shared_from_this(), add(query))](const QFuture<QueryResults> &done) {
-        place->finish(takeResultOf(done));
-    });
+    auto place = std::make_unique<Place>(shared_from_this(), add(query));
+    endIfFailed(*query, std::nullopt);
+    whenFinished(result, [place = std::move(place)](const QFuture<QueryResults> &done) { place->finish(takeResultOf(done)); });
     return future;
 }
 
@@ -142,7 +152,18 @@ void RunningQueries::finish(const std::shared_ptr<Query> &query, const char *sta
     query->promise->finish();
 }
 
-bool RunningQueries::cancel(qint64 id)
+/// A step on another thread can fail before run() has added the query, so both call this.
+void RunningQueries::endIfFailed(Query &query, std::optional<Error> error)
+{
+    std::unique_lock lock(m_mutex);
+    error = query.failure = query.failure ? query.failure : error;
+    const qint64 id = query.id;
+    lock.unlock();
+    if (error)
+        end(id, *query.isUnwanted ? "abandoned" : "failed", *error);
+}
+
+bool RunningQueries::end(qint64 id, const char *state, const Error &error)
 {
     const auto query = take(id);
     if (!query)
@@ -150,14 +171,15 @@ bool RunningQueries::cancel(qint64 id)
     *query->isUnwanted = true;
     QueryResults results;
     for (const std::string &refId : query->refIds)
-        results[refId] = {{},
-                          Error{ErrorCode::BadGateway,
-                                userText("queries.cancelledByAdmin", u"An administrator cancelled the query"_s),
-                                u"query.cancelled"_s,
-                                {}},
-                          query->age()};
-    finish(query, "cancelled", std::move(results));
+        results[refId] = {{}, error, query->age()};
+    finish(query, state, std::move(results));
     return true;
+}
+
+bool RunningQueries::cancel(qint64 id)
+{
+    const UserText text = userText("queries.cancelledByAdmin", u"An administrator cancelled the query"_s);
+    return end(id, "cancelled", {ErrorCode::BadGateway, text, u"query.cancelled"_s});
 }
 
 bool RunningQueries::propagateCancellations()

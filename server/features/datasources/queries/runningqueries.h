@@ -34,6 +34,8 @@ private:
 
     [[nodiscard]] qint64 add(const std::shared_ptr<Query> &query);
     [[nodiscard]] std::shared_ptr<Query> take(qint64 id);
+    void endIfFailed(Query &query, std::optional<Error> error);
+    bool end(qint64 id, const char *state, const Error &error);
     void finish(const std::shared_ptr<Query> &query, const char *state, QueryResults results);
 
     const std::function<void()> m_onBusy;

@@ -22,6 +22,16 @@ bool isFailure(const VariableAnswer &answer)
     return !answer.has_value();
 }
 
+void setFailure(QueryResult &answer, const Error &error)
+{
+    answer.error = error;
+}
+
+void setFailure(VariableAnswer &answer, const Error &error)
+{
+    answer = tl::unexpected(error);
+}
+
 std::size_t sizeOf(const VariableAnswer &answer)
 {
     std::size_t bytes = 200;

@@ -10,6 +10,8 @@ using VariableAnswer = Result<std::vector<std::string>>;
 
 [[nodiscard]] bool isFailure(const QueryResult &answer);
 [[nodiscard]] bool isFailure(const VariableAnswer &answer);
+void setFailure(QueryResult &answer, const Error &error);
+void setFailure(VariableAnswer &answer, const Error &error);
 /// About how many bytes of memory an answer takes.
 [[nodiscard]] std::size_t sizeOf(const VariableAnswer &answer);
 /// How many values the frames have.

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "platform/work/continuation.h"
+#include "platform/work/work.h"
 
 #include <QFuture>
 
@@ -20,6 +21,7 @@ namespace mdash {
 
 /// Questions under way, each asked once however many wait for its answer; answers are kept for a while. One per node and
 /// kind of answer; thread-safe. @p Answer says by isFailure(answer) that it is not worth keeping, and by sizeOf(answer) what it weighs.
+/// setFailure(answer, error) makes one of an exception.
 template<class Answer>
 class Flights
 {
@@ -91,7 +93,8 @@ public:
         flight->keepFor = std::max(flight->keepFor, keepFor);
         const std::shared_ptr<Flight> joined = flight;
         const std::size_t place = joined->nextPlace++;
-        joined->waiting.emplace(place, std::move(done));
+        joined->waiting.emplace(
+            place, [work = Work::current(), done = std::move(done)](const Shared &answer) { work.run([&] { done(answer); }); });
         lock.unlock();
         if (isNew)
             begin(key, joined, start);
@@ -163,9 +166,15 @@ private:
 
     void begin(const std::string &key, const std::shared_ptr<Flight> &flight, const Start &start)
     {
-        whenFinished(start(flight->unwanted), [state = m_state, key, flight](const Answer &answer) {
+        const auto finish = [state = m_state, key, flight](const Answer &answer) {
             land(*state, key, *flight, std::make_shared<const Answer>(answer));
-        });
+        };
+        const auto onFailure = [finish](const Error &error) {
+            Answer answer;
+            setFailure(answer, error);
+            finish(answer);
+        };
+        Work::current().withFailurePath(onFailure, flight->unwanted).run([&] { whenFinished(start(flight->unwanted), finish); });
     }
 
     static void land(State &state, const std::string &key, Flight &flight, const Shared &answer)
@@ -173,6 +182,8 @@ private:
         std::map<std::size_t, Done> waiting;
         {
             const std::lock_guard lock(state.mutex);
+            if (flight.answer)
+                return;
             waiting.swap(flight.waiting);
             const auto held = state.flights.find(key);
             const std::size_t bytes = key.size() + sizeOf(*answer);

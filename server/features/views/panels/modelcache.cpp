@@ -3,6 +3,7 @@
 #include "features/dashboards/library/libraryreferences.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/interpolate.h"
+#include "platform/work/worklabel.h"
 
 #include <algorithm>
 #include <atomic>
@@ -54,8 +55,9 @@ std::size_t estimatedBytes(const LoadedDashboard &dashboard, std::size_t jsonByt
 } // namespace
 
 LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view json)
-    : serial(++lastDashboardSerial), model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos),
-      sources(namedSources(*model)), libraryUids(libraryUidsIn(model->document.root()))
+    : serial(++lastDashboardSerial), contentHash(shortHashOf(json)), model(std::move(upgraded)),
+      namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model)),
+      libraryUids(libraryUidsIn(model->document.root()))
 {
     const auto add = [this](const PanelModel &panel) {
         std::vector<std::string> &needed = names.emplace(&panel, namesOf(panel)).first->second;

@@ -26,6 +26,7 @@ struct LoadedDashboard
     LoadedDashboard(DashboardModelPtr upgraded, std::string_view json);
 
     qint64 serial; // unique in this process
+    std::string contentHash; // with its library panels; equal on all nodes
     DashboardModelPtr model;
     bool namesOrganisation; // `${__org.name}` stands in it
     std::vector<NamedSource> sources;

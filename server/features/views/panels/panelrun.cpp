@@ -197,16 +197,6 @@ std::string expressionIn(const JsonValue &model, QueryLanguage language, const s
     return language == QueryLanguage::InfluxQl ? executed : std::string(model["expr"].string());
 }
 
-view::PanelError panelError(const Failure &failure)
-{
-    const Error &error = failure.error;
-    view::PanelError shown;
-    shown.messageId = (error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId).toStdString();
-    shown.message = error.code == ErrorCode::Internal ? userText("common.internalError", u"Internal error"_s) : error.detail;
-    shown.refId = failure.refId;
-    return shown;
-}
-
 /// The name of the data source if it is down or too slow. Empty if the query is at fault.
 std::string failedSourceOf(const PanelPlan &plan, const Failure &failure)
 {
@@ -293,17 +283,11 @@ void withholdHiddenSeries(view::Body &body)
 
 } // namespace
 
-void chargeDrawing(const MemoryCharge &memory, PanelPlan &plan, QueryResults &answers)
+view::PanelError panelErrorOf(const Error &error)
 {
-    constexpr std::size_t bytesOfPoint = 40; // joined, formatted and written
-    std::size_t points = 0;
-    for (const auto &[refId, answer] : answers)
-        points += pointsOf(answer.frames);
-    if (const auto room = memory.add(std::min(points, mostPoints) * bytesOfPoint); !room) {
-        answers.clear();
-        plan.expressions.clear();
-        plan.errors.emplace_back(std::string(), room.error());
-    }
+    const bool hidesDetail = error.code == ErrorCode::Internal && error.messageId != workFailed;
+    return {(error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId).toStdString(),
+            hidesDetail ? userText("common.internalError", u"Internal error"_s) : error.detail};
 }
 
 QueryResult shownData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const QTimeZone &zone)
@@ -356,7 +340,8 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
     Collected collected = collect(plan, std::move(answers), context);
     PanelView view;
     if (collected.frames.empty() && !collected.failures.empty()) {
-        view::PanelError error = panelError(collected.failures.front());
+        view::PanelError error = panelErrorOf(collected.failures.front().error);
+        error.refId = collected.failures.front().refId;
         error.source = failedSourceOf(plan, collected.failures.front());
         view = buildErrorView(panel, std::move(error), context);
         if (collected.failures.front().error.code == ErrorCode::NotImplemented)
@@ -368,7 +353,7 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
                             : buildPanelView(panel, std::move(collected.frames), context);
         std::ranges::copy(collected.ofHidden, std::back_inserter(view.notices));
         for (const Failure &failure : collected.failures)
-            view.notices.push_back({"error", withLabel(failure.refId, panelError(failure).message)});
+            view.notices.push_back({"error", withLabel(failure.refId, panelErrorOf(failure.error).message)});
     }
     for (const UserText &notice : plan.notices)
         view.notices.push_back({"warning", notice});

@@ -27,8 +27,8 @@ struct PanelRequest
     std::vector<view::TableFilter> footerFilters{};
 };
 
-/// Charges what viewOf() will need to @p memory. Over the budget, the panel loses its @p answers and @p plan gets that error.
-void chargeDrawing(const MemoryCharge &memory, PanelPlan &plan, QueryResults &answers);
+/// Without the detail of an internal error.
+[[nodiscard]] view::PanelError panelErrorOf(const Error &error);
 
 /// The panel with its answers, turned into what is drawn. @p scope: variables, built-ins and the repeat's values. Pure.
 [[nodiscard]] PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope,

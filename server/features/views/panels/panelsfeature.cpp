@@ -15,7 +15,8 @@ ViewParts viewParts(WorkerBase &worker, PanelsNode &node, PanelSources &sources)
             worker.node.clock,
             [&worker = worker.worker](std::function<void()> job) { worker.post(std::move(job)); },
             [&health = worker.node.health] { return health.state() == NodeState::Draining; },
-            node.dates};
+            node.dates,
+            std::bind_front(&ComputePool::post, &worker.node.computations)};
 }
 
 } // namespace

@@ -52,13 +52,14 @@ std::string writeOptions(const OptionsPage &page)
 void PanelsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("dashboards:read");
-    router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB, handler(this, &PanelsRoutes::view),
-                WithoutDatabase::Remembers});
+    router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB,
+                           handler(this, &PanelsRoutes::view), WithoutDatabase::Remembers}));
     router.add(routeForQueries("/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB,
                                handler(this, &PanelsRoutes::preview)));
     router.add({Method::Post, "/api/datasources/uid/:uid/span-links", Access::to("datasources:query"), Effect::reads(), 1_MiB,
                 handler(this, &PanelsRoutes::spanLinks)});
-    router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
+    router.add(
+        forViewers({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)}));
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,
                 handler(this, &PanelsRoutes::missingSources)});

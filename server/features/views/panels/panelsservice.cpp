@@ -7,6 +7,7 @@
 #include "features/views/panels/runlinks.h"
 #include "features/views/panels/viewrun.h"
 #include "model/accessdenied.h"
+#include "platform/work/knowncrashes.h"
 
 #include <QPromise>
 
@@ -127,7 +128,8 @@ Result<PanelsService::Loaded> PanelsService::load(const Principal &caller, const
     auto stored = m_parts.sources.dashboard(caller, uid);
     if (!stored)
         return tl::unexpected(stored.error());
-    auto dashboard = modelFor(caller, stored->id, stored->version, *stored->json);
+    auto dashboard = containedUnlessRefused(labelOfView(caller.orgId, *stored, {}),
+                                            [&] { return modelFor(caller, stored->id, stored->version, *stored->json); });
     if (!dashboard)
         return tl::unexpected(dashboard.error());
     return Loaded{std::move(*stored), std::move(*dashboard)};
@@ -198,7 +200,7 @@ Result<ViewBody> PanelsService::sharedView(const Principal &caller, Loaded loade
     ViewCacheAccess cache(m_views, view.subject, view.sources, now);
     if (auto lines = cache.findView(view.subject, m_parts.sources))
         return ViewBody(*std::move(lines));
-    return ViewBody(begin(std::move(view), std::move(cache)));
+    return begin(std::move(view), std::move(cache)).map([](const auto &stream) { return ViewBody(stream); });
 }
 
 Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &caller, std::string dashboard, ViewRequest request)
@@ -212,6 +214,7 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
         loaded.stored = m_parts.sources.dashboard(caller, fromUtf8(uid)).value_or(StoredDashboard());
     loaded.stored.canEdit = true;
     Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), true));
+    view.isPreview = true;
     return begin(std::move(view));
 }
 
@@ -247,11 +250,14 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
     return Prepared{std::move(subject), std::move(*sources)};
 }
 
-std::shared_ptr<BodyStream> PanelsService::begin(Prepared view, ViewCacheAccess cache)
+Result<std::shared_ptr<BodyStream>> PanelsService::begin(Prepared view, ViewCacheAccess cache)
 {
-    auto stream = std::make_shared<BodyStream>();
-    std::make_shared<ViewRun>(m_parts, std::move(view.subject), std::move(view.sources), stream, std::move(cache))->begin();
-    return stream;
+    const auto label = labelOfView(view.subject.caller.orgId, view.subject.stored, view.subject.dashboard->contentHash, view.isPreview);
+    return containedUnlessRefused(label, [&]() -> Result<std::shared_ptr<BodyStream>> {
+        auto stream = std::make_shared<BodyStream>();
+        std::make_shared<ViewRun>(m_parts, std::move(view.subject), std::move(view.sources), stream, std::move(cache))->begin();
+        return stream;
+    });
 }
 
 QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, const OptionsRequest &request)

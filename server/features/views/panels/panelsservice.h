@@ -82,9 +82,10 @@ private:
     {
         ViewSubject subject;
         DataSourceList sources;
+        bool isPreview = false;
     };
     Result<Prepared> prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted, ViewTerms terms = {});
-    std::shared_ptr<BodyStream> begin(Prepared view, ViewCacheAccess cache = {});
+    Result<std::shared_ptr<BodyStream>> begin(Prepared view, ViewCacheAccess cache = {});
 
     const ViewParts m_parts;
     ModelCache &m_models;

@@ -1,26 +1,26 @@
 #include "features/views/panels/rowlines.h"
 
-#include "features/datasources/queries/queryjson.h"
 #include "features/views/panels/viewlines.h"
 
 namespace mdash {
 
 bool RowLines::take(std::vector<TableRow> rows)
 {
+    constexpr std::size_t forPanelLine = 4u << 20;
     const std::string line = rowsLine(std::move(rows));
-    if (!m_memory.add(2 * line.size())) // the stream copies it
+    if (m_memory.room() < m_bytes + 2 * line.size() + forPanelLine) // release() copies them
         return false;
-    m_text += line;
+    m_bytes += m_lines.emplace_back(line).size();
     return true;
 }
 
-std::string responseLineOf(const QueryResults &answers, const MemoryCharge &memory)
+std::string RowLines::release()
 {
-    for (const auto &[refId, answer] : answers) {
-        if (const auto room = memory.add(4 * sizeOf(answer)); !room) // as text, and again inside the line
-            return errorLine(room.error());
-    }
-    return responseLine(writeQueryResults(answers));
+    std::string text;
+    text.reserve(std::exchange(m_bytes, 0));
+    for (const std::string &line : std::exchange(m_lines, {}))
+        text += line;
+    return text;
 }
 
 } // namespace mdash

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "base/memorybudget.h"
-#include "features/views/panels/answers.h"
 #include "panels/views/viewtable.h"
 
 #include <utility>
@@ -12,17 +11,16 @@ namespace mdash {
 class RowLines final : public RowSink
 {
 public:
+    /// @p memory is what the thread's Computation charges.
     explicit RowLines(MemoryCharge memory) : m_memory(std::move(memory)) {}
 
     [[nodiscard]] bool take(std::vector<TableRow> rows) override;
-    [[nodiscard]] std::string release() { return std::exchange(m_text, {}); }
+    [[nodiscard]] std::string release();
 
 private:
     MemoryCharge m_memory;
-    std::string m_text;
+    std::vector<std::string> m_lines;
+    std::size_t m_bytes = 0;
 };
-
-/// The line with @p answers, or an error line if @p memory has no room for it.
-[[nodiscard]] std::string responseLineOf(const QueryResults &answers, const MemoryCharge &memory);
 
 } // namespace mdash

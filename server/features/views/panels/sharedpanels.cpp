@@ -2,6 +2,7 @@
 
 #include "features/views/panels/panelrun.h"
 #include "panels/queries/querytext.h"
+#include "platform/work/work.h"
 
 #include <set>
 
@@ -102,7 +103,7 @@ QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const S
         if (!names.empty())
             hideNamesIn(frame, names, !plan.borrowed.empty());
     }
-    if (data.error)
+    if (data.error && data.error->messageId != workFailed)
         data.error = sharedPanelError();
     return data;
 }

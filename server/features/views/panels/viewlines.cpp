@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "api/panelviewjson.h"
 #include "api/viewstream.h"
+#include "features/views/panels/panelrun.h"
 #include "panels/views/viewhtml.h"
 
 #include <set>
@@ -258,9 +259,8 @@ std::string movedLine()
 
 std::string errorLine(const Error &error)
 {
-    const QString id = error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId;
-    const UserText message = error.code == ErrorCode::Internal ? userText("common.internalError", u"Internal error"_s) : error.detail;
-    return lineOf(view::ErrorLine{"error", id.toStdString(), message});
+    const view::PanelError shown = panelErrorOf(error);
+    return lineOf(view::ErrorLine{"error", shown.messageId, shown.message});
 }
 
 std::string endLine(Millis took)

@@ -18,6 +18,8 @@ struct ViewParts
     std::function<void(std::function<void()>)> post; // runs a function on the worker's thread later; from any thread
     std::function<bool()> isDraining;                // the node goes down: clients ask another one for the rest
     DateSettings dates{};
+    /// As ComputePool::post().
+    std::function<void(std::function<void()>, MemoryCharge)> compute = [](const auto &step, const auto &) { step(); };
 };
 
 } // namespace mdash

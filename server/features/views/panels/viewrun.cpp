@@ -1,15 +1,14 @@
 #include "features/views/panels/viewrun.h"
 
+#include "base/computation.h"
 #include "base/utf8.h"
-#include "features/views/panels/rowlines.h"
-#include "features/views/panels/ruleproposal.h"
 #include "model/failurereason.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
-#include "panels/views/unsupportedoptions.h"
 #include "panels/views/view.h"
 #include "platform/work/continuation.h"
+#include "platform/work/knowncrashes.h"
 
 #include <algorithm>
 
@@ -20,6 +19,7 @@ namespace {
 
 constexpr std::size_t mostQueriesAtOnce = 16;       // of one request, under way
 constexpr std::size_t mostBytes = 256u << 20; // of answers that wait to be drawn
+constexpr std::size_t largeLine = 1u << 20;
 constexpr double gridStep = 38;               // pixels from one row of the grid to the next, as on the page
 
 /// What the dashboard says of its variables until they are resolved: for the first titles, which nothing waits for.
@@ -53,7 +53,8 @@ ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sou
     setBuiltIns(m_builtIns, m_builtInValues);
     setSavedValues(m_builtIns, model());
     m_watchedBuiltIns.setLookup([this](std::string_view name, std::string_view) {
-        m_namesUser |= name.starts_with("__user");
+        if (name.starts_with("__user"))
+            m_namesUser = true;
         return std::nullopt;
     });
     VariableContext context;
@@ -73,12 +74,15 @@ ViewRun::ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sou
 void ViewRun::begin()
 {
     const std::weak_ptr<ViewRun> weak = weak_from_this();
-    const auto later = [weak, &post = m_parts.post](void (ViewRun::*what)()) {
-        return [weak, &post, what] {
-            post([weak, what] {
-                if (const auto self = weak.lock())
-                    (*self.*what)();
-            });
+    const auto onFailure = [weak](const Error &error) {
+        if (const auto self = weak.lock())
+            self->fail(error);
+    };
+    m_work = Work::current().withFailurePath(onFailure, m_isOver);
+    const auto later = [weak](void (ViewRun::*what)()) {
+        return [weak, what] {
+            if (const auto self = weak.lock())
+                self->post(what);
         };
     };
     m_stream->onCancelled(later(&ViewRun::cancel));
@@ -86,13 +90,30 @@ void ViewRun::begin()
     if (m_subject.request.now)
         m_variables->reuseAnswers();
     m_variables->showFailureReasons(m_subject.showsFailureReasons());
-    m_variables->begin([self = shared_from_this()] { self->onVariables(); });
+    m_work.run([this] {
+        workFailPoint(FailPoint::WorkDashboard);
+        m_variables->begin([self = shared_from_this()] { self->onVariables(); });
+    });
+}
+
+void ViewRun::post(std::function<void(ViewRun &)> step)
+{
+    m_work.run([&] { m_parts.post([self = shared_from_this(), step = std::move(step)] { step(*self); }); });
+}
+
+void ViewRun::fail(const Error &error)
+{
+    if (m_isOver->exchange(true))
+        return;
+    m_stream->write(errorLine(error));
+    m_stream->finish();
+    post(&ViewRun::cancel);
 }
 
 /// More variables have values: more of the dashboard can be told, more panels can begin.
 void ViewRun::onVariables()
 {
-    if (m_isOver)
+    if (*m_isOver)
         return;
     m_cache.noteVariables(variables());
     placePanels();
@@ -170,7 +191,7 @@ void ViewRun::addJobs()
 
 void ViewRun::startJobs()
 {
-    if (m_isOver)
+    if (*m_isOver)
         return;
     if (m_parts.isDraining && m_parts.isDraining()) {
         m_stream->write(movedLine());
@@ -232,8 +253,26 @@ void ViewRun::start(std::size_t index)
     job.state = Job::State::Asking;
     job.instance = *instance;
     job.scope = std::make_unique<Scope>(scopeOfInstance(*instance, variables()));
+    WorkLabel label = m_work.label();
+    label.part = std::to_string(job.wanted.id);
+    job.label = makeLabel(std::move(label));
+    const auto planned = containedUnlessRefused(job.label, [&] {
+        plan(job, index >= mostPanels);
+        return Result<void>();
+    });
+    if (!planned)
+        writeFailure(job, planned.error());
+    else if (job.questions.empty())
+        draw(index);
+    else
+        askMore(index);
+}
+
+void ViewRun::plan(Job &job, bool isOverLimit)
+{
+    const PanelModel &panel = *job.instance.panel;
     job.plan.time.range = m_subject.range;
-    if (index >= mostPanels) {
+    if (isOverLimit) {
         job.plan.errors.emplace_back(
             std::string(),
             Error{ErrorCode::TooLarge,
@@ -241,51 +280,14 @@ void ViewRun::start(std::size_t index)
                            u"Only %1 panels can be shown at once: collapse some rows or select fewer variable values."_s, mostPanels),
                   u"panels.tooManyPanels"_s,
                   {}});
-    } else if (m_subject.terms.asksSources && !showsNoData(instance->panel->type) && !instance->panel->isRow()) {
-        job.plan = planOf(job, *job.scope);
+    } else if (m_subject.terms.asksSources && !showsNoData(panel.type) && !panel.isRow()) {
+        job.plan = planOf(m_inputs, panel, job.wanted.width, *job.scope);
     }
-    if (!instance->notice.isEmpty())
-        job.plan.notices.push_back(instance->notice);
+    if (!job.instance.notice.isEmpty())
+        job.plan.notices.push_back(job.instance.notice);
     if (m_subject.request.exportTo != QueryDestination::Explore || !m_subject.mayQuery) // which needs no data
         findSources(job);
     job.missing = job.questions.size();
-    if (job.questions.empty())
-        draw(index);
-    else
-        askMore(index);
-}
-
-PanelPlan ViewRun::planOf(const Job &job, const Scope &scope)
-{
-    const bool isRelative = m_subject.rawFrom.starts_with("now");
-    return planPanel({.dashboard = model(),
-                      .panel = *job.instance.panel,
-                      .scope = scope,
-                      .sources = m_dataSources,
-                      .range = m_subject.range,
-                      .isRelative = isRelative,
-                      .isMoving = m_subject.isMoving(),
-                      .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
-                      .now = m_subject.request.now.value_or(m_begun),
-                      .width = job.wanted.width,
-                      .reuses = m_subject.request.reuse,
-                      .isBrowserZone = usesBrowserZone(model(), m_subject.request),
-                      .compareWith = m_subject.terms.isForVisitor ? std::string() : m_subject.request.compareWith,
-                      .showsExemplars = !m_subject.isPublished(),
-                      .moving = m_subject.movingEnds()});
-}
-
-PanelView ViewRun::exportQueriesOf(Job &job, QueryDestination destination)
-{
-    const ViewContext context{.range = job.plan.time.range,
-                              .zone = m_subject.zone,
-                              .now = m_subject.request.now.value_or(m_begun),
-                              .scope = job.scope.get(),
-                              .timeInfo = {}};
-    const QueryExport input{model(), *job.instance.panel, context, [&](const Scope &scope) { return planOf(job, scope); }};
-    if (destination == QueryDestination::Explore)
-        return exportForExplore(input);
-    return proposeRule(input, shownData(job.plan, std::move(job.answers), *job.scope, m_subject.zone));
 }
 
 void ViewRun::findSources(Job &job)
@@ -303,8 +305,8 @@ void ViewRun::askMore(std::size_t index)
 {
     Job &job = m_jobs[index];
     while (job.asked < job.questions.size() && m_asking < mostQueriesAtOnce) {
-        const auto &[planned, source] = job.questions[job.asked++];
-        askFor(index, *planned, source);
+        const auto &question = job.questions[job.asked++];
+        m_work.withLabel(job.label).run([&] { askFor(index, *question.first, question.second); });
     }
 }
 
@@ -333,12 +335,13 @@ QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const Askable
         });
     };
     const std::string key = flightKey(m_subject.caller.orgId, *source.settings, query);
-    return m_parts.queries.join(key, keepFor, start, [self = shared_from_this(), then = std::move(then)](const QueryFlights::Shared &answer) {
-        self->m_parts.post([self, then, answer] {
-            if (!self->m_isOver)
-                then(*self, *answer);
-        });
-    });
+    return m_parts.queries.join(key, keepFor, start,
+                                [self = shared_from_this(), then = std::move(then)](const QueryFlights::Shared &answer) {
+                                    self->post([then, answer](ViewRun &run) {
+                                        if (!*run.m_isOver)
+                                            then(run, *answer);
+                                    });
+                                });
 }
 
 /// Once every variable has its value, since an annotation may name any of them.
@@ -426,46 +429,62 @@ void ViewRun::draw(std::size_t index)
     m_bytes -= job.bytes;
     if (!job.answers.empty() && writeCached(job)) // another view that waited for the same results was first
         return;
-    const MemoryCharge drawing(job.budget);
-    chargeDrawing(drawing, job.plan, job.answers);
-    const bool hasFailed =
-        !job.plan.errors.empty() || std::ranges::any_of(job.answers, [](const auto &answer) { return isFailure(answer.second); });
-    m_links.addTo(job.answers, *job.instance.panel, job.plan, *m_sources);
-    if (m_subject.terms.onAnswers)
-        m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
-    for (auto &[refId, answer] : job.answers) { // this view's own copies
-        if (answer.error)
-            answer.error = withFailureReason(*answer.error, m_subject.showsFailureReasons());
+    const Work ofPanel = m_work.withLabel(job.label);
+    if (const auto linked = ofPanel.attempt([&] { m_links.addTo(job.answers, *job.instance.panel, job.plan, *m_sources); }); !linked)
+        return writeFailure(job, linked.error());
+    job.state = Job::State::Drawing;
+    ++m_asking;
+    const MemoryCharge memory(job.budget);
+    const auto drawing =
+        std::make_shared<PanelDrawing>(PanelDrawing{job.wanted, job.instance, job.scope->copyUpTo(m_watchedBuiltIns), std::move(job.plan),
+                                                    std::move(job.answers), m_links.exploreTargets(), memory});
+    const auto step = [self = shared_from_this(), index, label = job.label, drawing, cache = m_cache, until = sharedUntil(job.tickets)] {
+        if (*self->m_isOver)
+            return;
+        auto drawn = containedUnlessRefused(label, [&] { return Result<DrawnPanel>(self->drawAndShare(*drawing, cache, until)); });
+        const std::size_t kept = drawn ? drawn->precedingLines.size() + drawn->panel.line->text().size() : 0;
+        drawing->memory.release(drawing->memory.bytes() - std::min(kept, drawing->memory.bytes()));
+        self->post([index, drawn = std::move(drawn), memory = drawing->memory](ViewRun &run) mutable {
+            run.onDrawn(index, std::move(drawn), memory);
+        });
+    };
+    ofPanel.run([&] { m_parts.compute(step, memory); });
+}
+
+DrawnPanel ViewRun::drawAndShare(PanelDrawing &drawing, const ViewCacheAccess &cache, std::optional<TimePoint> until) const
+{
+    if (const auto cached = cache.findPanel(drawing.wanted)) // since it was queued
+        return {.panel = *cached};
+    DrawnPanel drawn = drawPanel(m_inputs, drawing);
+    if (Computation *computation = Computation::current())
+        computation->check();
+    if (until && !drawn.hasFailed && !m_namesUser)
+        cache.putPanel(drawing.wanted, drawn.panel, drawing.plan, *until);
+    return drawn;
+}
+
+void ViewRun::onDrawn(std::size_t index, Result<DrawnPanel> drawn, const MemoryCharge &memory)
+{
+    if (*m_isOver)
+        return;
+    --m_asking;
+    if (drawn) {
+        if (!drawn->precedingLines.empty() || drawn->panel.line->text().size() > largeLine)
+            m_unsent.push_back(memory); // until the connection has sent them
+        if (!drawn->precedingLines.empty())
+            m_stream->write(std::move(drawn->precedingLines));
+        write(m_jobs[index], drawn->panel);
+    } else {
+        writeFailure(m_jobs[index], drawn.error());
     }
-    const bool inspects = m_subject.request.inspect;
-    PanelRequest request{
-        job.instance,    job.wanted.width, job.wanted.height, inspects, (inspects || m_subject.request.stages) && m_subject.mayQuery,
-        job.wanted.frame};
-    RowLines rows(drawing);
-    request.data = m_subject.request.data;
-    request.footerFilters = job.wanted.footerFilters;
-    request.exploreTargets = m_links.exploreTargets();
-    const bool wantsResponse = request.data && request.data->stage == DataChoice::Stage::Response;
-    if (job.wanted.allRows || (request.data && !wantsResponse))
-        request.allRows = &rows;
-    if (wantsResponse && m_subject.mayQuery)
-        writeLarge(responseLineOf(job.answers, drawing), drawing);
-    if (m_subject.request.stages && m_subject.mayQuery)
-        m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
-    const auto destination = m_subject.mayQuery && m_subject.terms.asksSources ? m_subject.request.exportTo : std::nullopt;
-    PanelView view = destination ? exportQueriesOf(job, *destination)
-                                 : viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun);
-    if (m_subject.stored.canEdit && !m_subject.terms.isForVisitor && !request.data && !destination)
-        noteUnsupportedOptions(*job.instance.panel, view.notices);
-    const Millis pixel = std::min<Millis>(job.plan.time.range.length() / job.wanted.width, job.plan.interval);
-    const Millis resolution = m_subject.isMoving() && pixel > Millis(0) ? pixel : Millis(1);
-    std::string rowLines = rows.release();
-    const EncodedPanel panel = encodePanel(job.wanted, view, job.plan.time.range, resolution, rowLines);
-    if (!rowLines.empty() && panel.etag != job.wanted.etag && view.state != view::PanelState::Error)
-        writeLarge(std::move(rowLines), drawing);
-    if (const auto until = sharedUntil(job.tickets); until && !hasFailed && view.state != view::PanelState::Error)
-        m_cache.putPanel(job.wanted, panel, job.plan, *until);
-    write(job, panel);
+    startJobs();
+}
+
+void ViewRun::writeFailure(Job &job, const Error &error)
+{
+    if (m_subject.terms.needsEachPanel)
+        return fail(error);
+    write(job, failedPanel(job.wanted, *job.instance.panel, titleOf(job.instance), error));
 }
 
 std::optional<TimePoint> ViewRun::sharedUntil(const std::vector<QueryFlights::Ticket> &tickets) const
@@ -511,13 +530,6 @@ void ViewRun::write(Job &job, const EncodedPanel &panel)
     job.budget = {};
 }
 
-/// Keeps @p memory charged until the connection has sent @p lines.
-void ViewRun::writeLarge(std::string lines, const MemoryCharge &memory)
-{
-    m_stream->write(std::move(lines));
-    m_unsent.push_back(memory);
-}
-
 void ViewRun::onDrained()
 {
     m_unsent.clear();
@@ -528,7 +540,7 @@ void ViewRun::finishIfDone()
 {
     const bool allDrawn = std::all_of(m_jobs.begin(), m_jobs.end(), [](const Job &job) { return job.state == Job::State::Drawn; });
     const bool allMarked = m_missingAnnotations && *m_missingAnnotations == 0;
-    if (m_isOver || !allDrawn || !allMarked || !m_unsent.empty() || !variables().isDone())
+    if (*m_isOver || !allDrawn || !allMarked || !m_unsent.empty() || !variables().isDone())
         return;
     shareHead();
     m_stream->write(endLine(m_parts.clock.now() - m_begun));
@@ -538,7 +550,7 @@ void ViewRun::finishIfDone()
 
 void ViewRun::cancel()
 {
-    m_isOver = true;
+    *m_isOver = true;
     m_jobs.clear();
     m_annotationTickets.clear();
     m_variables->cancel();

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/views/panels/modelcache.h"
-#include "features/views/panels/panelrun.h"
+#include "features/views/panels/paneldrawing.h"
 #include "features/views/panels/runlinks.h"
 #include "features/views/panels/variablerun.h"
 #include "features/views/panels/viewcache.h"
@@ -16,19 +16,19 @@ namespace mdash {
 
 /// One answer of the view endpoint: resolves variables, plans and asks, and writes each line as soon as it is known.
 /// Lives on one worker's thread, which it never blocks, and holds itself alive by what it waits for. When the client goes
-/// away it drops everything, and what nobody else waits for is cancelled.
+/// away it drops everything, and what nobody else waits for is cancelled. Its panels are drawn on other threads.
 class ViewRun final : public std::enable_shared_from_this<ViewRun>
 {
 public:
     ViewRun(const ViewParts &parts, ViewSubject subject, DataSourceList sources, std::shared_ptr<BodyStream> stream, ViewCacheAccess cache);
-    /// Writes the first lines and begins to ask. Call once.
+    /// Writes the first lines and begins to ask. Call once, under the label of the view.
     void begin();
 
 private:
     /// A panel that waits for its variables, for its answers, or is drawn.
     struct Job
     {
-        enum class State { Waiting, Asking, Drawn };
+        enum class State { Waiting, Asking, Drawing, Drawn };
         WantedPanel wanted;
         State state = State::Waiting;
         PanelInstance instance;
@@ -41,6 +41,7 @@ private:
         std::size_t bytes = 0;   // of those that are there
         std::vector<QueryFlights::Ticket> tickets;
         MemoryBudget budget{MemoryBudget::Owner::Request}; // of this panel, so that it fails alone
+        WorkLabelPtr label{};
     };
 
     void onVariables();
@@ -55,9 +56,7 @@ private:
     void start(std::size_t index);
     [[nodiscard]] bool isReady(const PanelInstance &instance) const;
     [[nodiscard]] const PanelInstance *instanceOf(const WantedPanel &wanted) const;
-    PanelPlan planOf(const Job &job, const Scope &scope);
-    /// Takes the results of @p job.
-    PanelView exportQueriesOf(Job &job, QueryDestination destination);
+    void plan(Job &job, bool isOverLimit);
     /// Finds the sources of the job's queries; one that cannot be asked becomes an error of the plan.
     void findSources(Job &job);
     /// Asks what the job has not asked yet, as far as queries may be under way.
@@ -70,11 +69,18 @@ private:
     void noteFailure(const AnnotationModel &annotation, const Error &error);
     void onAnswer(std::size_t index, const std::string &refId, const QueryResult &answer);
     void draw(std::size_t index);
+    /// On a thread for computations.
+    [[nodiscard]] DrawnPanel drawAndShare(PanelDrawing &drawing, const ViewCacheAccess &cache, std::optional<TimePoint> until) const;
+    void onDrawn(std::size_t index, Result<DrawnPanel> drawn, const MemoryCharge &memory);
+    void writeFailure(Job &job, const Error &error);
+    /// Ends the whole view with @p error. Any thread.
+    void fail(const Error &error);
+    /// Runs @p step on the worker's thread later, as the view's own work. Any thread.
+    void post(std::function<void(ViewRun &)> step);
     bool writeCached(Job &job);
     void write(Job &job, const EncodedPanel &panel);
     /// Until when others may reuse what is computed from the variables and the results of @p tickets. Empty if they may not.
     [[nodiscard]] std::optional<TimePoint> sharedUntil(const std::vector<QueryFlights::Ticket> &tickets) const;
-    void writeLarge(std::string lines, const MemoryCharge &memory);
     void onDrained();
     void shareHead();
     void finishIfDone();
@@ -91,7 +97,7 @@ private:
     BuiltInValues m_builtInValues;
     Scope m_builtIns;
     Scope m_watchedBuiltIns{&m_builtIns}; // sets m_namesUser
-    bool m_namesUser = false; // `$__user` has been read
+    std::atomic<bool> m_namesUser = false; // `$__user` has been read
     ViewCacheAccess m_cache;
     std::string m_variableLines; // that were written
     std::shared_ptr<VariableRun> m_variables;
@@ -107,10 +113,12 @@ private:
     std::ptrdiff_t m_storedAnnotationCount = 0; // they come first
     std::vector<Notice> m_annotationNotices;
     std::vector<MemoryCharge> m_unsent;
-    std::size_t m_asking = 0; // queries of panels under way
+    std::size_t m_asking = 0; // queries and drawings of panels under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn
     const TimePoint m_begun;
-    bool m_isOver = false;
+    const ViewInputs m_inputs{m_subject, m_dataSources, m_builtInValues, m_begun};
+    const std::shared_ptr<std::atomic<bool>> m_isOver = std::make_shared<std::atomic<bool>>(false);
+    Work m_work;
 };
 
 } // namespace mdash

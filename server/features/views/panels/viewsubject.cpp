@@ -1,6 +1,19 @@
 #include "features/views/panels/viewsubject.h"
 
+#include "platform/work/work.h"
+
 namespace mdash {
+
+WorkLabelPtr labelOfView(OrgId orgId, const StoredDashboard &stored, std::string content, bool isPreview)
+{
+    return makeLabel({.kind = isPreview ? WorkKind::Preview : WorkKind::Panel,
+                      .orgId = orgId.value,
+                      .object = stored.uid,
+                      .version = stored.version,
+                      .variant = std::move(content),
+                      .caller = Work::current().label().caller,
+                      .isForViewer = true});
+}
 
 Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &request)
 {

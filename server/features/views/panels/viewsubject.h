@@ -7,6 +7,7 @@
 #include "features/views/panels/viewrequest.h"
 #include "panels/layout.h"
 #include "panels/variables/builtins.h"
+#include "platform/work/worklabel.h"
 
 namespace mdash {
 
@@ -17,8 +18,9 @@ struct ViewTerms
     bool asksSources = true;
     bool showsAnnotations = true;
     std::vector<AnnotationItem> annotations{}; // of a view that asks no sources
-    /// Sees, and may change, what each panel is about to be drawn from.
+    /// Sees, and may change, what each panel is about to be drawn from. Called on several threads at once.
     std::function<void(const PanelInstance &, const Scope &, PanelPlan &, QueryResults &)> onAnswers{};
+    bool needsEachPanel = false; // the view fails if onAnswers may have missed one
     std::optional<TimePoint> snapshotTakenAt{};
 };
 
@@ -50,6 +52,8 @@ struct ViewSubject
     [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !isPublished() && !request.isForRecipients; }
 };
 
+/// For the caller of the current Work. @p content is LoadedDashboard::contentHash, or empty before it is loaded.
+[[nodiscard]] WorkLabelPtr labelOfView(OrgId orgId, const StoredDashboard &stored, std::string content, bool isPreview = false);
 /// First day of the week of the dashboard, else of its reader, else Monday.
 [[nodiscard]] Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &request);
 

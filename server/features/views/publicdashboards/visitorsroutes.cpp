@@ -118,7 +118,10 @@ ViewTerms publicViewTerms(const PublicDashboard &shared, const std::shared_ptr<Q
                 (*seen)[first].error = data.error;
         }
     };
-    return {.isForVisitor = true, .showsAnnotations = shared.showsAnnotations && !seen, .onAnswers = withoutQueries};
+    return {.isForVisitor = true,
+            .showsAnnotations = shared.showsAnnotations && !seen,
+            .onAnswers = withoutQueries,
+            .needsEachPanel = seen != nullptr};
 }
 
 } // namespace
@@ -126,11 +129,12 @@ ViewTerms publicViewTerms(const PublicDashboard &shared, const std::shared_ptr<Q
 void VisitorsRoutes::declare(Router &router)
 {
     const std::string one = "/api/public/dashboards/:code";
-    router.add({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)});
-    router.add({Method::Post, one + "/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &VisitorsRoutes::view)});
+    router.add(forViewers({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)}));
     router.add(
-        {Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB, handler(this, &VisitorsRoutes::query)});
-    router.add({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)});
+        forViewers({Method::Post, one + "/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &VisitorsRoutes::view)}));
+    router.add(forViewers({Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB,
+                           handler(this, &VisitorsRoutes::query)}));
+    router.add(forViewers({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)}));
 }
 
 /// The dashboard is read with the permissions of the administrator who published it. Everything else runs without permissions.

@@ -1,7 +1,9 @@
 #include "features/views/rendering/renderqueue.h"
 
 #include "base/try.h"
+#include "features/views/panels/viewoutline.h"
 #include "features/views/rendering/rendererprogram.h"
+#include "platform/work/work.h"
 
 #include <QPromise>
 
@@ -30,7 +32,7 @@ Result<std::string> wholeView(BodyStream &view, const std::function<bool()> &sho
             return fail(ErrorCode::TooLarge,
                         userText("rendering.dataTooLarge", u"the panels contain more than %1 MiB of data: render fewer panels"_s, maxMiB));
         if (state == BodyStream::State::Finished)
-            return lines;
+            return failureAtEndOf(lines).map([&] { return std::move(lines); });
         if (state == BodyStream::State::Broken)
             break;
         view.drained();
@@ -60,15 +62,16 @@ QFuture<Result<std::string>> RenderQueue::render(RenderJob job, const BeginView 
                     userText("rendering.rendererMissing",
                              u"this node cannot render images: install metrics-dashboard-renderer in the same directory as the server"_s));
     else
-        view = beginView();
+        view = contained(beginView);
 
     const std::lock_guard lock(m_mutex);
     m_threads.remove_if([](const std::future<void> &each) { return each.wait_for(Millis(0)) == std::future_status::ready; });
     if (!view || m_isStopping)
         finish(view ? renderCancelled() : tl::unexpected(view.error()));
     else
-        m_threads.push_back(
-            std::async(std::launch::async, [this, finish, wanted = std::move(job), stream = *view] { finish(run(wanted, *stream)); }));
+        m_threads.push_back(std::async(std::launch::async, Work::current().bind([this, finish, wanted = std::move(job), stream = *view] {
+            finish(contained([&] { return run(wanted, *stream); }));
+        })));
     return promise->future();
 }
 

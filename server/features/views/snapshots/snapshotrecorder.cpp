@@ -55,6 +55,7 @@ void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope,
         writeFrame(json, frame);
     json.endArray().endObject().endArray();
     m_bytes += text.size();
+    const std::lock_guard lock(m_mutex);
     m_members[{instance.panel->id, instance.repeatIndex.value_or(0)}] = std::move(text);
 }
 

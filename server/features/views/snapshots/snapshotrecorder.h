@@ -13,7 +13,7 @@ public:
     /// @p isOfPanels means that the view requests only some panels. The snapshot then has only those, stacked vertically.
     SnapshotRecorder(DashboardModelPtr model, bool isOfPanels) : m_model(std::move(model)), m_isOfPanels(isOfPanels) {}
 
-    /// For ViewTerms::onAnswers. Consumes the results.
+    /// For ViewTerms::onAnswers. Consumes the results. Thread-safe.
     void record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results);
     /// Fails with TooLarge.
     [[nodiscard]] Result<std::string> dashboard(const ViewOutline &outline) const;
@@ -26,7 +26,8 @@ private:
     DashboardModelPtr m_model;
     bool m_isOfPanels;
     std::map<std::pair<qint64, qint64>, std::string> m_members; // JSON fields of each panel, by id and repeat index
-    std::size_t m_bytes = 0;
+    std::mutex m_mutex; // guards m_members while panels are recorded
+    std::atomic<std::size_t> m_bytes = 0;
 };
 
 } // namespace mdash

@@ -59,9 +59,9 @@ void SnapshotsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/snapshots", members, changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
     router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
                 handler(this, &SnapshotsRoutes::takeSnapshot)});
-    router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
-    router.add(
-        {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
+    router.add(forViewers({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)}));
+    router.add(forViewers(
+        {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)}));
     router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), changes, 1_KiB, handler(this, &SnapshotsRoutes::remove)});
     router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(),
                 changes.worded(userText("auditAction.deleted", u"{actor} deleted {object}"_s)), 0,
@@ -166,7 +166,8 @@ Reply SnapshotsRoutes::takeSnapshot(const Request &request, const Principal &cal
     shown->data.reset();
     shown->panelsOnly = false;
     const auto recorder = std::make_shared<SnapshotRecorder>(loaded.dashboard->model, shown->panels.has_value());
-    const auto lines = m_panels.view(caller, loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});
+    const auto lines =
+        m_panels.view(caller, loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder), .needsEachPanel = true});
     return responseAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const ViewOutline &outline) {
         return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, named, dashboard); });
     });

@@ -1,6 +1,7 @@
 #include "features/datasources/queries/expressions/querymath.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "features/datasources/queries/expressions/labeljoin.h"
 #include "frames/fieldnames.h"
 
@@ -247,6 +248,7 @@ private:
         m_dropped.add(*pairs, left, right);
         ValueSet result{.memory = MemoryCharge(m_budget)};
         for (const auto &[a, b] : *pairs) {
+            checkpoint();
             const Labels &ofLeft = labelsOf(left[a]), &ofRight = labelsOf(right[b]);
             const Labels &labels = areSingles ? none : ofLeft.size() >= ofRight.size() ? ofLeft : ofRight;
             if (const auto room = result.memory.add(sizeOf(result.values.emplace_back(combine(operation, left[a], right[b], labels))));

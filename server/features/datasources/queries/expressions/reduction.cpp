@@ -1,5 +1,6 @@
 #include "features/datasources/queries/expressions/reduction.h"
 
+#include "base/computation.h"
 #include "features/datasources/queries/resultmemory.h"
 
 #include <cmath>
@@ -133,6 +134,7 @@ ValueSet reduce(const ValueSet &set, const std::string &refId, const ReduceOptio
     ValueSet result;
     bool hadNumbers = false;
     for (const MathValue &value : set.values) {
+        checkpoint();
         if (const auto *series = std::get_if<Series>(&value)) {
             result.values.emplace_back(Number{series->labels, reduceValues(series->values, options)});
         } else if (const auto *number = std::get_if<Number>(&value); number && options.mode != ReduceMode::Strict) {
@@ -157,6 +159,7 @@ Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const Res
     const auto steps = resampleSteps(range, options);
     std::size_t bytes = 0;
     for (const MathValue &value : set.values) {
+        checkpoint();
         if (std::holds_alternative<NoData>(value))
             continue;
         if (!std::holds_alternative<Series>(value))
@@ -170,6 +173,7 @@ Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const Res
     if (const auto room = result.memory.add(bytes); !room)
         return tl::unexpected(room.error());
     for (const MathValue &value : set.values) {
+        checkpoint();
         const auto *series = std::get_if<Series>(&value);
         result.values.push_back(series ? MathValue(resampled(*series, range, *steps, options)) : value);
     }

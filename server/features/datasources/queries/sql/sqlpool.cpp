@@ -94,7 +94,10 @@ void SqlPool::serveNext(Lane &lane)
     }
     lock.unlock();
 
-    waiting.promise.addResult(execute(waiting, pooled));
+    if (const auto ran = waiting.work.attempt([&] { waiting.promise.addResult(execute(waiting, pooled)); }); !ran) {
+        pooled.connection.reset();
+        waiting.promise.addResult(Result<Frame>(tl::unexpected(ran.error())));
+    }
     waiting.promise.finish();
     if (!pooled.toStop.empty() && !m_watch.isAborted())
         stopAtServer(waiting.job.source, pooled.toStop);

@@ -4,6 +4,7 @@
 #include "features/datasources/queries/sql/sqlconnection.h"
 #include "platform/net/addresspolicy.h"
 #include "platform/net/connectionwait.h"
+#include "platform/work/work.h"
 
 #include <QThreadPool>
 
@@ -46,6 +47,7 @@ private:
         Instant deadline;
         QPromise<Result<Frame>> promise{};
         std::shared_ptr<void> wait{};
+        Work work = Work::current();
     };
     struct PooledConnection
     {
