@@ -15,6 +15,7 @@ NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
 MAY_USE_JSON_DEFAULTS = (
     # documents that a node has written
     "delivery/", "routing/notificationdocument.cpp", "rules/alertruledefinition.cpp", "integrations/urltemplate.cpp",
+    "integrations/notificationpayload.cpp",
     # responses of notification services
     "integrations/serviceexchange.cpp", "integrations/types/", "integrations/typesupport.cpp", "integrations/wecomapi.cpp",
     # accessors of the same name that return an error (YAML) or no value (templates)

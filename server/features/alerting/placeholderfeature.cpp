@@ -27,7 +27,7 @@ void PlaceholderNode::tick()
     if (!m_post || m_isChecking || --m_ticksLeft > 0 || m_changed.empty() || m_node.health.state() != NodeState::Ready)
         return;
     m_isChecking = m_post([this, changed = m_changed](Worker &worker) {
-        const Result<qint64> rulesRead = check(worker, changed);
+        const Result<qint64> rulesRead = contained([&] { return check(worker, changed); });
         const std::lock_guard guard(m_mutex);
         m_isChecking = false;
         m_ticksLeft = rulesRead ? shortestPause + *rulesRead / rulesPerTick : pauseAfterFailure;

@@ -6,6 +6,7 @@
 #include "platform/config/alertingswitches.h"
 #include "platform/net/awsidentity.h"
 #include "platform/storage/schemastore.h"
+#include "platform/work/stuckthreads.h"
 
 #include <QLoggingCategory>
 
@@ -172,6 +173,7 @@ void AlertDeliveryNode::countUndelivered(Context *context)
 void AlertDeliveryNode::run()
 {
     pthread_setname_np(pthread_self(), "alert-delivery");
+    watchThisThread("alert delivery");
     std::unique_ptr<Context> context;
     std::unique_lock lock(m_mutex);
     while (!m_isStopping) {
@@ -179,6 +181,7 @@ void AlertDeliveryNode::run()
         lock.unlock();
         const bool isMore = poll(context);
         countUndelivered(context.get());
+        noteThreadProgress();
         lock.lock();
         if (!isMore)
             m_changed.wait_for(lock, context ? context->notifier->takeIdleTime() : Notifier::interval,

@@ -27,7 +27,7 @@ void AlertingMonitorNode::tick()
         m_monitor.skip();
     const bool isPosted =
         isReachable && m_post([this](Worker &worker) {
-            const auto checked = m_monitor.check(worker.database);
+            const auto checked = contained([&] { return m_monitor.check(worker.database); });
             if (!checked && checked.error().code != ErrorCode::Unavailable) // an unavailable database is logged once elsewhere
                 qWarning().noquote() << "failed to check for overdue alerting work:" << checked.error().detail;
             m_isChecking = false;

@@ -2,6 +2,7 @@
 
 #include "features/alerting/integrations/outgoingnotification.h"
 #include "features/operations/compatibility/behaviour.h"
+#include "platform/work/work.h"
 
 #include <future>
 
@@ -11,8 +12,8 @@ namespace mdash {
 /// Millis are by the boot clock.
 struct DeliveryAttempt
 {
-    DeliveryAttempt(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
-        : outgoing(claim, integration, templates), startedAt(now)
+    DeliveryAttempt(ClaimedNotification claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
+        : outgoing(std::move(claim), integration, templates), startedAt(now)
     {}
 
     [[nodiscard]] bool isMail() const { return outgoing.settings.type().isMail(); }
@@ -30,6 +31,7 @@ struct DeliveryAttempt
     OutgoingNotification outgoing;
     const ClaimedNotification &message = outgoing.claim;
     const Millis startedAt;
+    const Work work = Work::current(); // for its label
 
     // Set before the network is used:
     std::string target; // in PausesStore; empty if the receiver cannot ask for a pause
@@ -46,6 +48,7 @@ struct DeliveryAttempt
     std::atomic<bool> isAborted{false}; // by this node, through no fault of the receiver
 
     // Set when it ends:
+    std::atomic<bool> hasEnded{false};
     enum class Skipped { No, Paused, LeftToOthers, Returned, NotItsTurn };
     Skipped skipped = Skipped::No;
     SendOutcome outcome;

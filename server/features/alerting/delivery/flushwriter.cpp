@@ -1,5 +1,6 @@
 #include "features/alerting/delivery/flushwriter.h"
 
+#include "features/alerting/delivery/notificationwork.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/integrations/notificationpayload.h"
 #include "features/alerting/outbox/duegroups.h"
@@ -44,6 +45,22 @@ TimePoint waitingSinceOf(const FlushInput &input, const IntegrationFlush &flush)
 {
     const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
     return flush.supersedesLast && known != input.logEntries.end() && known->last ? known->last->waitingSince : input.now;
+}
+
+NotificationPayload payloadOrFailure(const ClaimedNotification &message, NotificationSubject subject,
+                                     const std::vector<AlertInstance> &instances, const NotificationContent &content)
+{
+    auto payload = withDefaultTextAsFallback(message, [&](bool usesDefaultText) {
+        subject.usesDefaultText = usesDefaultText;
+        return notificationPayload(subject, instances, content);
+    });
+    if (payload)
+        return *std::move(payload);
+    NotificationPayload failed{.title = QString::fromStdString(writeLabels(subject.groupLabels))};
+    JsonWriter json(failed.json);
+    json.beginObject().member("status", content.isResolved() ? "resolved" : "firing").member("title", failed.title);
+    json.member(renderingFailureField, payload.error().detail).endObject();
+    return failed;
 }
 
 } // namespace
@@ -225,8 +242,7 @@ Result<std::string> FlushWriter::addNotification(const LockedGroup &group, const
 {
     const NotificationContent &content = *flush.message;
     const auto [point, integration] = findIntegration(input.config, flush.integrationUid);
-    const auto subject = TRY(subjectOf(group, input, flush));
-    NotificationPayload payload = notificationPayload(subject, input.instances, content);
+    auto subject = TRY(subjectOf(group, input, flush));
     ClaimedNotification message{.idempotencyKey =
                                     messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, input.instances, content),
                                 .orgId = group.orgId,
@@ -234,11 +250,12 @@ Result<std::string> FlushWriter::addNotification(const LockedGroup &group, const
                                 .integrationUid = flush.integrationUid,
                                 .seq = seq,
                                 .isAtMostOnce = !integration->isAtLeastOnce,
-                                .payload = std::move(payload.json),
                                 .fence = 1,
                                 .decidedAt = group.now,
                                 .claimedAt = group.now,
                                 .configVersion = input.config.version};
+    NotificationPayload payload = payloadOrFailure(message, std::move(subject), input.instances, content);
+    message.payload = std::move(payload.json);
     if (!integration->isShadowed && !m_unsendableReasons.contains(integration))
         m_unsendableReasons[integration] = m_node.unsendableReason(*integration);
     const QString &problem = m_unsendableReasons[integration];

@@ -7,6 +7,7 @@
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/work/work.h"
 
 #include <QDeadlineTimer>
 
@@ -194,7 +195,10 @@ Result<FlushedGroups> GroupFlusher::flushLocked(std::vector<LockedGroup> groups)
     for (LockedGroup &group : groups) {
         if (!organisations.contains(group.orgId))
             organisations[group.orgId] = TRY(readOrganisation(group));
-        TRY(decideGroup(group, organisations[group.orgId], missed, writer));
+        TRY(contained(makeLabel({WorkKind::Group, group.orgId.value, group.id}), [&] {
+            workFailPoint(FailPoint::WorkGroup);
+            return decideGroup(group, organisations[group.orgId], missed, writer);
+        }));
         if (deadline.hasExpired())
             break;
     }

@@ -2,9 +2,12 @@
 
 #include "base/failpoint.h"
 #include "features/alerting/delivery/attemptrecorder.h"
+#include "features/alerting/delivery/notificationwork.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/configerror.h"
+#include "features/alerting/integrations/notificationpayload.h"
 #include "features/alerting/integrations/serviceexchange.h"
+#include "platform/work/stuckthreads.h"
 
 #include <QLoggingCategory>
 
@@ -87,13 +90,36 @@ void NotificationSender::send(const std::vector<Order> &orders)
     post(&Work::accepted, accepted);
 }
 
+DeliveryAttemptPtr NotificationSender::attemptFor(const Order &order, const Integration &integration, bool usesDefaultText,
+                                                  CheckedIntegrations &checked) const
+{
+    ClaimedNotification message = order.message;
+    if (usesDefaultText)
+        message.payload = payloadWithDefaultText(message.payload, *order.config, integration);
+    auto attempt = std::make_shared<DeliveryAttempt>(std::move(message), integration, order.config->templates, m_deps.boot.now());
+    if (!checked.contains(&integration))
+        checked[&integration] = {unsendableReason(integration), rateLimitKey(integration)};
+    const CheckedIntegration &known = checked[&integration];
+    if (!known.problem.isEmpty() || !attempt->outgoing.urlProblem().isEmpty())
+        return attempt;
+    attempt->hasFixedTarget = !known.rateLimitKey.empty();
+    if (const std::string key = attempt->hasFixedTarget ? known.rateLimitKey : rateLimitKey(attempt->outgoing); !key.empty())
+        attempt->target = m_targetKey.sign(key).toHex().toStdString();
+    return attempt;
+}
+
 /// Returns null if the attempt has already ended.
 DeliveryAttemptPtr NotificationSender::accept(const Order &order, CheckedIntegrations &checked)
 {
     const ClaimedNotification &message = order.message;
     const Integration *integration = findIntegration(*order.config, message.integrationUid).second;
+    const auto prepared =
+        integration
+            ? withDefaultTextAsFallback(message, [&](bool isDefault) { return attemptFor(order, *integration, isDefault, checked); })
+            : fail(ErrorCode::NotFound,
+                   userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s));
     auto attempt =
-        std::make_shared<DeliveryAttempt>(message, integration ? *integration : Integration(), order.config->templates, m_deps.boot.now());
+        prepared ? *prepared : std::make_shared<DeliveryAttempt>(message, Integration(), order.config->templates, m_deps.boot.now());
     {
         const std::lock_guard lock(m_mutex);
         attempt->isClaimedAhead = m_slots.isBusy({message.orgId, message.integrationUid});
@@ -108,19 +134,15 @@ DeliveryAttemptPtr NotificationSender::accept(const Order &order, CheckedIntegra
     };
     if (m_journal.has(message.idempotencyKey))
         return endAs(DeliveryResult::Delivered, userText("notifications.alreadyDelivered", u"it had already been delivered"_s));
-    if (!integration)
-        return endAs(DeliveryResult::Rejected,
-                     userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s));
-    if (!checked.contains(integration))
-        checked[integration] = {unsendableReason(*integration), rateLimitKey(*integration)};
-    const CheckedIntegration &known = checked[integration];
-    if (!known.problem.isEmpty())
-        return endAs(DeliveryResult::Rejected, known.problem);
-    if (const QString problem = attempt->outgoing.urlProblem(); !problem.isEmpty())
-        return endAs(DeliveryResult::Rejected, problem);
-    attempt->hasFixedTarget = !known.rateLimitKey.empty();
-    if (const std::string key = attempt->hasFixedTarget ? known.rateLimitKey : rateLimitKey(attempt->outgoing); !key.empty())
-        attempt->target = m_targetKey.sign(key).toHex().toStdString();
+    if (!prepared)
+        return endAs(prepared.error().messageId == workFailed ? DeliveryResult::NotDelivered : DeliveryResult::Rejected,
+                     prepared.error().detail);
+    const OutgoingNotification &outgoing = attempt->outgoing;
+    for (const UserText &problem :
+         UserTextList{checked[integration].problem, outgoing.payload()[renderingFailureField].text(), outgoing.urlProblem()}) {
+        if (!problem.isEmpty())
+            return endAs(DeliveryResult::Rejected, problem);
+    }
     return attempt;
 }
 
@@ -134,8 +156,10 @@ void NotificationSender::begin(AttemptRecorder &recorder, const DeliveryAttempts
             end(attempt, {{.detail = prepared.error().detail}});
         } else {
             // Drawing the image may be what ended an abandoned attempt.
-            if (attempt->outgoing.wantsImage() && attempt->message.attempt == 0 && attempt->message.abandonedAttempts == 0)
-                attempt->image = m_deps.imageAt(QString::fromStdString(attempt->outgoing.imageUrl()));
+            static_cast<void>(attempt->work.attempt([&] {
+                if (attempt->outgoing.wantsImage() && attempt->message.attempt == 0 && attempt->message.abandonedAttempts == 0)
+                    attempt->image = m_deps.imageAt(QString::fromStdString(attempt->outgoing.imageUrl()));
+            }));
             m_started.push_back(attempt);
         }
     }
@@ -157,13 +181,25 @@ bool NotificationSender::dispatch(const DeliveryAttemptPtr &attempt)
         return false;
     attempt->isDispatched = true;
     lock.unlock();
-    if (attempt->image.resultCount() > 0)
-        attempt->outgoing.image = attempt->image.result().value_or(std::string());
-    if (attempt->isMail())
-        sendMail(attempt);
-    else
-        sendRequests(attempt);
+    transmit(attempt);
     return true;
+}
+
+void NotificationSender::transmit(const DeliveryAttemptPtr &attempt)
+{
+    const auto work = attempt->work.withFailurePath([link = m_link, weak = std::weak_ptr(attempt)](const Error &error) {
+        const std::lock_guard lock(link->mutex);
+        if (const auto failed = weak.lock(); failed && link->sender)
+            link->sender->end(
+                failed, {{.result = failed->isArmed() ? DeliveryResult::Ambiguous : DeliveryResult::NotDelivered, .detail = error.detail}});
+    });
+    const auto sendWith = [&](std::string image) {
+        attempt->outgoing.image = std::move(image);
+        workFailPoint(FailPoint::WorkNotification);
+        attempt->isMail() ? sendMail(attempt) : sendRequests(attempt);
+    };
+    if (attempt->image.resultCount() == 0 || !work.attempt([&] { sendWith(attempt->image.result().value_or(std::string())); }))
+        work.run([&] { sendWith({}); });
 }
 
 void NotificationSender::dispatchStarted()
@@ -267,6 +303,8 @@ void NotificationSender::explainAbort(DeliveryAttempt &attempt) const
 /// Callable from any thread.
 void NotificationSender::end(const DeliveryAttemptPtr &attempt, SendOutcome outcome)
 {
+    if (attempt->hasEnded.exchange(true))
+        return;
     const Millis now = m_deps.boot.now();
     attempt->outcome = std::move(outcome);
     DeliveryReport &report = attempt->outcome.report;
@@ -316,9 +354,11 @@ NotificationSender::Work NotificationSender::waitForWork(bool isIdle)
 void NotificationSender::run()
 {
     pthread_setname_np(pthread_self(), "alert-sending");
+    watchThisThread("alert sending");
     AttemptRecorder recorder(m_deps, m_journal);
     for (;;) {
         const Work work = waitForWork(recorder.isIdle());
+        noteThreadProgress();
         recorder.renew();
         if (!work.connected.empty())
             releaseBodies(recorder, work.connected);

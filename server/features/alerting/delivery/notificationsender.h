@@ -81,6 +81,9 @@ private:
     using CheckedIntegrations = std::map<const Integration *, CheckedIntegration>;
 
     [[nodiscard]] DeliveryAttemptPtr accept(const Order &order, CheckedIntegrations &checked);
+    /// Also computes what can fail because of the notification's content.
+    [[nodiscard]] DeliveryAttemptPtr attemptFor(const Order &order, const Integration &integration, bool usesDefaultText,
+                                                CheckedIntegrations &checked) const;
     void post(DeliveryAttempts Work::*step, const DeliveryAttempts &attempts);
     void requestArming(const DeliveryAttemptPtr &attempt);
     void explainAbort(DeliveryAttempt &attempt) const;
@@ -93,6 +96,7 @@ private:
     /// Returns false while the notification waits for its image or its turn.
     bool dispatch(const DeliveryAttemptPtr &attempt);
     void dispatchStarted();
+    void transmit(const DeliveryAttemptPtr &attempt);
     void sendRequests(const DeliveryAttemptPtr &attempt);
     void sendMail(const DeliveryAttemptPtr &attempt);
     void releaseBodies(AttemptRecorder &recorder, const DeliveryAttempts &attempts);

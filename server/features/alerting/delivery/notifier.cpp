@@ -6,6 +6,7 @@
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"
+#include "platform/work/work.h"
 
 #include <QLoggingCategory>
 #include <QScopeGuard>
@@ -227,7 +228,7 @@ Result<int> Notifier::flushOrSplit(std::span<const std::string> groupIds)
     m_slots = m_sender.currentSlots();
     for (const PendingNotification &older : m_notifications) // new notifications queue behind them
         m_slots.pause({older.orgId, older.integrationUid}, Millis::max());
-    auto flushed = m_flusher.flushAll(groupIds);
+    auto flushed = contained(makeLabel({.object = "alert-flush"}), [&] { return m_flusher.flushAll(groupIds); });
     if (flushed)
         return handOver(*std::move(flushed));
     if (flushed.error().code == ErrorCode::Unavailable && ++m_unavailableFlushes < maxUnavailableFlushes)

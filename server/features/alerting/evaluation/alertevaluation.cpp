@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertevaluation.h"
 
 #include "features/alerting/evaluation/evaluators.h"
+#include "platform/work/stuckthreads.h"
 
 namespace mdash {
 namespace {
@@ -24,6 +25,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
                     [this](std::shared_ptr<TrackedRule> rule) { m_scheduler.schedulePersist(std::move(rule)); }),
       m_workers(std::make_unique<WorkerPool>(options.threads, maxWaitingJobs, [this](Worker &worker) -> std::shared_ptr<void> {
           auto context = connect(stateWriteTimeout);
+          watchThisThread("alert evaluation");
           const std::lock_guard lock(m_mutex);
           if (context)
               m_spare.push_back(&worker);
@@ -63,6 +65,8 @@ std::shared_ptr<EvaluationContext> AlertEvaluation::connect(Millis statementTime
 /// The pool rejects jobs while it is slow, for example when the database hangs. That must not lose results.
 void AlertEvaluation::post(std::function<void(EvaluationContext &)> job)
 {
+    if (Work::current()) // a job may be for other rules than the one that posts it
+        return Work().run([&] { post(std::move(job)); });
     const auto shared = std::make_shared<std::function<void(EvaluationContext &)>>(std::move(job));
     if (m_workers->post([shared](Worker &worker) { (*shared)(worker.graph<EvaluationContext>()); }))
         return;
@@ -90,6 +94,7 @@ void AlertEvaluation::checkConnections()
 
 void AlertEvaluation::schedule()
 {
+    watchThisThread("alert scheduling");
     checkConnections();
     const bool mayHold = this->mayHold();
     if (m_heldLast.exchange(mayHold) != mayHold)
@@ -104,6 +109,7 @@ void AlertEvaluation::keep()
         m_coordinatorContext = connect(m_environment.database.statementTimeout);
     if (!m_coordinatorContext)
         return;
+    watchThisThread("loading of alert rules");
     if (m_options.isOnlyForPanels) {
         if (const auto evaluators = findEvaluators(*m_coordinatorContext->database))
             m_isStandingBack = *evaluators == Evaluators::ForAllRules;

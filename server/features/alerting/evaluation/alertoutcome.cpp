@@ -9,6 +9,7 @@
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "platform/work/work.h"
 
 #include <deque>
 #include <set>
@@ -380,9 +381,17 @@ AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error)
     return isTimeout || error.code == ErrorCode::TooManyRequests ? AlertOutcome::Limit::Load : AlertOutcome::Limit::None;
 }
 
+AlertOutcome notEvaluated(TimePoint tick, const Error &error)
+{
+    const UserText text = userText("evaluation.notEvaluated", u"The rule is not evaluated. %1"_s, error.detail);
+    return {tick, {}, EvaluationError{.isError = true, .text = text, .limit = AlertOutcome::Limit::Defect}};
+}
+
 AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
 {
     for (const auto &[refId, result] : data) {
+        if (result.error && result.error->messageId == workFailed)
+            return notEvaluated(tick, *result.error);
         if (result.error && isIncomplete(*result.error))
             return {tick, {}, evaluationErrorOf(rule, refId, userText("evaluation.query", u"query %1"_s, refId), *result.error)};
     }

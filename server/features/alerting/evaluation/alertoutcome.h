@@ -27,6 +27,7 @@ struct AlertOutcome
         None,
         Size, // of the result or the work
         Load, // time, or resources that the rule shares; the next evaluation may succeed
+        Defect, // it threw, ran out of CPU time, or is refused after crashes
     };
     /// Why there are no series.
     struct EvaluationError
@@ -45,12 +46,17 @@ struct AlertOutcome
     std::optional<EvaluationError> error;
     std::string warning{}; // shown as the rule's error, without affecting its alerts
     UserText notices{}; // see noticesOf(); they affect neither its alerts nor its health
+
+    [[nodiscard]] bool isDefect() const { return error && error->limit == Limit::Defect; }
 };
 
 /// The last value of a series, or the single value of any other type.
 [[nodiscard]] std::optional<double> lastOf(const MathValue &value);
 /// The limit of this server that @p error reports.
 [[nodiscard]] AlertOutcome::Limit limitOf(const PreparedRule &rule, const Error &error);
+
+/// For an evaluation that ended with @p error before it had a result. The rule keeps its alerts.
+[[nodiscard]] AlertOutcome notEvaluated(TimePoint tick, const Error &error);
 
 /// Evaluates the expressions and the condition of @p rule on @p data, the results of its queries at @p tick. The work counts toward the
 /// memory budget of @p data. Thread-safe.

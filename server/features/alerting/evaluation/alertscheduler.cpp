@@ -6,6 +6,7 @@
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/evaluation/serieswriter.h"
 #include "panels/sourcetypes/sourcetype.h"
+#include "platform/work/knowncrashes.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -316,6 +317,8 @@ bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
         skip(rule, Skip::Changed);
     else if (current != rule.rule) // it keeps its turn, also for another data source
         enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.ordered, rule.waitsSince}});
+    else if (const auto allowed = KnownCrashes::ofProcess().allow(*current->workLabel); !allowed)
+        scheduleFinish(rule, notEvaluated(takeTurn(rule), allowed.error()));
     else
         return false;
     return true;
@@ -359,7 +362,7 @@ void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
             QueryResults results;
             for (const PreparedRule::Query &each : rule.rule->queries)
                 results[each.query.refId].error = each.query.datasourceUid == source.second ? std::optional(error) : std::nullopt;
-            AlertOutcome outcome = evaluateResults(*rule.rule, rule.dueAt, results);
+            AlertOutcome outcome = outcomeOf(*rule.rule, rule.dueAt, results);
             if (!outcome.error || !outcome.error->isError || outcome.error->datasourceUid != source.second)
                 return enqueue({rule}); // its condition does not need that data source
             outcome.tick = takeTurn(rule);

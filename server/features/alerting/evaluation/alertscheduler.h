@@ -60,7 +60,7 @@ private:
     void leaveQueue(const PreparedRule &rule);
     void scheduleAdmission();
     void admit(EvaluationContext &context);
-    /// Handles a rule that was changed, deleted or given up while it waited. Returns false for any other.
+    /// Handles a rule that was changed, deleted, given up or refused while it waited. Returns false for any other.
     [[nodiscard]] bool divertIfOutdated(const EvaluationRun::Rule &rule);
     void markIfBilled(const PreparedRule &rule, QueryService &queries) const;
     [[nodiscard]] bool runsOnEveryNode(const TrackedRule &rule) const { return m_mode == EvaluationMode::All && !rule.rule()->isBilled; }
@@ -70,6 +70,8 @@ private:
     /// Gives @p error to the rules that wait for an unreachable data source, which would otherwise time out one after the other.
     void failWaiting(const AlertSource &source, const Error &error);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
+    void evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses, EvaluationContext &context);
+    [[nodiscard]] static AlertOutcome outcomeOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results);
     /// A metric that an earlier rule of the group could not record makes @p result incomplete too.
     void passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known. @p error is set if it was sent.

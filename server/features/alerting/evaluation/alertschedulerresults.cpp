@@ -3,11 +3,13 @@
 #include "features/alerting/evaluation/alertscheduler.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/evaluation/serieswriter.h"
 #include "features/datasources/queries/completeness.h"
+#include "platform/work/knowncrashes.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -25,30 +27,46 @@ void AlertScheduler::passOnIncompleteness(const EvaluationRun::Rule &rule, Query
         incomplete.emplace(rule.rule->settings.recording->metric, *result.error);
 }
 
+AlertOutcome AlertScheduler::outcomeOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results)
+{
+    constexpr std::chrono::seconds cpuLimit{30};
+    auto outcome = containedUnlessRefused(rule.workLabel, [&] {
+        const Computation computation({.cpuTime = cpuLimit});
+        workFailPoint(FailPoint::WorkRule);
+        return Result<AlertOutcome>(evaluateResults(rule, tick, results));
+    });
+    return outcome ? *std::move(outcome) : notEvaluated(tick, outcome.error());
+}
+
 void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
 {
-    m_post([this, rule, tick, responses = std::move(responses)](EvaluationContext &context) {
-        QueryResults results = responses.copied();
-        for (const PreparedRule::Query &each : rule.rule->queries) {
-            if (!results.at(each.query.refId).error)
-                m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
-        }
-        if (rule.ordered && !results.empty())
-            passOnIncompleteness(rule, results.begin()->second);
-        AlertOutcome outcome = evaluateResults(*rule.rule, tick, results);
-        const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
-        const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
-        // this server's own database, so not a failure of the rule
-        if (error && error->messageId == QLatin1StringView("database.unavailable"))
-            skip(rule, Skip::Database);
-        else if (error && isConnectivityError(*error))
-            diagnose(rule, std::move(outcome), error);
-        else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
-            writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick),
-                         context);
-        else
-            finish(rule, std::move(outcome), context);
-    });
+    m_post(std::bind_front(&AlertScheduler::evaluate, this, rule, tick, std::move(responses)));
+}
+
+void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses,
+                              EvaluationContext &context)
+{
+    QueryResults results;
+    if (const auto copied = Work().withLabel(rule.rule->workLabel).attempt([&] { results = responses.copied(); }); !copied)
+        return finish(rule, notEvaluated(tick, copied.error()), context);
+    for (const PreparedRule::Query &each : rule.rule->queries) {
+        if (!results.at(each.query.refId).error)
+            m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
+    }
+    if (rule.ordered && !results.empty())
+        passOnIncompleteness(rule, results.begin()->second);
+    AlertOutcome outcome = outcomeOf(*rule.rule, tick, results);
+    const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
+    const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
+    // this server's own database, so not a failure of the rule
+    if (error && error->messageId == QLatin1StringView("database.unavailable"))
+        skip(rule, Skip::Database);
+    else if (error && isConnectivityError(*error))
+        diagnose(rule, std::move(outcome), error);
+    else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
+        writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick), context);
+    else
+        finish(rule, std::move(outcome), context);
 }
 
 void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error)
@@ -72,16 +90,18 @@ void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOu
                                   EvaluationContext &context)
 {
     SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    const Work work(rule.rule->workLabel,
+                    [this, rule, tick = outcome.tick](const Error &error) { scheduleFinish(rule, notEvaluated(tick, error)); });
     if (!past.empty()) {
         const TimePoint first = past.extract(past.begin()).value();
-        return writer.adoptRecorded(
-            first, std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past))));
+        const auto goOn = std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past)));
+        return work.run([&] { writer.adoptRecorded(first, goOn); });
     }
     const auto done = [this, rule, tick = outcome.tick, noData = outcome.error,
                        notices = outcome.notices](const std::optional<AlertOutcome::EvaluationError> &error) {
         scheduleFinish(rule, {tick, {}, error ? error : noData, {}, notices});
     };
-    writer.write(outcome, done);
+    work.run([&] { writer.write(outcome, done); });
 }
 
 void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
@@ -107,8 +127,10 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
         m_caches.shared.peers->offer(*rule.rule, outcome, rule.ordered != nullptr);
     rule.tracked->add(rule.rule, std::move(outcome));
     persistResults(*rule.tracked, context);
-    if (writesAlerts)
-        writer.writeAlerts(tick, [onDone = rule.onDone](const auto &) { onDone(); });
+    if (writesAlerts) {
+        const auto done = [onDone = rule.onDone](const auto &) { onDone(); };
+        Work(rule.rule->workLabel, done).run([&] { writer.writeAlerts(tick, done); });
+    }
     m_caches.metrics.observeLateness(m_caches.time.now().value_or(rule.dueAt) - rule.dueAt);
 }
 

@@ -246,10 +246,13 @@ private:
         m_update.health = error.isError ? "error" : "nodata";
         m_update.error = error.text.toStdString();
         m_update.errorReason = error.reason;
-        if (error.isUnreachable) { // a recovered data source gets the usual grace period to return each series again
+        const bool isDefect = error.limit == AlertOutcome::Limit::Defect;
+        if (error.isUnreachable || isDefect) { // a recovered data source gets the usual grace period to return each series again
             for (auto &[hash, one] : m_update.instances)
                 one.lastTick = m_tick;
         }
+        if (isDefect)
+            return reportNotEvaluated(error);
         if (error.isIncomplete) { // no series counts as missing from this evaluation
             for (auto &[hash, one] : m_update.instances)
                 one.lastTick = std::min<TimePoint>(m_tick, one.lastTick + m_rule.schedule.interval);
@@ -268,6 +271,21 @@ private:
             pendingFor = std::min(pendingFor.value_or(Millis::max()), m_rule.schedule.interval);
         if (pendingFor)
             reportSeparately(error, *pendingFor);
+    }
+
+    /// Expands no template of the rule, because one may be the cause.
+    void reportNotEvaluated(const EvaluationError &error)
+    {
+        const AlertRule &rule = m_rule.rule;
+        Labels labels{{"alertname", std::string(errorAlertName)}, {"rulename", rule.title.toStdString()}};
+        if (!m_rule.hasPrometheusLabels)
+            labels.emplace("grafana_folder", rule.folderName().toStdString());
+        std::ranges::copy_if(rule.labels, std::inserter(labels, labels.end()),
+                             [](const auto &label) { return !label.second.empty() && label.second.find("{{") == std::string::npos; });
+        labels = storableLabels(std::move(labels));
+        AlertInstance &one = instance(labelsHashOf(labels), labels);
+        one.annotations["summary"] = one.annotations["Error"] = error.text.toStdString();
+        enter(one, AlertState::Error, "Error");
     }
 
     void applyToInstances(const EvaluationError &error, FailurePolicy policy)

@@ -4,6 +4,7 @@
 #include "features/alerting/evaluation/datasourcemonitor.h"
 #include "features/datasources/queries/completeness.h"
 #include "platform/work/continuation.h"
+#include "platform/work/work.h"
 
 #include <unordered_map>
 
@@ -54,6 +55,7 @@ void EvaluationRun::runQueries(QueryService &queries)
         int attempt;
         OrgId orgId;
         DataQuery query;
+        WorkLabelPtr label; // of the first rule that needs it
     };
     std::vector<Due> due;
     std::vector<std::size_t> withoutQueries;
@@ -64,7 +66,8 @@ void EvaluationRun::runQueries(QueryService &queries)
             PendingQuery &requested = m_requested[number];
             if (requested.fetchAt && *requested.fetchAt <= m_clock.now()) {
                 requested.fetchAt.reset();
-                due.push_back({number, ++requested.attempts, requested.orgId, requested.query});
+                due.push_back(
+                    {number, ++requested.attempts, requested.orgId, requested.query, m_rules[requested.rules.front()].rule->workLabel});
                 due.back().query.memory = MemoryCharge(requested.budget);
             }
         }
@@ -74,11 +77,16 @@ void EvaluationRun::runQueries(QueryService &queries)
     finish(std::move(withoutQueries));
     for (Due &one : due) {
         const std::string refId = one.query.refId;
-        whenFinished(queries.run(one.orgId, {std::move(one.query)}, withoutSession),
-                     [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
-                         const auto found = results.find(refId);
-                         self->onResult(number, attempt, found == results.end() ? QueryResult() : found->second);
-                     });
+        QFuture<QueryResults> pending;
+        const auto onFailure = [weak = weak_from_this(), number = one.number, attempt = one.attempt](const Error &error) {
+            if (const auto self = weak.lock())
+                self->onResult(number, attempt, {.error = error});
+        };
+        Work(one.label, onFailure).run([&] { pending = queries.run(one.orgId, {std::move(one.query)}, withoutSession); });
+        whenFinished(pending, [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
+            const auto found = results.find(refId);
+            self->onResult(number, attempt, found == results.end() ? QueryResult() : found->second);
+        });
     }
     m_open -= isFirst ? 1 : 0;
 }

@@ -100,6 +100,8 @@ void replaceFormerOrigins(AlertStateUpdate &update, const AlertInstances &former
 AlertStateUpdate advanceKeepingOrigin(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome,
                                       const NotificationConfig &config, bool isRuleChanged)
 {
+    if (outcome.isDefect())
+        return advance(rule, std::move(before), outcome);
     AlertInstances continued, replaced;
     bool hasOtherNormal = false;
     for (const std::string &hash : withFormerOrigin(rule, before, outcome)) {

@@ -6,6 +6,7 @@
 #include "features/alerting/rules/selectedmetrics.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
+#include "platform/work/worklabel.h"
 
 #include <set>
 
@@ -41,6 +42,9 @@ public:
     std::vector<Query> queries;
     const PreparedExpressions expressions;
     const MemoryBudget::Owner memoryOwner;
+    /// Of its scheduled evaluations.
+    const WorkLabelPtr workLabel =
+        makeLabel({WorkKind::Rule, rule.orgId.value, rule.uid.toStdString(), {}, rule.version, std::to_string(rule.id)});
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
     /// One of its data sources charges for requests, so only one node evaluates it. Set before its first query.
     mutable std::atomic<bool> isBilled{false};

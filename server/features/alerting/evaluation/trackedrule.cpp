@@ -4,6 +4,7 @@
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/datasources/queries/completeness.h"
+#include "platform/work/knowncrashes.h"
 
 #include <QLoggingCategory>
 
@@ -205,7 +206,8 @@ void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluat
         }
     }
     follow(std::move(state), evaluatedTo);
-    m_isHeld = true;
+    const std::lock_guard lock(m_persistMutex);
+    m_isHeld = m_state != nullptr;
 }
 
 void TrackedRule::release()
@@ -310,20 +312,37 @@ Millis TrackedRule::gapBefore(const BufferedResult &result, const EvaluationSche
     return schedule.newest(result.outcome.tick) - schedule.after(observedTo) - result.waited;
 }
 
+void TrackedRule::apply(const PreparedRule &rule, const BufferedResult &result, const NotificationConfig &config)
+{
+    const bool isChanged = (m_stored.version > 0 || m_state->hasAdvanced()) && m_state->ruleVersion() < m_sameSemanticsSince;
+    m_state->skip(gapBefore(result, rule.schedule));
+    const Millis unobserved = std::max<Millis>(result.outcome.tick - rule.schedule.after(m_state->tick()), Millis(0));
+    m_state->advance(result.outcome.tick, rule.rule.version, [&](AlertInstances before) {
+        if (!result.outcome.isDefect())
+            workFailPoint(FailPoint::WorkState);
+        for (auto &[hash, one] : before) // a series cannot be missing from evaluations that were skipped
+            one.lastTick += unobserved;
+        return advanceKeepingOrigin(rule, std::move(before), result.outcome, config, isChanged);
+    });
+}
+
 std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const PreparedRulePtr &rule, const NotificationConfig &config)
 {
     std::optional<BufferedResult> last;
     while (auto result = takeResult(rule, m_isHeld ? Millis(0) : resultsRetention)) {
         if (!m_state || result->outcome.tick <= m_state->tick())
             continue;
-        const bool isChanged = (m_stored.version > 0 || m_state->hasAdvanced()) && m_state->ruleVersion() < m_sameSemanticsSince;
-        m_state->skip(gapBefore(*result, rule->schedule));
-        const Millis unobserved = std::max<Millis>(result->outcome.tick - rule->schedule.after(m_state->tick()), Millis(0));
-        m_state->advance(result->outcome.tick, rule->rule.version, [&](AlertInstances before) {
-            for (auto &[hash, one] : before) // a series cannot be missing from evaluations that were skipped
-                one.lastTick += unobserved;
-            return advanceKeepingOrigin(*rule, std::move(before), result->outcome, config, isChanged);
-        });
+        if (const auto allowed = KnownCrashes::ofProcess().allow(*rule->workLabel); !allowed) // since the result was buffered
+            result->outcome = notEvaluated(result->outcome.tick, allowed.error());
+        if (const auto applied = Work().withLabel(rule->workLabel).attempt([&] { apply(*rule, *result, config); }); !applied) {
+            release(); // half of the state may be gone, so the stored one must be read again
+            m_state.reset();
+            m_mayDiffer = true;
+            result->outcome = notEvaluated(result->outcome.tick, applied.error());
+            const std::lock_guard lock(m_mutex);
+            m_results.push_front(*std::move(result));
+            return std::nullopt;
+        }
         m_computedTo = m_state->tick();
         if (m_state->hasGap())
             m_mayDiffer = true;
@@ -456,7 +475,7 @@ TrackedRule::PersistResult TrackedRule::persistResults(const ShardLease &lease, 
     if (!startAttempt(known->rule, lease))
         return PersistResult::Done;
     const bool needsWrite = m_retry.failures > 0 || m_state->needsWrite(m_stored, config.version) || hasUnrecordedPendingTime();
-    const Result<bool> written = needsWrite ? write(*known, lease, recorder, config) : true;
+    const Result<bool> written = needsWrite ? contained(known->workLabel, [&] { return write(*known, lease, recorder, config); }) : true;
     if (!written && isOwnFailure(known->rule, recorder, written.error()))
         return backOff(*known, lease, recorder, written.error());
     if (const std::lock_guard results(m_mutex); !written.value_or(true) && last && known == m_rule)

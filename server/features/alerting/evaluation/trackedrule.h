@@ -137,6 +137,7 @@ private:
     };
     /// The oldest result, if it is at least @p age older than the newest.
     [[nodiscard]] std::optional<BufferedResult> takeResult(const PreparedRulePtr &rule, Millis age);
+    void apply(const PreparedRule &rule, const BufferedResult &result, const NotificationConfig &config);
     /// Returns the last result that it applied.
     std::optional<BufferedResult> advanceState(const PreparedRulePtr &rule, const NotificationConfig &config);
     [[nodiscard]] Millis gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const;

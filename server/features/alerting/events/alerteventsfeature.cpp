@@ -74,8 +74,8 @@ void AlertEventsNode::publishPending(Worker &worker)
     while (!m_waiting.empty()) {
         const auto taken = std::exchange(m_waiting, {});
         lock.unlock();
-        for (const auto &[orgId, events] : taken)
-            worker.publish(orgId, events);
+        for (const auto &ofOrg : taken)
+            Work::current().run([&] { worker.publish(ofOrg.first, ofOrg.second); });
         lock.lock();
     }
     m_isPublishing = false;

@@ -55,7 +55,7 @@ void AlertForwarder::run(const ForwardingDependencies &deps)
     const std::unique_lock lock(m_running, std::try_to_lock);
     if (!lock || m_node.outage.notifyMode() == NotifyMode::Paused)
         return;
-    const auto pause = round(deps);
+    const auto pause = contained([&] { return round(deps); });
     if (!pause && pause.error().code != ErrorCode::Unavailable)
         qCWarning(lcNotify).noquote() << "failed to forward alerts to external Alertmanagers:" << pause.error().detail;
     m_dueAt = m_node.boot.now() + pause.value_or(forwardRetryDelay);

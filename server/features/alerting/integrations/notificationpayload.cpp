@@ -48,6 +48,17 @@ std::string alertJson(const NotificationAlert &alert)
     return text;
 }
 
+/// As much of the reverse of alertJson() as the default text needs.
+AlertInstance instanceInPayload(const JsonValue &alert)
+{
+    AlertInstance instance{.ruleUid = QStringLiteral("(payload)")}; // so that the annotation gives the link
+    instance.labels = readLabels(alert["labels"].json());
+    instance.annotations = readLabels(alert["annotations"].json());
+    instance.annotations["__generatorURL__"] = alert["generatorURL"].string();
+    instance.value = alert["valueString"].string();
+    return instance;
+}
+
 /// The JSON of the alerts with the highest priority that fit into @p space and the integration's `maxAlerts`.
 std::map<std::size_t, std::string> listedAlerts(const NotificationData &data, std::size_t space)
 {
@@ -115,6 +126,40 @@ NotificationPayload notificationPayload(const NotificationSubject &subject, cons
         json.raw(alert);
     json.endArray().member("truncatedAlerts", data.alerts.size() - listed.size()).endObject();
     return {std::move(text), fromUtf8(texts.title)};
+}
+
+std::string payloadWithDefaultText(const std::string &payload, const NotificationConfig &config, const Integration &integration)
+{
+    const auto document = JsonDocument::parse(payload);
+    if (!document)
+        return payload;
+    const JsonValue old = document->root();
+    NotificationSubject subject{.orgId = {old["orgId"].integer()},
+                                .receiver = old["receiver"].text(),
+                                .groupLabels = readLabels(old["groupLabels"].json()),
+                                .rootUrl = std::string(old["externalURL"].string()),
+                                .config = &config,
+                                .integration = &integration,
+                                .usesDefaultText = true};
+    for (const JsonValue &note : old["notes"].elements())
+        subject.notes.append(note.text());
+    if (subject.notes.contains(defaultTextNote))
+        return payload;
+    std::vector<AlertInstance> instances;
+    NotificationContent content;
+    for (const JsonValue &alert : old["alerts"].elements()) {
+        (alert["status"].string() == "firing" ? content.firing : content.resolved).push_back(instances.size());
+        instances.push_back(instanceInPayload(alert));
+    }
+    std::string text;
+    JsonWriter json(text);
+    writeNotificationTexts(json.beginObject(), notificationTexts({subject, instances, content}, IntegrationSettings(integration)));
+    for (const auto &[name, value] : old.members()) {
+        if (name != "title" && name != "message" && name != "rendered" && name != "notes")
+            json.rawMember(name, value.json());
+    }
+    json.endObject();
+    return text;
 }
 
 } // namespace mdash

@@ -18,6 +18,7 @@ struct NotificationSubject
     QStringList notes; // sentences shown before everything else, such as a fallback notice
     std::function<std::string(const AlertInstance &)> imageUrlOf{}; // empty: no images
     std::string incidentKey{}; // for a service that has incidents; empty: the group id
+    bool usesDefaultText = false; // in place of the user's templates, except those that choose a recipient
 };
 
 struct NotificationPayload
@@ -31,5 +32,9 @@ struct NotificationPayload
 /// omitted.
 [[nodiscard]] NotificationPayload notificationPayload(const NotificationSubject &subject, const std::vector<AlertInstance> &instances,
                                                       const NotificationContent &content);
+
+/// @p payload, a result of notificationPayload(), with its texts rendered again as for NotificationSubject::usesDefaultText.
+[[nodiscard]] std::string payloadWithDefaultText(const std::string &payload, const NotificationConfig &config,
+                                                 const Integration &integration);
 
 } // namespace mdash

@@ -5,6 +5,7 @@
 #include "features/alerting/templates/builtintemplates.h"
 #include "features/alerting/templates/templatefunctions.h"
 #include "features/alerting/templates/templatelibrary.h"
+#include "platform/work/work.h"
 
 #include <array>
 
@@ -35,6 +36,10 @@ public:
         const IntegrationType &type = m_settings.type();
         const tmpl::Escape escape = m_settings.ask(&IntegrationType::escape);
         NotificationTexts texts;
+        if (m_data.subject.usesDefaultText)
+            m_failures.append(QString(defaultTextNote));
+        else
+            workFailPoint(FailPoint::WorkTemplate);
         texts.title = textOf({type.titleOption, defaultTitleTemplate, maxLineTextLength});
         const bool escapesValues = m_settings.ask(&IntegrationType::escapesValues);
         const std::string message = textOf({type.messageOption, defaultMessageTemplate, maxMessageTextLength, escape, escapesValues});
@@ -95,7 +100,7 @@ private:
         }
         if (m_settings.text("addresses").find("{{") != std::string::npos)
             json.member("addresses", textOf({"addresses", {}, maxMessageTextLength}));
-        if (type.isMail() && isMessageRedefined())
+        if (type.isMail() && !m_data.subject.usesDefaultText && isMessageRedefined())
             json.member(redefinedMessageMark, "true");
         json.endObject();
         return out == "{}" ? std::string() : out;
@@ -142,11 +147,13 @@ private:
         options.escapesValues = field.escapesValues;
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
-        auto text = expand(field, source, options);
+        const bool mayChooseRecipient = field.name == "addresses" || (field.standard.empty() && field.maxLength == maxLineTextLength);
+        const bool isReplaced = m_data.subject.usesDefaultText && !mayChooseRecipient && source.find("{{") != std::string::npos;
+        auto text = isReplaced ? std::string() : expand(field, source, options);
         if (!text)
             recordFailure(field, text.error());
         // Services reject a notification if its text, or another field that has a default, is empty.
-        if (!text || (text->empty() && !m_settings.type().allowsEmptyTexts)) {
+        if (!text || isReplaced || (text->empty() && !m_settings.type().allowsEmptyTexts)) {
             options.steps = m_bounds.steps;
             options.definitions = &tmpl::builtInDefinitions();
             text = expand(field, std::string(field.standard), options);

@@ -9,6 +9,8 @@ namespace mdash {
 /// A field in NotificationTexts::others of an e-mail. Indicates that the organisation has redefined the built-in message.
 inline constexpr std::string_view redefinedMessageMark = "redefinedMessage";
 
+inline constexpr QLatin1StringView defaultTextNote{"This is the default text, because the usual one caused an internal error or a crash."};
+
 /// The output of an integration's templates for one notification.
 struct NotificationTexts
 {

@@ -17,7 +17,7 @@ struct LegacyAlertingWorker::Components
           alerts(worker.database, alerting.states, alerting.rules, alerting.folders, deps.get<ContentNode>().catalogue,
                  deps.get<QuotasWorker>().service),
           channelsRoutes(channels, deps.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),
-          test(worker.database, deps.get<QueriesWorker>().service, worker.node.workers.executor(), worker.node.clock)
+          test(worker.database, deps.get<QueriesWorker>().service, worker.node.computations.executor(), worker.node.clock)
     {}
 
     PanelAlertRules rules;

@@ -46,7 +46,7 @@ void ReceivedAlertsNode::check(Worker &worker)
     constexpr std::chrono::seconds timeToRenew{150}, firstCheckWithin{3};
     const TimePoint now = m_node.clock.now() + m_node.clockOffset();
     const TimePoint upSince = m_upSince.load() == TimePoint() ? m_upSince = now - firstCheckWithin : m_upSince.load();
-    const auto watches = worker.service.check(now < upSince + timeToRenew ? upSince : TimePoint());
+    const auto watches = contained([&] { return worker.service.check(now < upSince + timeToRenew ? upSince : TimePoint()); });
     if (!watches && watches.error().code != ErrorCode::Unavailable) // an unavailable database is logged once elsewhere
         qWarning().noquote() << "received alerts:" << watches.error().detail;
     else if (watches.value_or(true))

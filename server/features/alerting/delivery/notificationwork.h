@@ -1,0 +1,30 @@
+#pragma once
+
+#include "features/alerting/outbox/claimednotification.h"
+#include "platform/work/knowncrashes.h"
+
+namespace mdash {
+
+/// A field of the payload of a notification that could not be rendered. The sender fails it with that text.
+inline constexpr std::string_view renderingFailureField = "renderingFailure";
+
+/// Calls @p step with false. If that throws or is refused, calls it with true, for the default text in place of the user's templates.
+template<class Step>
+[[nodiscard]] auto withDefaultTextAsFallback(const ClaimedNotification &message, Step step)
+{
+    const auto attempt = [&](bool usesDefaultText) {
+        const std::string integration = message.integrationUid.toStdString();
+        const auto label =
+            makeLabel({.kind = usesDefaultText ? WorkKind::DefaultNotification : WorkKind::Notification,
+                       .orgId = message.orgId.value,
+                       .object = integration,
+                       .part = message.groupId,
+                       .version = message.configVersion,
+                       // Templates that crash for several groups are refused for all. The default text never is.
+                       .caller = usesDefaultText ? std::string() : integration + ':' + std::to_string(message.configVersion)});
+        return containedUnlessRefused(label, [&] { return Result<decltype(step(false))>(step(usesDefaultText)); });
+    };
+    return attempt(false).or_else([&](const Error &) { return attempt(true); });
+}
+
+} // namespace mdash
