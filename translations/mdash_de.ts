@@ -14452,6 +14452,69 @@
         <source>Not in effect:</source>
         <translation>Nicht wirksam:</translation>
     </message>
+    <message id="crashes.title">
+        <source>Crashes</source>
+        <translation>Abstürze</translation>
+    </message>
+    <message id="crashes.show">
+        <source>Show crash reports</source>
+        <translation>Absturzberichte anzeigen</translation>
+    </message>
+    <message id="crashes.none">
+        <source>No crashes were reported in the last seven days.</source>
+        <translation>In den letzten sieben Tagen wurden keine Abstürze gemeldet.</translation>
+    </message>
+    <message id="crashes.unsupported">
+        <source>This node&apos;s version does not report crashes.</source>
+        <translation>Die Version dieses Knotens unterstützt keine Absturzberichte.</translation>
+    </message>
+    <message id="crashes.outdated">
+        <source>Newer crash reports could not be loaded.</source>
+        <translation>Neuere Absturzberichte konnten nicht geladen werden.</translation>
+    </message>
+    <message id="crashes.signal">
+        <source>Signal</source>
+        <extracomment>column: such as SIGSEGV</extracomment>
+        <translation>Signal</translation>
+    </message>
+    <message id="crashes.cause">
+        <source>Cause</source>
+        <translation>Ursache</translation>
+    </message>
+    <message id="crashes.report">
+        <source>Crash report</source>
+        <translation>Absturzbericht</translation>
+    </message>
+    <message id="crashes.reportOf">
+        <source>Crash report of %1, %2</source>
+        <extracomment>%1: a node, %2: a time</extracomment>
+        <translation>Absturzbericht von %1, %2</translation>
+    </message>
+    <message id="crashes.refused">
+        <source>Refused work</source>
+        <translation>Gesperrte Vorgänge</translation>
+    </message>
+    <message id="crashes.lift">
+        <source>Lift…</source>
+        <extracomment>ends a refusal</extracomment>
+        <translation>Aufheben…</translation>
+    </message>
+    <message id="crashes.liftTitle">
+        <source>Lift the refusal?</source>
+        <translation>Sperre aufheben?</translation>
+    </message>
+    <message id="crashes.liftEffect">
+        <source>A node may crash again when it runs this work: %1.</source>
+        <translation>Ein Knoten kann erneut abstürzen, wenn er diesen Vorgang ausführt: %1.</translation>
+    </message>
+    <message id="crashes.liftAct">
+        <source>Lift refusal</source>
+        <translation>Sperre aufheben</translation>
+    </message>
+    <message id="crashes.lifted">
+        <source>The refusal has ended</source>
+        <translation>Die Sperre ist beendet</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -34503,6 +34566,73 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::CrashesTab</name>
+    <message>
+        <source>Refused work</source>
+        <translation>Gesperrte Vorgänge</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>Abstürze</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Signal</source>
+        <translation>Signal</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>Lift…</source>
+        <translation>Aufheben…</translation>
+    </message>
+    <message>
+        <source>Crash report</source>
+        <translation>Absturzbericht</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>No crashes were reported in the last seven days.</source>
+        <translation>In den letzten sieben Tagen wurden keine Abstürze gemeldet.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version does not report crashes.</source>
+        <translation>Die Version dieses Knotens unterstützt keine Absturzberichte.</translation>
+    </message>
+    <message>
+        <source>Lift the refusal?</source>
+        <translation>Sperre aufheben?</translation>
+    </message>
+    <message>
+        <source>A node may crash again when it runs this work: %1.</source>
+        <translation>Ein Knoten kann erneut abstürzen, wenn er diesen Vorgang ausführt: %1.</translation>
+    </message>
+    <message>
+        <source>Lift refusal</source>
+        <translation>Sperre aufheben</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DashboardDetail</name>
     <message>
         <source>Permissions</source>
@@ -36808,6 +36938,10 @@ Browser: %3</translation>
         <source>Rolling restart…</source>
         <translation>Rollierender Neustart…</translation>
     </message>
+    <message>
+        <source>Crashes</source>
+        <translation>Abstürze</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationDetailView</name>
@@ -37343,6 +37477,10 @@ Browser: %3</translation>
     <message>
         <source>Undelivered notifications: %L1.</source>
         <translation>Nicht zugestellte Benachrichtigungen: %L1.</translation>
+    </message>
+    <message>
+        <source>Show crash reports</source>
+        <translation>Absturzberichte anzeigen</translation>
     </message>
 </context>
 <context>

@@ -14391,6 +14391,69 @@
         <source>Not in effect:</source>
         <translation>未生效：</translation>
     </message>
+    <message id="crashes.title">
+        <source>Crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message id="crashes.show">
+        <source>Show crash reports</source>
+        <translation>显示崩溃报告</translation>
+    </message>
+    <message id="crashes.none">
+        <source>No crashes were reported in the last seven days.</source>
+        <translation>最近七天没有崩溃报告。</translation>
+    </message>
+    <message id="crashes.unsupported">
+        <source>This node&apos;s version does not report crashes.</source>
+        <translation>此节点的版本不支持崩溃报告。</translation>
+    </message>
+    <message id="crashes.outdated">
+        <source>Newer crash reports could not be loaded.</source>
+        <translation>无法加载较新的崩溃报告。</translation>
+    </message>
+    <message id="crashes.signal">
+        <source>Signal</source>
+        <extracomment>column: such as SIGSEGV</extracomment>
+        <translation>信号</translation>
+    </message>
+    <message id="crashes.cause">
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message id="crashes.report">
+        <source>Crash report</source>
+        <translation>崩溃报告</translation>
+    </message>
+    <message id="crashes.reportOf">
+        <source>Crash report of %1, %2</source>
+        <extracomment>%1: a node, %2: a time</extracomment>
+        <translation>%1 的崩溃报告，%2</translation>
+    </message>
+    <message id="crashes.refused">
+        <source>Refused work</source>
+        <translation>被拒绝执行的工作</translation>
+    </message>
+    <message id="crashes.lift">
+        <source>Lift…</source>
+        <extracomment>ends a refusal</extracomment>
+        <translation>解除…</translation>
+    </message>
+    <message id="crashes.liftTitle">
+        <source>Lift the refusal?</source>
+        <translation>要解除拒绝吗？</translation>
+    </message>
+    <message id="crashes.liftEffect">
+        <source>A node may crash again when it runs this work: %1.</source>
+        <translation>节点执行此工作时可能再次崩溃：%1。</translation>
+    </message>
+    <message id="crashes.liftAct">
+        <source>Lift refusal</source>
+        <translation>解除拒绝</translation>
+    </message>
+    <message id="crashes.lifted">
+        <source>The refusal has ended</source>
+        <translation>拒绝已解除</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -34442,6 +34505,73 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::CrashesTab</name>
+    <message>
+        <source>Refused work</source>
+        <translation>被拒绝执行的工作</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>截至</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Signal</source>
+        <translation>信号</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Lift…</source>
+        <translation>解除…</translation>
+    </message>
+    <message>
+        <source>Crash report</source>
+        <translation>崩溃报告</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>No crashes were reported in the last seven days.</source>
+        <translation>最近七天没有崩溃报告。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version does not report crashes.</source>
+        <translation>此节点的版本不支持崩溃报告。</translation>
+    </message>
+    <message>
+        <source>Lift the refusal?</source>
+        <translation>要解除拒绝吗？</translation>
+    </message>
+    <message>
+        <source>A node may crash again when it runs this work: %1.</source>
+        <translation>节点执行此工作时可能再次崩溃：%1。</translation>
+    </message>
+    <message>
+        <source>Lift refusal</source>
+        <translation>解除拒绝</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DashboardDetail</name>
     <message>
         <source>Permissions</source>
@@ -36747,6 +36877,10 @@ IP 地址：%2
         <source>Rolling restart…</source>
         <translation>滚动重启…</translation>
     </message>
+    <message>
+        <source>Crashes</source>
+        <translation>崩溃</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationDetailView</name>
@@ -37282,6 +37416,10 @@ IP 地址：%2
     <message>
         <source>Undelivered notifications: %L1.</source>
         <translation>未送达的通知：%L1。</translation>
+    </message>
+    <message>
+        <source>Show crash reports</source>
+        <translation>显示崩溃报告</translation>
     </message>
 </context>
 <context>

@@ -254,3 +254,36 @@ qtTrId("job.runNamed");
 qtTrId("job.asked");
 //% "%1 is already running."
 qtTrId("job.runsAlready");
+//% "Crashes"
+qtTrId("crashes.title");
+//% "Show crash reports"
+qtTrId("crashes.show");
+//% "No crashes were reported in the last seven days."
+qtTrId("crashes.none");
+//% "This node's version does not report crashes."
+qtTrId("crashes.unsupported");
+//% "Newer crash reports could not be loaded."
+qtTrId("crashes.outdated");
+//: column: such as SIGSEGV
+//% "Signal"
+qtTrId("crashes.signal");
+//% "Cause"
+qtTrId("crashes.cause");
+//% "Crash report"
+qtTrId("crashes.report");
+//: %1: a node, %2: a time
+//% "Crash report of %1, %2"
+qtTrId("crashes.reportOf");
+//% "Refused work"
+qtTrId("crashes.refused");
+//: ends a refusal
+//% "Lift…"
+qtTrId("crashes.lift");
+//% "Lift the refusal?"
+qtTrId("crashes.liftTitle");
+//% "A node may crash again when it runs this work: %1."
+qtTrId("crashes.liftEffect");
+//% "Lift refusal"
+qtTrId("crashes.liftAct");
+//% "The refusal has ended"
+qtTrId("crashes.lifted");

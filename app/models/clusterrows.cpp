@@ -201,10 +201,14 @@ std::vector<Column> eventColumns()
 
 std::vector<Row> eventRows(const EventList &events)
 {
+    static const QHash<QString, State> states{{u"database-outage"_s, State::Warning},
+                                              {u"node-lost"_s, State::Warning},
+                                              {u"node-crashed"_s, State::Down},
+                                              {u"refusal-lifted"_s, State::Info}};
     std::vector<Row> rows;
     for (const EventReport &event : events.events) {
         const QString text = serverText(event.text);
-        const State state = event.kind == "database-outage"_L1 || event.kind == "node-lost"_L1 ? State::Warning : State::None;
+        const State state = states.value(event.kind, State::None);
         const QString node = event.kind.startsWith("finding-"_L1) ? QString() : event.node; // that node only recorded the warning
         rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {node, {}}, {text, {}, state, text}}});
     }

@@ -4,6 +4,7 @@ import socket
 import time
 
 import pytest
+import requests
 
 from alertscenario import AlertScenario, threshold_rule
 from certificates import make_certificates
@@ -100,6 +101,25 @@ def test_the_tail_over_tls(tmp_path):
         node.start()
         for step in ("theTailTrustsTheCertificateThatWasAccepted", "theTailTrustsTheCaOfTheProfile"):
             finish(begin_step("nodes", step, node, tmp_path, MDASH_AUTHORITY=str(tmp_path / "ca.pem")))
+    finally:
+        node.remove()
+
+
+def test_a_crash_is_reported_and_its_refusal_lifted(tmp_path):
+    source = {"uid": "test", "type": "grafana-testdata-datasource"}
+    panel = {"id": 1, "type": "timeseries", "datasource": source, "targets": [{"refId": "A", "scenarioId": "random_walk"}]}
+    node = Node(settings={"instance_name": "node-a"}, environment={"MD_FAILPOINT": "work.panel/fatal:abort"})
+    try:
+        api = node.start().api()
+        assert api("POST", "/api/datasources", json={**source, "name": "TestData", "access": "proxy"}).ok
+        assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "fatal", "title": "Fatal", "panels": [panel]}}).ok
+        with pytest.raises(requests.RequestException):
+            api("POST", "/api/dashboards/uid/fatal/view", json={})
+        wait_until(lambda: not node.is_running, 60, "the node has crashed")
+        node.start()
+        [crash] = api("GET", "/api/cluster/crashes").json()["crashes"]
+        finish(begin_step("nodes", "aWarningLeadsToTheCrashReport_andTheRefusalIsLifted", node, tmp_path, MDASH_REPORT=crash["text"]))
+        assert api("GET", "/api/cluster/crashes").json()["refusals"] == []
     finally:
         node.remove()
 

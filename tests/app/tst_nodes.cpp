@@ -1,6 +1,7 @@
 // The Overview, Nodes and Live pages against real nodes. test_nodes.py passes their addresses and performs the actions that a step
 // requests.
 #include "client/fileio.h"
+#include "clipping.h"
 #include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
 #include "widgets/chartcursor.h"
@@ -9,6 +10,8 @@
 #include "widgets/tailview.h"
 #include "windowkit.h"
 
+#include <QClipboard>
+#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabWidget>
@@ -137,6 +140,34 @@ private Q_SLOTS:
         console.cluster->window().go(u"overview"_s);
         press(page, u"Sessions"_s);
         QCOMPARE(wanted.value(1), (QVariantList{u"sessions"_s, QString()}));
+    }
+
+    void aWarningLeadsToTheCrashReport_andTheRefusalIsLifted()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"overview"_s);
+        MainWindow &window = console.cluster->window();
+        window.resize(1280, 720);
+        auto &link = part<QAbstractButton>(window, [](const QAbstractButton &each) { return each.text() == u"Show crash reports"; });
+        QTRY_VERIFY(link.isVisible());
+        saveScreenshots(window, u"crashes-warning"_s);
+        link.click();
+
+        WAIT_TO_SEE(window, u"|SIGABRT|"_s);
+        const QString report = qEnvironmentVariable("MDASH_REPORT");
+        QCOMPARE(part<QPlainTextEdit>(window, u"Crash report"_s).toPlainText(), report);
+        saveScreenshots(window, u"crashes"_s);
+        QTRY_COMPARE(cutPartsOf(window).join(u'\n'), QString());
+        window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&window, hangLimit));
+        QCOMPARE(keyboardFaultsFrom(part<RowsView>(window, u"Refused work"_s)).join(u'\n'), QString());
+        press(window, u"Copy"_s);
+        QCOMPARE(QGuiApplication::clipboard()->text(), report);
+
+        press(window, u"Lift…"_s);
+        WAIT_TO_SEE(window, u"A node may crash again"_s);
+        saveScreenshots(window, u"crashes-lift"_s);
+        press(window, u"Lift refusal"_s);
+        QTRY_VERIFY(!part<RowsView>(window, u"Refused work"_s).isVisible());
     }
 
     void aQueryOfAnotherNodeIsCancelled()

@@ -40,9 +40,9 @@ export async function startNode({ subPath = '', settings = {} } = {}) {
   return {
     url: `http://127.0.0.1:${port}${subPath}`, log: () => log,
     signal: (name) => child.kill(name),
-    /** Kills the node, awaits `meanwhile`, and starts it with the same port and data. */
+    /** Kills the node if it still runs, awaits `meanwhile`, and starts it with the same port and data. */
     restart: async (meanwhile) => {
-      await new Promise((resolve) => child.on('exit', resolve).kill('SIGKILL'))
+      if (child.exitCode === null && !child.signalCode) await new Promise((resolve) => child.on('exit', resolve).kill('SIGKILL'))
       await meanwhile()
       await start()
     },

@@ -6,6 +6,7 @@
 #include "pages/nodes/allnodestab.h"
 #include "pages/nodes/configurationtab.h"
 #include "pages/nodes/connectivitytab.h"
+#include "pages/nodes/crashestab.h"
 #include "pages/nodes/logtab.h"
 #include "pages/nodes/metricstab.h"
 #include "pages/nodes/restartprompt.h"
@@ -129,6 +130,7 @@ void NodesPage::createTabs()
     m_tabs->addTab(new LogTab(m_client, this), tr("Log"));
     m_tabs->addTab(new ConnectivityTab(m_client, this), tr("Connectivity"));
     const int all = m_tabs->addTab(new AllNodesTab(m_client, this), tr("All nodes"));
+    m_tabs->addTab(new CrashesTab(m_client, m_jobs, this), tr("Crashes"));
     addAction(tr("Query all nodes"), this, [this, all] { m_tabs->setCurrentIndex(all); });
     connect(m_tabs, &QTabWidget::currentChanged, this, &NodesPage::refreshTab);
     const auto onCharts = [this] {
@@ -171,6 +173,11 @@ void NodesPage::follow()
 
 void NodesPage::showObject(const QString &name)
 {
+    if (name == "tab:crashes"_L1) {
+        m_tabs->setCurrentWidget(findChild<CrashesTab *>());
+        Q_EMIT objectChanged(name, tr("Crashes"));
+        return;
+    }
     m_pendingSelection = name;
     selectRequested();
 }

@@ -23,6 +23,7 @@ public:
 
     void refresh() override;
     void refreshBadge() override;
+    /// @p name is that of a node, or `tab:crashes`.
     void showObject(const QString &name) override;
     /// Starts a job that saves the diagnostics of the selected node.
     void saveDiagnostics(const QString &path);

@@ -4,6 +4,7 @@
 #include "models/clusterrows.h"
 #include "models/texts.h"
 #include "pages/overview/clustersummary.h"
+#include "pages/overview/linkbutton.h"
 #include "pages/overview/printablereport.h"
 #include "widgets/banner.h"
 #include "widgets/clustermap.h"
@@ -25,7 +26,8 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
       m_health(new Banner(this)), m_map(new ClusterMap(this)), m_summary(new ClusterSummary(client, this)),
       m_survival(new SurvivalCard(client, statusFeed, jobs, this)), m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)),
       m_nodes(nodeColumns()), m_warnings(warningColumns()), m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)),
-      m_warningsView(new RowsView(m_warnings, this)), m_eventsView(new RowsView(m_events, this))
+      m_warningsView(new RowsView(m_warnings, this)), m_eventsView(new RowsView(m_events, this)),
+      m_crashesLink(new LinkButton(tr("Show crash reports"), this))
 {
     m_nodesView->setWideColumn(0);
     m_nodesView->setAccessibleName(tr("Nodes"));
@@ -39,6 +41,7 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
     m_eventsView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_eventsView->setMinimumHeight(m_eventsView->sizeHint().height());
     m_warningsView->hide();
+    m_crashesLink->hide();
     addPdfAction();
     body().addWidget(m_health);
     m_health->shareLine(Banner::Subject::Page);
@@ -56,6 +59,7 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
         Q_EMIT pageRequested(id, id == "alerting/ha"_L1 && m_summary->undelivered() > 0 ? u"problems"_s : QString());
     });
     connect(m_survival, &SurvivalCard::changeStored, this, &OverviewPage::refresh);
+    connect(m_crashesLink, &LinkButton::clicked, this, [this] { Q_EMIT pageRequested(u"nodes"_s, u"tab:crashes"_s); });
     followNodes();
 }
 
@@ -70,6 +74,7 @@ QWidget *OverviewPage::createContent()
     column->setSpacing(10);
     column->addLayout(top);
     column->addWidget(m_warningsView);
+    column->addWidget(m_crashesLink);
     column->addWidget(m_survival);
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
@@ -181,6 +186,9 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
     if (!m_pendingSelection.isEmpty())
         showObject(std::exchange(m_pendingSelection, {}));
     showWarnings();
+    m_crashesLink->setVisible(std::ranges::any_of(cluster.warnings, [](const ClusterWarningReport &warning) {
+        return warning.kind == "repeated-crashes"_L1 || warning.kind == "work-refused"_L1;
+    }));
     m_charts->showNodes(cluster);
 }
 

@@ -4,6 +4,8 @@
 #include "models/jobs.h"
 #include "widgets/page.h"
 
+class QAbstractButton;
+
 namespace mdash::console {
 
 class ClusterMap;
@@ -46,6 +48,7 @@ private:
     NodeCharts *m_charts;
     KeyedModel m_nodes, m_warnings, m_events;
     RowsView *m_nodesView, *m_warningsView, *m_eventsView;
+    QAbstractButton *m_crashesLink;
     QString m_pendingSelection; // name of the node to select once it is listed
 };
 

@@ -102,6 +102,7 @@ export const CLUSTER_ROUTES = [
   ['PUT', 'api/cluster/checks/:id/handled', forServerAdmins(markHandled)],
   ['GET', 'api/cluster', forServerAdmins(clusterBody)],
   ['GET', 'api/cluster/events', forServerAdmins(events)],
+  ['GET', 'api/cluster/crashes', forServerAdmins(() => ({ body: { crashes: [], refusals: [] } }))],
   ['GET', 'api/cluster/metrics', forServerAdmins(metrics)],
   ['GET', 'api/cluster/nodes/:id/config', forServerAdmins(({ state }) => ({ body: { settings: state.cluster.settings } }))],
   ['POST', 'api/cluster/nodes/:id/drain', forServerAdmins(command('draining'))],

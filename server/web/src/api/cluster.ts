@@ -2,6 +2,7 @@
 import { basePath, request, withQuery } from './client'
 import { array, boolean, ignored, isRecord, number, object, oneOf, optional, string, withDefault, type Decoded, type Reads } from './decode'
 import type { ClusterReport, EventReport, ClusterWarningReport, JobReport, LeaseReport, LoadReport, MemberReport } from '../../generated/api'
+import type { CrashList, CrashReport, RefusedWork } from '../../generated/api'
 import { frameDecoder, type Frame } from './queries'
 import type { Result } from './result'
 
@@ -28,6 +29,10 @@ const clusterDecoder = object({
   nodes: array(nodeDecoder), findings: withDefault(array(findingDecoder), []), leases: withDefault(array(leaseDecoder), []), jobs: withDefault(array(jobDecoder), []),
 } satisfies Reads<ClusterReport>)
 const eventDecoder = object({ id: number, time: number, kind: withDefault(string, ''), node: withDefault(string, ''), text: string } satisfies Reads<EventReport>)
+const crashDecoder = object({
+  id: string, at: number, node: string, version: string, signal: string, cause: string, text: string,
+} satisfies Reads<CrashReport>)
+const refusalDecoder = object({ id: string, work: string, crashes: number, until: number } satisfies Reads<RefusedWork>)
 const settingDecoder = object({ section: string, key: string, value: withDefault(string, ''), origin: withDefault(string, ''), differs: withDefault(boolean, false), others: withDefault(array(object({ node: string, value: withDefault(string, '') })), []) })
 
 export type Cluster = Decoded<typeof clusterDecoder>
@@ -60,6 +65,11 @@ export async function listEvents(limit: number, signal: AbortSignal): Promise<Re
   const answer = await request(withQuery('api/cluster/events', { limit }), object({ events: array(eventDecoder) }), { signal, patient: false })
   return answer.ok ? { ok: true, value: answer.value.events.toSorted((a, b) => b.id - a.id) } : answer
 }
+
+export const listCrashes = (signal: AbortSignal): Promise<Result<CrashList>> =>
+  request('api/cluster/crashes', object({ crashes: array(crashDecoder), refusals: array(refusalDecoder) }), { signal, patient: false })
+export const liftRefusal = (id: string): Promise<Result<null>> =>
+  request(`api/cluster/refusals/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
 export async function nodeSettings(id: string, signal: AbortSignal): Promise<Result<NodeSetting[]>> {
   const answer = await request(`${nodePath(id)}/config`, object({ settings: array(settingDecoder) }), { signal })

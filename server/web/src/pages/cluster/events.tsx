@@ -6,6 +6,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { clockText, exactText } from '../../ui/format'
+import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
 import { Loading } from '../../ui/states'
 import { useLive } from '../../ui/uselive'
@@ -13,6 +14,11 @@ import { useLive } from '../../ui/uselive'
 const EVERY_MS = 5000
 const FEW = 12
 const MANY = 200
+
+function severityOf(kind: string): JSX.Element | null {
+  if (kind === 'node-crashed') return <><Glyph state="down" /><span class="visually-hidden">{t('cluster.severe')}</span></>
+  return kind === 'refusal-lifted' ? <Glyph state="info" /> : null
+}
 
 /** What happened in the cluster, newest first. */
 export function Events(): JSX.Element {
@@ -24,7 +30,7 @@ export function Events(): JSX.Element {
       {events.value && events.error && <p class="card-body soft">{t('cluster.eventsOutdated')}</p>}
       {!events.value ? (events.error ? <p class="card-body soft">{errorSentence(events.error)}</p> : <Loading />)
         : events.value.length === 0 ? <p class="card-body soft">{t('cluster.noEvents')}</p>
-          : <ol class="cluster-events" tabIndex={all ? 0 : undefined}>{events.value.map((event) => <li key={event.id}><time dateTime={new Date(event.time).toISOString()} title={exactText(event.time, zone)}>{clockText(event.time, Date.now(), zone)}</time><span>{event.text}</span></li>)}</ol>}
+          : <ol class="cluster-events" tabIndex={all ? 0 : undefined}>{events.value.map((event) => <li key={event.id}><time dateTime={new Date(event.time).toISOString()} title={exactText(event.time, zone)}>{clockText(event.time, Date.now(), zone)}</time><span>{severityOf(event.kind)}{event.text}</span></li>)}</ol>}
     </Card>
   )
 }

@@ -1,10 +1,13 @@
 import type { JSX } from 'preact'
 import type { Finding } from '../../api/cluster'
+import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { lengthText } from '../../ui/format'
 import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
+import { goToCrashes } from './crashes'
 
+const CRASH_KINDS = new Set(['repeated-crashes', 'work-refused'])
 const WORST_FIRST = ['red', 'yellow']
 const rank = (finding: Finding): number => { const at = WORST_FIRST.indexOf(finding.level); return at < 0 ? WORST_FIRST.length : at }
 
@@ -22,6 +25,7 @@ export function Findings({ findings, clock, isCurrent }: { findings: Finding[]; 
                 <b class="strong"><span class="visually-hidden">{finding.level === 'red' ? t('cluster.severe') : t('cluster.mild')}</span>{finding.text}</b>
                 {finding.advice && <p>{finding.advice}</p>}
                 <p class="caption muted">{[finding.key && `[${finding.key}]`, finding.nodes.join(', '), finding.since > 0 && t('cluster.sinceFor', lengthText(clock - finding.since))].filter(Boolean).join(' · ')}</p>
+                {CRASH_KINDS.has(finding.kind) && <Button small label={t('crashes.show')} onClick={goToCrashes} />}
               </div>
             </li>
           ))}

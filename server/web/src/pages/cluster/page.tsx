@@ -15,6 +15,7 @@ import { Menu } from '../../ui/menu'
 import { Failed, Loading } from '../../ui/states'
 import { useLive, type Live } from '../../ui/uselive'
 import { NotPermitted } from '../notpermitted'
+import { Crashes } from './crashes'
 import { Events } from './events'
 import { Findings } from './findings'
 import { Jobs } from './jobs'
@@ -108,6 +109,7 @@ function Known(props: KnownProps): JSX.Element {
         <Jobs jobs={cluster.jobs} clock={clock} onChanged={data.again} />
         <Events />
       </div>
+      <Crashes />
       <LaterHistory />
     </>
   )
