@@ -31202,6 +31202,156 @@ Browser: %3</translation>
         <comment>reports.abandoned</comment>
         <translation>Beim Erstellen des Berichts ist %1-mal ein Knoten ausgefallen, daher wird es nicht erneut versucht.</translation>
     </message>
+    <message>
+        <source>{actor} lifted a refusal after a crash</source>
+        <comment>auditAction.liftedRefusal</comment>
+        <translation>{actor} hat eine Sperre nach einem Absturz aufgehoben</translation>
+    </message>
+    <message>
+        <source>The computation was cancelled</source>
+        <comment>computation.cancelled</comment>
+        <translation>Die Berechnung wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>The computation needs more than %1 s of CPU time: query less data, or use fewer steps</source>
+        <comment>computation.cpuLimit</comment>
+        <translation>Die Berechnung braucht mehr als %1 s CPU-Zeit: Fragen Sie weniger Daten ab oder verwenden Sie weniger Schritte</translation>
+    </message>
+    <message>
+        <source>Read the reports under Crashes, and send them to the maintainers. They hold no secrets.</source>
+        <comment>crashes.advice</comment>
+        <translation>Lesen Sie die Berichte unter „Abstürze“ und senden Sie sie an die Entwickler. Sie enthalten keine Geheimnisse.</translation>
+    </message>
+    <message>
+        <source>The node ran out of memory.</source>
+        <comment>crashes.causeMemory</comment>
+        <translation>Dem Knoten ist der Speicher ausgegangen.</translation>
+    </message>
+    <message>
+        <source>The signal came from outside the node.</source>
+        <comment>crashes.causeOutside</comment>
+        <translation>Das Signal kam von außerhalb des Knotens.</translation>
+    </message>
+    <message>
+        <source>The faulting thread was not working on a particular item.</source>
+        <comment>crashes.causeUnknown</comment>
+        <translation>Der betroffene Thread hat an keinem bestimmten Objekt gearbeitet.</translation>
+    </message>
+    <message>
+        <source>It was working on: %1.</source>
+        <comment>crashes.causeWork</comment>
+        <translation>In Arbeit war: %1.</translation>
+    </message>
+    <message>
+        <source>Refusal &quot;%1&quot; not found: it may have ended</source>
+        <comment>crashes.refusalNotFound</comment>
+        <translation>Sperre „%1“ nicht gefunden: Sie ist möglicherweise abgelaufen</translation>
+    </message>
+    <message>
+        <source>Work that has crashed a node is refused: %1. Refusals in total: %2.</source>
+        <comment>crashes.refused</comment>
+        <translation>Ein Vorgang, der einen Knoten zum Absturz gebracht hat, ist gesperrt: %1. Sperren insgesamt: %2.</translation>
+    </message>
+    <message>
+        <source>Nodes crashed %1 times in the last hour, most recently %2 with %3. %4</source>
+        <comment>crashes.repeated</comment>
+        <translation>In der letzten Stunde sind Knoten %1-mal abgestürzt, zuletzt %2 mit %3. %4</translation>
+    </message>
+    <message>
+        <source>The rule is not evaluated. %1</source>
+        <comment>evaluation.notEvaluated</comment>
+        <translation>Die Regel wird nicht ausgewertet. %1</translation>
+    </message>
+    <message>
+        <source>%1 crashed with %2. %3</source>
+        <comment>nodes.crashedWith</comment>
+        <translation>%1 ist mit %2 abgestürzt. %3</translation>
+    </message>
+    <message>
+        <source>%1 lifted a refusal after a crash.</source>
+        <comment>nodes.refusalLifted</comment>
+        <translation>%1 hat eine Sperre nach einem Absturz aufgehoben.</translation>
+    </message>
+    <message>
+        <source>dashboard %1 (version %2)</source>
+        <comment>work.dashboard</comment>
+        <translation>Dashboard %1 (Version %2)</translation>
+    </message>
+    <message>
+        <source>notification with the default text to integration %1</source>
+        <comment>work.defaultNotification</comment>
+        <translation>Benachrichtigung mit dem Standardtext an die Integration %1</translation>
+    </message>
+    <message>
+        <source>Internal error. The server&apos;s log has the details under the trace id %1</source>
+        <comment>work.failed</comment>
+        <translation>Interner Fehler. Die Einzelheiten stehen im Protokoll des Servers unter der Trace-ID %1</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <comment>work.forCaller</comment>
+        <translation>%1, für %2</translation>
+    </message>
+    <message>
+        <source>alert group %1</source>
+        <comment>work.group</comment>
+        <translation>Alarmgruppe %1</translation>
+    </message>
+    <message>
+        <source>image of alert rule %1</source>
+        <comment>work.image</comment>
+        <translation>Bild der Alarmregel %1</translation>
+    </message>
+    <message>
+        <source>%1 in organisation %2</source>
+        <comment>work.inOrganisation</comment>
+        <translation>%1 in Organisation %2</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <comment>work.job</comment>
+        <translation>Hintergrundaufgabe %1</translation>
+    </message>
+    <message>
+        <source>notification with the templates of integration %1</source>
+        <comment>work.notification</comment>
+        <translation>Benachrichtigung mit den Vorlagen der Integration %1</translation>
+    </message>
+    <message>
+        <source>panel %1 of dashboard %2 (version %3)</source>
+        <comment>work.panel</comment>
+        <translation>Panel %1 des Dashboards %2 (Version %3)</translation>
+    </message>
+    <message>
+        <source>preview in Explore or the editor</source>
+        <comment>work.preview</comment>
+        <translation>Vorschau in Explore oder im Editor</translation>
+    </message>
+    <message>
+        <source>Refused until %1, because it has crashed a node. Change it, or ask a server administrator to lift this</source>
+        <comment>work.refused</comment>
+        <translation>Bis %1 gesperrt, weil dies einen Knoten zum Absturz gebracht hat. Ändern Sie es oder bitten Sie einen Serveradministrator, die Sperre aufzuheben</translation>
+    </message>
+    <message>
+        <source>Refused until %1, because similar requests have crashed a node. A server administrator can lift this</source>
+        <comment>work.refusedForCaller</comment>
+        <translation>Bis %1 gesperrt, weil ähnliche Anfragen einen Knoten zum Absturz gebracht haben. Ein Serveradministrator kann die Sperre aufheben</translation>
+    </message>
+    <message>
+        <source>report %1</source>
+        <comment>work.report</comment>
+        <translation>Bericht %1</translation>
+    </message>
+    <message>
+        <source>request %1</source>
+        <comment>work.request</comment>
+        <translation>Anfrage %1</translation>
+    </message>
+    <message>
+        <source>alert rule %1 (version %2)</source>
+        <comment>work.rule</comment>
+        <translation>Alarmregel %1 (Version %2)</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -31141,6 +31141,156 @@ IP 地址：%2
         <comment>reports.abandoned</comment>
         <translation>生成报告时节点已停止 %1 次，因此不再重试。</translation>
     </message>
+    <message>
+        <source>{actor} lifted a refusal after a crash</source>
+        <comment>auditAction.liftedRefusal</comment>
+        <translation>{actor} 解除了崩溃后的拒绝</translation>
+    </message>
+    <message>
+        <source>The computation was cancelled</source>
+        <comment>computation.cancelled</comment>
+        <translation>计算已取消</translation>
+    </message>
+    <message>
+        <source>The computation needs more than %1 s of CPU time: query less data, or use fewer steps</source>
+        <comment>computation.cpuLimit</comment>
+        <translation>计算需要超过 %1 秒的 CPU 时间：请查询更少的数据或减少步骤</translation>
+    </message>
+    <message>
+        <source>Read the reports under Crashes, and send them to the maintainers. They hold no secrets.</source>
+        <comment>crashes.advice</comment>
+        <translation>请阅读“崩溃”中的报告并发送给维护者。报告不含机密信息。</translation>
+    </message>
+    <message>
+        <source>The node ran out of memory.</source>
+        <comment>crashes.causeMemory</comment>
+        <translation>节点内存耗尽。</translation>
+    </message>
+    <message>
+        <source>The signal came from outside the node.</source>
+        <comment>crashes.causeOutside</comment>
+        <translation>信号来自节点外部。</translation>
+    </message>
+    <message>
+        <source>The faulting thread was not working on a particular item.</source>
+        <comment>crashes.causeUnknown</comment>
+        <translation>出错的线程当时未在处理特定对象。</translation>
+    </message>
+    <message>
+        <source>It was working on: %1.</source>
+        <comment>crashes.causeWork</comment>
+        <translation>当时正在处理：%1。</translation>
+    </message>
+    <message>
+        <source>Refusal &quot;%1&quot; not found: it may have ended</source>
+        <comment>crashes.refusalNotFound</comment>
+        <translation>未找到拒绝“%1”：它可能已结束</translation>
+    </message>
+    <message>
+        <source>Work that has crashed a node is refused: %1. Refusals in total: %2.</source>
+        <comment>crashes.refused</comment>
+        <translation>曾导致节点崩溃的工作已被拒绝：%1。拒绝总数：%2。</translation>
+    </message>
+    <message>
+        <source>Nodes crashed %1 times in the last hour, most recently %2 with %3. %4</source>
+        <comment>crashes.repeated</comment>
+        <translation>节点在过去一小时内崩溃了 %1 次，最近一次是 %2，信号为 %3。%4</translation>
+    </message>
+    <message>
+        <source>The rule is not evaluated. %1</source>
+        <comment>evaluation.notEvaluated</comment>
+        <translation>该规则未被评估。%1</translation>
+    </message>
+    <message>
+        <source>%1 crashed with %2. %3</source>
+        <comment>nodes.crashedWith</comment>
+        <translation>%1 因 %2 崩溃。%3</translation>
+    </message>
+    <message>
+        <source>%1 lifted a refusal after a crash.</source>
+        <comment>nodes.refusalLifted</comment>
+        <translation>%1 解除了崩溃后的拒绝。</translation>
+    </message>
+    <message>
+        <source>dashboard %1 (version %2)</source>
+        <comment>work.dashboard</comment>
+        <translation>仪表板 %1（版本 %2）</translation>
+    </message>
+    <message>
+        <source>notification with the default text to integration %1</source>
+        <comment>work.defaultNotification</comment>
+        <translation>发往集成 %1 的默认文本通知</translation>
+    </message>
+    <message>
+        <source>Internal error. The server&apos;s log has the details under the trace id %1</source>
+        <comment>work.failed</comment>
+        <translation>内部错误。详情见服务器日志，跟踪 ID 为 %1</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <comment>work.forCaller</comment>
+        <translation>%1，调用方为 %2</translation>
+    </message>
+    <message>
+        <source>alert group %1</source>
+        <comment>work.group</comment>
+        <translation>告警组 %1</translation>
+    </message>
+    <message>
+        <source>image of alert rule %1</source>
+        <comment>work.image</comment>
+        <translation>告警规则 %1 的图片</translation>
+    </message>
+    <message>
+        <source>%1 in organisation %2</source>
+        <comment>work.inOrganisation</comment>
+        <translation>组织 %2 中的%1</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <comment>work.job</comment>
+        <translation>作业 %1</translation>
+    </message>
+    <message>
+        <source>notification with the templates of integration %1</source>
+        <comment>work.notification</comment>
+        <translation>使用集成 %1 的模板的通知</translation>
+    </message>
+    <message>
+        <source>panel %1 of dashboard %2 (version %3)</source>
+        <comment>work.panel</comment>
+        <translation>仪表板 %2（版本 %3）的面板 %1</translation>
+    </message>
+    <message>
+        <source>preview in Explore or the editor</source>
+        <comment>work.preview</comment>
+        <translation>探索或编辑器中的预览</translation>
+    </message>
+    <message>
+        <source>Refused until %1, because it has crashed a node. Change it, or ask a server administrator to lift this</source>
+        <comment>work.refused</comment>
+        <translation>因曾导致节点崩溃，在 %1 之前被拒绝。请修改它，或请服务器管理员解除</translation>
+    </message>
+    <message>
+        <source>Refused until %1, because similar requests have crashed a node. A server administrator can lift this</source>
+        <comment>work.refusedForCaller</comment>
+        <translation>因类似请求曾导致节点崩溃，在 %1 之前被拒绝。服务器管理员可以解除</translation>
+    </message>
+    <message>
+        <source>report %1</source>
+        <comment>work.report</comment>
+        <translation>报告 %1</translation>
+    </message>
+    <message>
+        <source>request %1</source>
+        <comment>work.request</comment>
+        <translation>请求 %1</translation>
+    </message>
+    <message>
+        <source>alert rule %1 (version %2)</source>
+        <comment>work.rule</comment>
+        <translation>告警规则 %1（版本 %2）</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
