@@ -243,7 +243,6 @@ void Reduction::count()
 
 void Reduction::add(double number)
 {
-    checkpoint();
     Totals &totals = *m_totals;
     const double before = totals.last;
     ++totals.count;
@@ -279,6 +278,8 @@ void Reduction::countNumbers()
     const bool isTime = m_column.type() == FieldType::Time;
     double before = 0;
     for (std::size_t row = 0; row < rows; ++row) {
+        if (row % 256 == 0) // one for each row would slow legends down
+            checkpoint();
         if (m_column.isNull(row))
             continue;
         const double number = isTime ? static_cast<double>(m_column.times()[row]) : m_column.numbers()[row];

@@ -1,3 +1,4 @@
+#include "base/computation.h"
 #include "base/try.h"
 #include "frames/checkedless.h"
 #include "frames/numbertext.h"
@@ -14,9 +15,11 @@ namespace {
 std::vector<double> finiteNumbers(const Column &column)
 {
     std::vector<double> numbers;
-    for (std::size_t row = 0; row < column.size(); ++row) {
-        if (const auto number = column.asNumber(row); number && std::isfinite(*number))
-            numbers.push_back(*number);
+    checkpoint();
+    numbers.reserve(column.size());
+    for (std::size_t row = 0; const double number : column.numbers()) {
+        if (!column.isNull(row++) && std::isfinite(number))
+            numbers.push_back(number);
     }
     return numbers;
 }
@@ -72,8 +75,11 @@ Result<Frames> bucketsOf(const std::vector<const Field *> &fields, double size, 
     std::map<double, std::vector<double>> counts;
     for (std::size_t i = 0; i < fields.size(); ++i) {
         for (const double number : finiteNumbers(fields[i]->values)) {
-            counts.try_emplace(bucketOf(number, size, offset), columns, 0.0).first->second[combines ? 0 : i] += 1;
-            TRY(checkSize(counts.size(), columns + 2));
+            checkpoint();
+            const auto [bucket, isNew] = counts.try_emplace(bucketOf(number, size, offset), columns, 0.0);
+            bucket->second[combines ? 0 : i] += 1;
+            if (isNew)
+                TRY(checkSize(counts.size(), columns + 2));
         }
     }
     std::vector<double> from, to;
