@@ -77,6 +77,7 @@ void CrashesTab::createRefusals()
     m_refusalsView->setAccessibleName(tr("Refused work"));
     m_refusalsView->setSelectionMode(QAbstractItemView::SingleSelection);
     m_refusalsView->setWideColumn(0);
+    m_refusalsView->wrapTexts();
     auto *row = new QHBoxLayout(m_refusalsPart);
     row->setContentsMargins({});
     row->addWidget(m_refusalsView, 1);

@@ -26,7 +26,7 @@ const titleOf = (crash: CrashReport): string => t('crashes.reportOf', crash.node
 export function goToCrashes(): void {
   const section = document.getElementById(SECTION_ID)
   section?.focus()
-  section?.scrollIntoView({ block: 'center' })
+  section?.querySelector('h2')?.scrollIntoView({ block: 'center' })
 }
 
 function Refusals({ rows, onChanged }: { rows: RefusedWork[]; onChanged: () => void }): JSX.Element {
