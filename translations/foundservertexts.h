@@ -1428,6 +1428,7 @@ QT_TRANSLATE_NOOP3("Server", "%1 began to send the notifications in outage mode.
 QT_TRANSLATE_NOOP3("Server", "The silence %1 from the outage was ended, because %2 no longer has access.", "nodes.outageSilenceEnded"),
 QT_TRANSLATE_NOOP3("Server", "%1 is \"%2\", expected a number from %3 to %4", "nodes.parameterOutOfRange"),
 QT_TRANSLATE_NOOP3("Server", "query is \"%1\", expected the id of a query that is running on this node", "nodes.queryNotRunning"),
+QT_TRANSLATE_NOOP3("Server", "A refusal after a crash ended, because the item was saved.", "nodes.refusalEnded"),
 QT_TRANSLATE_NOOP3("Server", "%1 lifted a refusal after a crash.", "nodes.refusalLifted"),
 QT_TRANSLATE_NOOP3("Server", "%1 restarted (%2) after it stopped unexpectedly.", "nodes.restartedAfterCrash"),
 QT_TRANSLATE_NOOP3("Server", "%1 restored the database from a backup.", "nodes.restoreRun"),

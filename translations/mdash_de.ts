@@ -31352,6 +31352,11 @@ Browser: %3</translation>
         <comment>work.rule</comment>
         <translation>Alarmregel %1 (Version %2)</translation>
     </message>
+    <message>
+        <source>A refusal after a crash ended, because the item was saved.</source>
+        <comment>nodes.refusalEnded</comment>
+        <translation>Eine Sperre nach einem Absturz wurde beendet, weil das Element gespeichert wurde.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -31291,6 +31291,11 @@ IP 地址：%2
         <comment>work.rule</comment>
         <translation>告警规则 %1（版本 %2）</translation>
     </message>
+    <message>
+        <source>A refusal after a crash ended, because the item was saved.</source>
+        <comment>nodes.refusalEnded</comment>
+        <translation>由于该项已保存，崩溃后的拒绝已结束。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

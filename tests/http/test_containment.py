@@ -116,6 +116,20 @@ def test_a_rule_keeps_its_alerts_and_says_that_it_was_not_evaluated(scenario, st
     assert [each["status"] for each in scenario.notified(f"bad-{step}", 1)] == ["firing"]
 
 
+def test_endless_rules_leave_room_for_others(make_node, tmp_path):
+    node = make_node(**{"server.cpu_time_limit": "10m"})
+    endless = {f"{step}{number}": step for step in ("parse", "rule") for number in range(2)}
+    node.environment["MD_FAILPOINT"] = ",".join(f"work.{step}/{name}:spin" for name, step in endless.items())
+    with ScriptedPrometheus() as source, Receiver(tmp_path) as receiver:
+        source.set(good=9, **dict.fromkeys(endless, 9))
+        scenario = AlertScenario(node.start(), receiver, prom=source.url)
+        scenario.configure({"all": [{}]})
+        scenario.put_rules([threshold_rule(name) for name in (*endless, "good")])
+        scenario.notified("good", 1)
+        node.stop()
+        assert not scenario.notified("DatasourceError") and not any(scenario.notified(name) for name in endless)
+
+
 def test_endless_panels_leave_room_for_others_and_end_with_their_callers(make_node):
     node = make_node(**{"server.cpu_time_limit": "10m", "server.worker_threads": "4"})
     node.environment["MD_FAILPOINT"] = "work.panel/endless:spin"

@@ -57,7 +57,8 @@ def test_a_report_leads_to_the_source_and_saving_lifts_the_refusal(make_node):
     node.stop()
     assert states_of(visit(node.start(), link)) == ["work.refused", "done"] and len(crashes_of(node)["crashes"]) == 1
     save_panels(node.api(), "shop")
-    assert states_of(visit(node, link)) == ["done", "done"]
+    assert states_of(visit(node, link)) == ["done", "done"] and not crashes_of(node)["refusals"]
+    wait_until(lambda: "the item was saved" in node.api()("GET", "/api/cluster/events").text, 10, "other nodes are told", 0.2)
 
 
 def test_signals_from_outside_are_reported_but_blame_nothing(make_node):
@@ -78,7 +79,7 @@ def test_a_rule_is_refused_after_two_crashes_and_keeps_its_alerts(make_node, tmp
         source.set(bad=9, good=0)
         scenario = AlertScenario(node, receiver, prom=source.url)
         scenario.configure({"all": [{}]})
-        scenario.put_rules([threshold_rule("bad", execErrState="OK", labels={"team": "ops"}), threshold_rule("good")])
+        scenario.put_rules([threshold_rule("bad", execErrState="OK", labels={"team": '{{ "ops" }}'}), threshold_rule("good")])
         scenario.notified("bad", 1)
         node.stop()
         node.environment["MD_FAILPOINT"] = f"work.{step}/bad:abort"

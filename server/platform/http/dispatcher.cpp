@@ -102,6 +102,12 @@ std::string nameOfCaller(const Principal &caller)
     return caller.tokenId.isSet() ? "key:" + std::to_string(caller.tokenId.value) : "anonymous";
 }
 
+/// A link's visitors cannot choose their queries, and would each bring another time range.
+std::string variantOf(const Request &request, bool isOfLink)
+{
+    return shortHashOf(isOfLink ? request.path : request.path + request.rawQuery + shortHashOf(request.body));
+}
+
 /// The response to an exception has always had the code's own messageId.
 Error asRequestError(Error error)
 {
@@ -117,7 +123,7 @@ Reply guarded(const Route &route, const Request &request, const Principal &calle
     const auto label = makeLabel({.kind = WorkKind::Request,
                                   .orgId = link ? 0 : caller.orgId.value,
                                   .object = route.pattern,
-                                  .variant = route.isForViewers ? shortHashOf(request.path) : std::string(),
+                                  .variant = route.isForViewers ? variantOf(request, link.has_value()) : std::string(),
                                   .caller = link.value_or(nameOfCaller(caller)),
                                   .isForViewer = route.isForViewers});
     auto reply = containedUnlessRefused(label, [&] {

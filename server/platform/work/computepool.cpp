@@ -1,5 +1,7 @@
 #include "platform/work/computepool.h"
 
+#include "platform/work/stuckthreads.h"
+
 using namespace std::chrono_literals;
 
 namespace mdash {
@@ -131,6 +133,7 @@ void ComputePool::endTurn(Task &task, Computation::Micros time)
 
 void ComputePool::yield(Task &task, Computation::Micros used, std::size_t bytes)
 {
+    noteThreadProgress();
     std::condition_variable resumed;
     std::unique_lock lock(m_mutex);
     task.resumed = &resumed;
@@ -150,7 +153,7 @@ void ComputePool::run(Task &task)
     task.work.run([&] {
         const Computation computation({.cpuTime = m_cpuLimit,
                                        .memory = std::exchange(task.memory, {}),
-                                       .isUnwanted = [&] { return m_isStopped || task.work.isUnwanted(); },
+                                       .isUnwanted = [&] { return task.work && (m_isStopped || task.work.isUnwanted()); },
                                        .onSlice = std::bind_front(&ComputePool::yield, this, std::ref(task))});
         step();
     });

@@ -14,7 +14,7 @@ std::optional<Crash> Crash::parse(const QString &text)
     const auto field = [&](const char *name) { return QString::fromUtf8(fields.value(QLatin1StringView(name))); };
     if (field("crash").isEmpty() || field("signal").isEmpty())
         return std::nullopt;
-    const TimePoint at{std::chrono::seconds(field("time").toUInt())};
+    const TimePoint at{Millis(field("time in ms").left(13).toLongLong())};
     Crash crash{text, field("crash"), field("node"), field("version"), field("signal"), field("origin"), at};
     if (const auto kind = std::ranges::find(workKindNames, field("work").toStdString()); kind != workKindNames.end())
         crash.work = WorkLabel{.kind = static_cast<WorkKind>(kind - workKindNames.begin()),

@@ -21,7 +21,7 @@ struct Crash
     QString text, id, node, version, signal, origin;
     TimePoint at; // by this node's clock
     std::optional<WorkLabel> work{}; // of the faulting thread
-    bool isLifted = false; // by an administrator, so it counts towards no refusal
+    bool isLifted = false; // by an administrator or by saving, so it counts towards no refusal
     bool isOwn = false; // this node must publish it
 };
 

@@ -40,7 +40,7 @@ public:
         field("crash", crashSetup->id);
         field("node", crashSetup->node);
         field("version", crashSetup->version);
-        field("time", time(nullptr));
+        field("time in ms", std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
         text("signal: SIG");
         text(sigabbrev_np(signal));
         field("\norigin", origin);

@@ -31,6 +31,12 @@ std::optional<qsizetype> crashesBeforeRefusal(const WorkLabel &work)
     return std::nullopt;
 }
 
+/// Equal for work that is refused together. A query that rules share would otherwise crash twice for each of them.
+WorkLabel identityOf(const WorkLabel &work)
+{
+    return work.kind == WorkKind::Rule && !work.part.empty() ? WorkLabel{.kind = work.kind, .orgId = work.orgId, .part = work.part} : work;
+}
+
 /// A crash during a refusal happened on a node that had not heard of it yet, so only a later one doubles its length.
 Refusal refusalAfter(const WorkLabel &work, const std::vector<const Crash *> &crashes)
 {
@@ -57,18 +63,20 @@ std::vector<Refusal> refusalsAfter(const std::vector<Crash> &crashes, const QStr
     std::map<WorkLabel, std::vector<const Crash *>> byWork;
     for (const Crash &crash : crashes) {
         if (crash.work && !crash.isLifted && crash.version == version && crashesBeforeRefusal(*crash.work))
-            byWork[*crash.work].push_back(&crash);
+            byWork[identityOf(*crash.work)].push_back(&crash);
     }
     std::vector<Refusal> refusals;
     refusals.reserve(byWork.size());
     for (const auto &[work, its] : byWork)
-        refusals.push_back(refusalAfter(work, its));
+        refusals.push_back(refusalAfter(its.back()->work.value_or(work), its));
     std::ranges::stable_sort(refusals, std::greater(), &Refusal::until);
     return refusals;
 }
 
 bool isOfSameCaller(const WorkLabel &a, const WorkLabel &b)
 {
+    if (a.kind == WorkKind::Request && a.object != b.object)
+        return false;
     return !a.caller.empty() && std::tie(a.caller, a.kind, a.orgId, a.isForViewer) == std::tie(b.caller, b.kind, b.orgId, b.isForViewer);
 }
 
@@ -107,6 +115,28 @@ void KnownCrashes::add(const std::vector<Crash> &crashes)
         return;
     std::ranges::sort(m_crashes, {}, [](const Crash &crash) { return std::tie(crash.at, crash.id); });
     m_crashes.erase(m_crashes.begin(), m_crashes.end() - static_cast<std::ptrdiff_t>(std::min(m_crashes.size(), maxCount)));
+    updateRefusals();
+}
+
+void KnownCrashes::liftOlderVersions(const WorkLabel &work)
+{
+    if (work.kind == WorkKind::Notification || work.kind == WorkKind::DefaultNotification) // queued ones keep their version
+        return;
+    QStringList lifted;
+    for (const auto &[old, crashIds, until] : m_refusals) {
+        if (old.version > 0 && old.version < work.version &&
+            std::tie(old.kind, old.orgId, old.object) == std::tie(work.kind, work.orgId, work.object))
+            lifted += crashIds;
+    }
+    if (lifted.isEmpty())
+        return;
+    for (Crash &crash : m_crashes)
+        crash.isLifted |= lifted.contains(crash.id);
+    updateRefusals();
+}
+
+void KnownCrashes::updateRefusals()
+{
     m_refusals = refusalsAfter(m_crashes, m_version);
     m_refusesUntil = m_refusals.empty() ? TimePoint() : m_refusals.front().until;
     ++m_revision;
@@ -124,12 +154,14 @@ std::vector<Refusal> KnownCrashes::refusals() const
     return {m_refusals.begin(), std::ranges::lower_bound(m_refusals, now(), std::greater(), &Refusal::until)};
 }
 
-Result<void> KnownCrashes::allow(const WorkLabel &work) const
+Result<void> KnownCrashes::allow(const WorkLabel &work)
 {
     const TimePoint time = now();
     if (time >= m_refusesUntil.load())
         return {};
     const std::lock_guard lock(m_mutex);
+    liftOlderVersions(work);
+    const WorkLabel identity = identityOf(work);
     int ofCaller = 0;
     for (const Refusal &refusal : m_refusals) {
         if (refusal.until <= time)
@@ -140,7 +172,7 @@ Result<void> KnownCrashes::allow(const WorkLabel &work) const
                                  u"Refused until %1, because similar requests have crashed a node. A server administrator can lift this"_s,
                                  formatTimestamp(refusal.until)),
                         workRefused);
-        if (refusal.work == work)
+        if (identityOf(refusal.work) == identity)
             return fail(
                 ErrorCode::Unprocessable,
                 userText("work.refused",

@@ -42,10 +42,14 @@ public:
     [[nodiscard]] std::vector<Crash> all() const;
     /// Those in force.
     [[nodiscard]] std::vector<Refusal> refusals() const;
-    /// Fails if @p work is refused, with a reason that anybody may see.
-    [[nodiscard]] Result<void> allow(const WorkLabel &work) const;
+    /// Fails if @p work is refused, with a reason that anybody may see. Lifts the refusals of older versions of its object.
+    [[nodiscard]] Result<void> allow(const WorkLabel &work);
 
 private:
+    // Call these with the lock held:
+    void liftOlderVersions(const WorkLabel &work);
+    void updateRefusals();
+
     const Clock &m_clock;
     std::atomic<qint64> m_revision{0};
     std::atomic<TimePoint> m_refusesUntil{TimePoint()}; // spares a healthy node the lock

@@ -14,10 +14,10 @@ enum class WorkKind {
     Preview, // as Panel, of a dashboard that is not stored
     Image, // object: the UID of the rule whose notifications show it
     Report, // object: its id
-    Rule, // object: its UID. Only for scheduled evaluations
+    Rule, // object: its UID; part: set for a query, which other rules may share. Only for scheduled evaluations
     Group, // object: the id of an alert group
-    Notification, // object: the integration's UID; part: the group's id
-    DefaultNotification, // the same without the user's templates
+    Notification, // object: the integration's UID
+    DefaultNotification, // the same without the user's templates; part: the group's id
     Job, // object: its name
 };
 

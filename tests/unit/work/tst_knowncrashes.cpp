@@ -88,10 +88,33 @@ private Q_SLOTS:
         Node node;
         node.crash(panel());
         QCOMPARE(node.known.allow(panel()).error().messageId, workRefused);
-        QVERIFY(node.known.allow(panel("2")) && node.known.allow(panel("1", "user:1")) && node.known.allow(panel("1", "link:1", 2)));
+        QVERIFY(node.known.allow(panel("2")) && node.known.allow(panel("1", "user:1")));
         node.crash(panel("2"));
         node.crash(panel("3"));
         QVERIFY(!node.known.allow(panel("4")) && node.known.allow(panel("4", "user:1")));
+        QVERIFY(node.known.allow(panel("1", "link:1", 2)) && node.known.refusals().empty());
+    }
+
+    void query_isRefusedForAllRulesThatShareIt()
+    {
+        Node node;
+        node.crash({WorkKind::Rule, 1, "a", "query"});
+        node.crash({WorkKind::Rule, 1, "b", "query"});
+        QVERIFY(!node.known.allow({WorkKind::Rule, 1, "c", "query"}));
+        QVERIFY(node.known.allow({WorkKind::Rule, 1, "c", "other"}) && node.known.allow({WorkKind::Rule, 2, "c", "query"}));
+    }
+
+    void requestsOfOneCaller_areRefusedOnlyOnTheirRoute()
+    {
+        Node node;
+        const auto request = [](const char *route, const char *body) {
+            return WorkLabel{WorkKind::Request, 1, route, {}, 0, body, "user:1"};
+        };
+        for (const char *body : {"a", "b", "c"}) {
+            QVERIFY(node.known.allow(request("/query", body)));
+            node.crash(request("/query", body));
+        }
+        QVERIFY(!node.known.allow(request("/query", "d")) && node.known.allow(request("/view", "d")));
     }
 
     void refusal_doublesOnlyIfTheWorkCrashesAfterIt()

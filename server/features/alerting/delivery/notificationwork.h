@@ -14,14 +14,13 @@ template<class Step>
 {
     const auto attempt = [&](bool usesDefaultText) {
         const std::string integration = message.integrationUid.toStdString();
-        const auto label =
-            makeLabel({.kind = usesDefaultText ? WorkKind::DefaultNotification : WorkKind::Notification,
-                       .orgId = message.orgId.value,
-                       .object = integration,
-                       .part = message.groupId,
-                       .version = message.configVersion,
-                       // Templates that crash for several groups are refused for all. The default text never is.
-                       .caller = usesDefaultText ? std::string() : integration + ':' + std::to_string(message.configVersion)});
+        const auto label = makeLabel({.kind = usesDefaultText ? WorkKind::DefaultNotification : WorkKind::Notification,
+                                      .orgId = message.orgId.value,
+                                      .object = integration,
+                                      .part = usesDefaultText ? message.groupId : std::string(),
+                                      .version = message.configVersion,
+                                      // An integration that crashes for several groups is refused for all.
+                                      .caller = integration + ':' + std::to_string(message.configVersion)});
         return containedUnlessRefused(label, [&] { return Result<decltype(step(false))>(step(usesDefaultText)); });
     };
     return attempt(false).or_else([&](const Error &) { return attempt(true); });

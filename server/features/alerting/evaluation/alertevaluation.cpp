@@ -11,13 +11,33 @@ constexpr Millis reconnectDelay{500};
 constexpr Millis stateWriteTimeout{10'000}; // a database that hangs blocks evaluation for this long
 constexpr std::size_t maxWaitingJobs = 100'000;
 
+/// It shares the pool, because a response can arrive after evaluation has stopped.
+Executor watchedExecutor(const std::shared_ptr<ComputePool> &pool)
+{
+    return [pool](std::function<void()> step) {
+        pool->post([step = Work::current().bind(std::move(step))] {
+            watchThisThread("alert evaluation");
+            noteThreadProgress();
+            step();
+        });
+    };
+}
+
 } // namespace
 
 AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironment environment)
-    : m_options(options), m_environment(std::move(environment)),
-      m_shared{m_environment.owner, m_environment.keys,    m_environment.sourceSettings, m_environment.backendsOn(m_idle.executor()),
-               m_idle.executor(),   &m_environment.egress, options.recordingTarget,      m_environment.recorded,
-               m_environment.copy,  m_environment.peers,   m_environment.work,           options.hasOverloadAlerts},
+    : m_options(options), m_environment(std::move(environment)), m_shared{m_environment.owner,
+                                                                          m_environment.keys,
+                                                                          m_environment.sourceSettings,
+                                                                          m_environment.backendsOn(watchedExecutor(m_computations)),
+                                                                          watchedExecutor(m_computations),
+                                                                          &m_environment.egress,
+                                                                          options.recordingTarget,
+                                                                          m_environment.recorded,
+                                                                          m_environment.copy,
+                                                                          m_environment.peers,
+                                                                          m_environment.work,
+                                                                          options.hasOverloadAlerts},
       m_shards(m_environment.owner, options.mode, m_environment.clock), m_time(m_environment.clock), m_metrics(m_environment.registry),
       m_scheduler({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, options.mode, options.limits, m_environment.clock,
                   [this](std::function<void(EvaluationContext &)> job) { post(std::move(job)); }),
@@ -32,7 +52,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
           return context;
       }))
 {
-    m_idle.attach(*m_workers);
+    m_computations->start(options.threads, options.cpuLimit);
     m_keeping = std::make_unique<RepeatingThread>(AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
     m_scheduling = std::make_unique<RepeatingThread>(scheduleInterval, [this] { schedule(); });
 }
@@ -43,7 +63,7 @@ AlertEvaluation::~AlertEvaluation()
     m_isStopping = true;
     m_scheduling.reset();
     m_scheduler.close();
-    m_idle.detach();
+    m_computations->stop();
     m_workers->stop();
     m_keeping.reset();
 }

@@ -2,7 +2,8 @@
 
 #include "features/alerting/evaluation/alertscheduler.h"
 #include "platform/cluster/repeatingthread.h"
-#include "platform/work/idleworker.h"
+#include "platform/work/computepool.h"
+#include "platform/work/workers.h"
 
 namespace mdash {
 
@@ -17,6 +18,7 @@ struct EvaluationOptions
     std::string recordingTarget{};
     bool hasOverloadAlerts = true;
     bool isOnlyForPanels = false; // see AlertingSwitches
+    Millis cpuLimit{10'000};
 };
 
 /// What evaluation needs from its node. Must outlive the evaluation.
@@ -71,7 +73,7 @@ private:
 
     const EvaluationOptions m_options;
     const EvaluationEnvironment m_environment;
-    IdleWorker m_idle; // parses data source responses
+    const std::shared_ptr<ComputePool> m_computations = std::make_shared<ComputePool>(); // parses responses, and computes slow rules
     EvaluationSharedState m_shared;
     RuleRegistry m_ruleRegistry{m_options.minInterval, m_environment.copy != nullptr, m_options.isOnlyForPanels};
     AlertShards m_shards;

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertoutcome.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/evaluation/nativehistogram.h"
@@ -9,7 +10,7 @@
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/resultmemory.h"
-#include "platform/work/work.h"
+#include "platform/work/knowncrashes.h"
 
 #include <deque>
 #include <set>
@@ -390,7 +391,8 @@ AlertOutcome notEvaluated(TimePoint tick, const Error &error)
 AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
 {
     for (const auto &[refId, result] : data) {
-        if (result.error && result.error->messageId == workFailed)
+        const QString id = result.error ? result.error->messageId : QString();
+        if (id == workFailed || id == workRefused || id == Computation::tooSlow)
             return notEvaluated(tick, *result.error);
         if (result.error && isIncomplete(*result.error))
             return {tick, {}, evaluationErrorOf(rule, refId, userText("evaluation.query", u"query %1"_s, refId), *result.error)};

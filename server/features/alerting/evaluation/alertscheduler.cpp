@@ -362,7 +362,9 @@ void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
             QueryResults results;
             for (const PreparedRule::Query &each : rule.rule->queries)
                 results[each.query.refId].error = each.query.datasourceUid == source.second ? std::optional(error) : std::nullopt;
-            AlertOutcome outcome = outcomeOf(*rule.rule, rule.dueAt, results);
+            const auto evaluated =
+                contained(rule.rule->workLabel, [&] { return Result<AlertOutcome>(evaluateResults(*rule.rule, rule.dueAt, results)); });
+            AlertOutcome outcome = evaluated ? *evaluated : notEvaluated(rule.dueAt, evaluated.error());
             if (!outcome.error || !outcome.error->isError || outcome.error->datasourceUid != source.second)
                 return enqueue({rule}); // its condition does not need that data source
             outcome.tick = takeTurn(rule);

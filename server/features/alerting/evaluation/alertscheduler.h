@@ -4,6 +4,7 @@
 #include "features/alerting/evaluation/evaluationrun.h"
 #include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/shardcoordinator.h"
+#include "platform/work/work.h"
 
 namespace mdash {
 
@@ -71,7 +72,12 @@ private:
     void failWaiting(const AlertSource &source, const Error &error);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
     void evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses, EvaluationContext &context);
-    [[nodiscard]] static AlertOutcome outcomeOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results);
+    void evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint tick, QueryResults results);
+    /// @p error is that of the query that caused @p outcome to be an error.
+    void handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error,
+                       EvaluationContext &context);
+    /// If it fails, the rule is not evaluated.
+    [[nodiscard]] Work workOf(const EvaluationRun::Rule &rule, TimePoint tick);
     /// A metric that an earlier rule of the group could not record makes @p result incomplete too.
     void passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known. @p error is set if it was sent.

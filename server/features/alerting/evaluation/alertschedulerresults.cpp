@@ -15,6 +15,26 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+namespace {
+
+constexpr Millis slowRule{250}; // of CPU time
+
+struct OutcomeAndCause
+{
+    AlertOutcome outcome;
+    std::optional<Error> cause;
+};
+
+OutcomeAndCause outcomeAndCauseOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results)
+{
+    workFailPoint(FailPoint::WorkRule);
+    AlertOutcome outcome = evaluateResults(rule, tick, results);
+    const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
+    return {std::move(outcome), cause == results.end() ? std::nullopt : cause->second.error};
+}
+
+} // namespace
+
 void AlertScheduler::passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result)
 {
     const std::lock_guard lock(m_mutex);
@@ -27,15 +47,14 @@ void AlertScheduler::passOnIncompleteness(const EvaluationRun::Rule &rule, Query
         incomplete.emplace(rule.rule->settings.recording->metric, *result.error);
 }
 
-AlertOutcome AlertScheduler::outcomeOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results)
+Work AlertScheduler::workOf(const EvaluationRun::Rule &rule, TimePoint tick)
 {
-    constexpr std::chrono::seconds cpuLimit{30};
-    auto outcome = containedUnlessRefused(rule.workLabel, [&] {
-        const Computation computation({.cpuTime = cpuLimit});
-        workFailPoint(FailPoint::WorkRule);
-        return Result<AlertOutcome>(evaluateResults(rule, tick, results));
-    });
-    return outcome ? *std::move(outcome) : notEvaluated(tick, outcome.error());
+    const auto onFailure = [this, rule, tick](const Error &error) {
+        if (const std::lock_guard lock(m_mutex); m_isClosed) // it was cancelled
+            return;
+        scheduleFinish(rule, notEvaluated(tick, error));
+    };
+    return {rule.rule->workLabel, onFailure};
 }
 
 void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
@@ -55,9 +74,38 @@ void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, c
     }
     if (rule.ordered && !results.empty())
         passOnIncompleteness(rule, results.begin()->second);
-    AlertOutcome outcome = outcomeOf(*rule.rule, tick, results);
-    const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
-    const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
+    if (rule.rule->isSlow)
+        return evaluateInTurns(rule, tick, std::move(results));
+    auto evaluated = containedUnlessRefused(rule.rule->workLabel, [&]() -> Result<OutcomeAndCause> {
+        try {
+            const Computation computation({.cpuTime = slowRule});
+            return outcomeAndCauseOf(*rule.rule, tick, results);
+        } catch (const LimitReached &limit) { // no failure, so it is not logged
+            return tl::unexpected(limit.error);
+        }
+    });
+    if (evaluated)
+        handleOutcome(rule, std::move(evaluated->outcome), evaluated->cause, context);
+    else if (evaluated.error().messageId == Computation::tooSlow)
+        evaluateInTurns(rule, tick, std::move(results));
+    else
+        finish(rule, notEvaluated(tick, evaluated.error()), context);
+}
+
+void AlertScheduler::evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint tick, QueryResults results)
+{
+    rule.rule->isSlow = true;
+    auto step = [this, rule, tick, results = std::move(results)] {
+        auto [outcome, cause] = outcomeAndCauseOf(*rule.rule, tick, results);
+        m_post(std::bind_front(&AlertScheduler::handleOutcome, this, rule, std::move(outcome), std::move(cause)));
+    };
+    workOf(rule, tick).run([&] { m_caches.shared.executor(std::move(step)); });
+}
+
+void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error,
+                                   EvaluationContext &context)
+{
+    const TimePoint tick = outcome.tick;
     // this server's own database, so not a failure of the rule
     if (error && error->messageId == QLatin1StringView("database.unavailable"))
         skip(rule, Skip::Database);
@@ -90,8 +138,7 @@ void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOu
                                   EvaluationContext &context)
 {
     SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
-    const Work work(rule.rule->workLabel,
-                    [this, rule, tick = outcome.tick](const Error &error) { scheduleFinish(rule, notEvaluated(tick, error)); });
+    const Work work = workOf(rule, outcome.tick);
     if (!past.empty()) {
         const TimePoint first = past.extract(past.begin()).value();
         const auto goOn = std::bind_front(m_post, std::bind_front(&AlertScheduler::writeSamples, this, rule, outcome, std::move(past)));

@@ -273,15 +273,22 @@ private:
             reportSeparately(error, *pendingFor);
     }
 
-    /// Expands no template of the rule, because one may be the cause.
+    /// Expands no template of the rule, because one may be the cause. Such labels are copied from one of its alerts, for routing.
     void reportNotEvaluated(const EvaluationError &error)
     {
         const AlertRule &rule = m_rule.rule;
         Labels labels{{"alertname", std::string(errorAlertName)}, {"rulename", rule.title.toStdString()}};
         if (!m_rule.hasPrometheusLabels)
             labels.emplace("grafana_folder", rule.folderName().toStdString());
-        std::ranges::copy_if(rule.labels, std::inserter(labels, labels.end()),
-                             [](const auto &label) { return !label.second.empty() && label.second.find("{{") == std::string::npos; });
+        const auto example = std::ranges::max_element(m_update.instances, {}, [](const auto &each) {
+            return std::tuple(each.second.state == AlertState::Error, each.second.state == AlertState::Alerting, each.first);
+        });
+        for (const auto &[name, text] : rule.labels) {
+            if (!text.empty() && text.find("{{") == std::string::npos)
+                labels.emplace(name, text);
+            else if (example != m_update.instances.end() && example->second.labels.contains(name))
+                labels.emplace(name, example->second.labels.at(name));
+        }
         labels = storableLabels(std::move(labels));
         AlertInstance &one = instance(labelsHashOf(labels), labels);
         one.annotations["summary"] = one.annotations["Error"] = error.text.toStdString();

@@ -4,7 +4,7 @@
 #include "features/alerting/evaluation/datasourcemonitor.h"
 #include "features/datasources/queries/completeness.h"
 #include "platform/work/continuation.h"
-#include "platform/work/work.h"
+#include "platform/work/knowncrashes.h"
 
 #include <unordered_map>
 
@@ -31,6 +31,9 @@ EvaluationRun::EvaluationRun(TimePoint tick, std::vector<Rule> rules, Limits lim
             if (isNew) {
                 PendingQuery &requested =
                     m_requested.emplace_back(PendingQuery{m_rules[number].rule->rule.orgId, queryAt(one.query, tick), {}});
+                WorkLabel label = *m_rules[number].rule->workLabel;
+                label.part = shortHashOf(one.key);
+                requested.label = makeLabel(std::move(label));
                 requested.query.isUnwanted = requested.isUnwanted;
                 requested.query.waits = std::make_shared<std::atomic<int>>(0);
             }
@@ -55,7 +58,7 @@ void EvaluationRun::runQueries(QueryService &queries)
         int attempt;
         OrgId orgId;
         DataQuery query;
-        WorkLabelPtr label; // of the first rule that needs it
+        WorkLabelPtr label;
     };
     std::vector<Due> due;
     std::vector<std::size_t> withoutQueries;
@@ -66,8 +69,7 @@ void EvaluationRun::runQueries(QueryService &queries)
             PendingQuery &requested = m_requested[number];
             if (requested.fetchAt && *requested.fetchAt <= m_clock.now()) {
                 requested.fetchAt.reset();
-                due.push_back(
-                    {number, ++requested.attempts, requested.orgId, requested.query, m_rules[requested.rules.front()].rule->workLabel});
+                due.push_back({number, ++requested.attempts, requested.orgId, requested.query, requested.label});
                 due.back().query.memory = MemoryCharge(requested.budget);
             }
         }
@@ -76,6 +78,10 @@ void EvaluationRun::runQueries(QueryService &queries)
     }
     finish(std::move(withoutQueries));
     for (Due &one : due) {
+        if (const auto allowed = KnownCrashes::ofProcess().allow(*one.label); !allowed) {
+            onResult(one.number, one.attempt, {.error = allowed.error()});
+            continue;
+        }
         const std::string refId = one.query.refId;
         QFuture<QueryResults> pending;
         const auto onFailure = [weak = weak_from_this(), number = one.number, attempt = one.attempt](const Error &error) {

@@ -57,6 +57,7 @@ private:
         OrgId orgId;
         DataQuery query;
         std::vector<std::size_t> rules; // the rules that wait for this query
+        WorkLabelPtr label{}; // names the first of them
         int attempts = 0;
         std::optional<Millis> fetchAt = Millis(0); // nullopt while in flight or complete
         bool isComplete = false;

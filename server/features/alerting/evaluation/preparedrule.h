@@ -43,11 +43,18 @@ public:
     const PreparedExpressions expressions;
     const MemoryBudget::Owner memoryOwner;
     /// Of its scheduled evaluations.
-    const WorkLabelPtr workLabel =
-        makeLabel({WorkKind::Rule, rule.orgId.value, rule.uid.toStdString(), {}, rule.version, std::to_string(rule.id)});
+    const WorkLabelPtr workLabel = makeLabel({WorkKind::Rule,
+                                              rule.orgId.value,
+                                              rule.uid.toStdString(),
+                                              {},
+                                              rule.version,
+                                              std::to_string(rule.id),
+                                              "rule:" + std::to_string(rule.id)});
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
     /// One of its data sources charges for requests, so only one node evaluates it. Set before its first query.
     mutable std::atomic<bool> isBilled{false};
+    /// Its expressions have taken so long that they must take turns with other work.
+    mutable std::atomic<bool> isSlow{false};
 
     /// The data sources that it queries.
     [[nodiscard]] std::set<std::string> sourceUids() const;

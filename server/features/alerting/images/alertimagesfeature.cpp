@@ -25,7 +25,7 @@ WorkLabelPtr labelOfImage(const AlertImage &image, int dashboardVersion)
 {
     const std::string rule = image.ruleUid.toStdString();
     return makeLabel({WorkKind::Image, image.orgId.value, rule, std::to_string(image.panelId), dashboardVersion,
-                      shortHashOf(image.dashboardUid.toStdString()), "image:" + rule});
+                      shortHashOf(image.dashboardUid.toStdString()), "images"});
 }
 
 } // namespace

@@ -171,12 +171,12 @@ void DataSourceProxyRoutes::declare(Router &router)
     constexpr std::array methods{Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete};
     for (const Method method : methods) {
         for (const char *prefix : {"/api/datasources/proxy/uid/:uid", "/api/datasources/proxy/:id"}) {
-            router.add({method, prefix, asks, ofProxy, 4_MiB, proxies});
-            router.add({method, std::string(prefix) + "/*rest", asks, ofProxy, 4_MiB, proxies});
+            router.add(forViewers({method, prefix, asks, ofProxy, 4_MiB, proxies}));
+            router.add(forViewers({method, std::string(prefix) + "/*rest", asks, ofProxy, 4_MiB, proxies}));
         }
         for (const char *prefix : {"/api/datasources/uid/:uid/resources", "/api/datasources/:id/resources"}) {
-            router.add({method, prefix, asks, ofResource, 4_MiB, resources});
-            router.add({method, std::string(prefix) + "/*rest", asks, ofResource, 4_MiB, resources});
+            router.add(forViewers({method, prefix, asks, ofResource, 4_MiB, resources}));
+            router.add(forViewers({method, std::string(prefix) + "/*rest", asks, ofResource, 4_MiB, resources}));
         }
     }
 }

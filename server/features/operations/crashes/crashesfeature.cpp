@@ -89,6 +89,8 @@ std::future<void> CrashesNode::syncIfDue()
 
 void CrashesNode::tick()
 {
+    if (m_savedRevision != m_known.revision())
+        m_isSyncDue = true;
     if (m_node.health.isDatabaseFine())
         syncIfDue();
     saveIfChanged();
@@ -127,11 +129,15 @@ Result<std::vector<Crash>> CrashesWorker::readStored()
 Result<void> CrashesWorker::sync()
 {
     const auto stored = TRY(readStored());
+    QStringList liftedBySaving;
     for (const Crash &crash : m_known.all()) {
-        if (crash.isOwn && !crash.isLifted && std::ranges::count(stored, crash.id, &Crash::id) == 0)
+        const auto record = std::ranges::find(stored, crash.id, &Crash::id);
+        if (crash.isOwn && record == stored.end())
             TRY(m_store.add(crash.id, crash.node, {crash.text, (m_known.now() - crash.at).count()}));
+        if (crash.isLifted && record != stored.end() && !record->isLifted)
+            liftedBySaving.append(crash.id);
     }
-    return {};
+    return liftedBySaving.isEmpty() ? Result<void>() : m_store.lift(liftedBySaving, {});
 }
 
 } // namespace mdash

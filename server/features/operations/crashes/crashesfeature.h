@@ -50,7 +50,7 @@ public:
     explicit CrashesWorker(WorkerBase &worker) : m_node(worker.node), m_store(worker.database) {}
 
     void declare(Router &router) override;
-    /// Learns of the stored crashes, and stores those of this node that are missing.
+    /// Learns of the stored crashes, and stores the crashes and lifted refusals of this node that are missing.
     Result<void> sync();
 
 private:

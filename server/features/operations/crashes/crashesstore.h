@@ -16,6 +16,7 @@ public:
     [[nodiscard]] Result<std::vector<CrashRecord>> newest(Millis maxAge, qint64 limit);
     /// Does nothing if it is stored already.
     Result<void> add(const QString &id, const QString &node, const CrashRecord &record);
+    /// @p login is empty if the object was saved.
     Result<void> lift(const QStringList &crashIds, const QString &login);
 
 private:

@@ -8,7 +8,7 @@ WorkLabelPtr labelOfView(OrgId orgId, const StoredDashboard &stored, std::string
 {
     return makeLabel({.kind = isPreview ? WorkKind::Preview : WorkKind::Panel,
                       .orgId = orgId.value,
-                      .object = stored.uid,
+                      .object = stored.uid.empty() && !isPreview ? Work::current().label().caller : stored.uid,
                       .version = stored.version,
                       .variant = std::move(content),
                       .caller = Work::current().label().caller,

@@ -11,6 +11,7 @@
 #include "features/views/snapshots/snapshotdata.h"
 #include "features/views/snapshots/snapshotrecorder.h"
 #include "platform/http/paging.h"
+#include "platform/work/knowncrashes.h"
 
 #include <QUrl>
 
@@ -124,8 +125,13 @@ Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &
     const LoadedDashboardPtr loaded =
         TRY(m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot.id).arg(snapshot.keyHash).toStdString()}, source));
     fixSnapshotRange(wanted, loaded->model->time, snapshot.createdAt);
-    return m_panels.view(Principal(), {{}, loaded}, std::move(wanted), snapshotTerms(loaded->model, TimePoint(Millis(snapshot.createdAt))))
-        .map(viewLinesResponse);
+    WorkLabel label = Work::current().label();
+    label.caller = "snapshot:" + std::to_string(snapshot.id); // it has no UID that a crash report could name
+    return containedUnlessRefused(makeLabel(std::move(label)), [&] {
+        return m_panels
+            .view(Principal(), {{}, loaded}, std::move(wanted), snapshotTerms(loaded->model, TimePoint(Millis(snapshot.createdAt))))
+            .map(viewLinesResponse);
+    });
 }
 
 Result<Response> SnapshotsRoutes::create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard)
