@@ -31357,6 +31357,11 @@ Browser: %3</translation>
         <comment>nodes.refusalEnded</comment>
         <translation>Eine Sperre nach einem Absturz wurde beendet, weil das Element gespeichert wurde.</translation>
     </message>
+    <message>
+        <source>It reads %1, whose recording rule is not evaluated</source>
+        <comment>evaluation.unrecordedMetric</comment>
+        <translation>Sie liest %1, und die Aufzeichnungsregel dafür wird nicht ausgewertet</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -31296,6 +31296,11 @@ IP 地址：%2
         <comment>nodes.refusalEnded</comment>
         <translation>由于该项已保存，崩溃后的拒绝已结束。</translation>
     </message>
+    <message>
+        <source>It reads %1, whose recording rule is not evaluated</source>
+        <comment>evaluation.unrecordedMetric</comment>
+        <translation>它读取 %1，而该指标的记录规则未被评估</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -25,7 +25,7 @@ FAIL_POINTS = [*(f"work.{step}/{step}-{action}/1:{action}" for step, action, _ i
                *(f"work.{step}/bad-{step}:throw@2" for step in RULE_STEPS),
                "work.dashboard/whole:throw", "work.request//api/teams:throw", "work.parse//api/ds/query:throw", "work.job/sessions:throw@1",
                "work.group:throw@1", "work.template/worded-0:throw", "work.notification/retried-0:throw@1", "work.image:throw",
-               "work.report:throw@1"]
+               "work.report:throw@1", "work.state/slow:spin", "work.template/endless-0:spin", "work.rule/recorder:throw"]
 
 
 @pytest.fixture(scope="module")
@@ -33,12 +33,15 @@ def scenario(module_node, tmp_path_factory):
     with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("receiver")) as receiver, Mailbox() as mailbox:
         node = module_node({"MD_FAILPOINT": ",".join(FAIL_POINTS)}, **mailbox.settings(), **{
             "server.cpu_time_limit": "1s", "memory.request_limit_mb": "32", "unified_alerting.screenshots.capture": "true"})
-        source.set(value1=1, value2=2, drawn=9, **{f"bad-{step}": 9 for step in RULE_STEPS})
+        source.set(value1=1, value2=2, drawn=9, slow=9, recorder=1, first=1, second=0, **{f"bad-{step}": 9 for step in RULE_STEPS})
         made = AlertScenario(node, receiver, prom=source.url)
-        routes = [{"receiver": name, "object_matchers": [["alertname", "=", name]]} for name in ("worded", "retried")]
-        made.configure({"all": [{}], "worded": [{"title": "{{ .Status }} by template"}], "retried": [{}]},
+        routes = [{"receiver": name, "object_matchers": [["alertname", "=", name]]} for name in ("worded", "retried", "endless")]
+        made.configure({"all": [{}], "worded": [{"title": "{{ .Status }} by template"}], "retried": [{}], "endless": [{"title": "x"}]},
                        [*routes, {"group_by": ["alertname", "rulename"]}])
         made.put_rules([threshold_rule(f"bad-{step}", execErrState="OK", labels={"team": "ops"}) for step in RULE_STEPS])
+        records = [{"record": {"metric": name, "from": "B", "target_datasource_uid": "prom"}} for name in ("first", "second")]
+        for name, fields in (("slow", {}), ("recorder", records[0]), ("first", records[1]), ("second", {})):
+            made.put_rules([threshold_rule(name, **fields)], name)
         yield made
 
 
@@ -83,9 +86,10 @@ def test_a_job_fails_and_releases_its_lease(scenario):
 
 
 def test_notifications_arrive_although_their_group_template_or_sending_throws(scenario):
-    scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": name}} for name in ("worded", "retried")])
+    scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": name}} for name in ("worded", "retried", "endless")])
     [worded] = scenario.notified("worded", 1)
     assert worded["title"].startswith("[FIRING:1] worded") and "default text" in worded["message"]
+    assert "default text" in scenario.notified("endless", 1)[0]["message"]
     assert len(scenario.notified("retried", 1)) == 1
     assert '"alert group ' in scenario.node.process.text()
 
@@ -114,6 +118,11 @@ def test_a_rule_keeps_its_alerts_and_says_that_it_was_not_evaluated(scenario, st
     firing, resolved = scenario.notified("DatasourceError", 2, rulename=f"bad-{step}", team="ops")
     assert "not evaluated" in firing["commonAnnotations"]["summary"] and resolved["status"] == "resolved"
     assert [each["status"] for each in scenario.notified(f"bad-{step}", 1)] == ["firing"]
+
+
+@pytest.mark.parametrize("name, reason", [("slow", "CPU time"), ("first", "It reads first"), ("second", "It reads second")])
+def test_a_rule_is_not_evaluated_if_it_is_too_slow_or_reads_a_metric_that_is_not_recorded(scenario, name, reason):
+    assert reason in scenario.notified("DatasourceError", 1, rulename=name)[0]["commonAnnotations"]["summary"]
 
 
 def test_endless_rules_leave_room_for_others(make_node, tmp_path):

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/outbox/claimednotification.h"
+#include "platform/work/cpulimit.h"
 #include "platform/work/knowncrashes.h"
 
 namespace mdash {
@@ -8,7 +9,7 @@ namespace mdash {
 /// A field of the payload of a notification that could not be rendered. The sender fails it with that text.
 inline constexpr std::string_view renderingFailureField = "renderingFailure";
 
-/// Calls @p step with false. If that throws or is refused, calls it with true, for the default text in place of the user's templates.
+/// Calls @p step with false. If that fails or is refused, calls it with true, for the default text in place of the user's templates.
 template<class Step>
 [[nodiscard]] auto withDefaultTextAsFallback(const ClaimedNotification &message, Step step)
 {
@@ -21,7 +22,10 @@ template<class Step>
                                       .version = message.configVersion,
                                       // An integration that crashes for several groups is refused for all.
                                       .caller = integration + ':' + std::to_string(message.configVersion)});
-        return containedUnlessRefused(label, [&] { return Result<decltype(step(false))>(step(usesDefaultText)); });
+        return containedUnlessRefused(label, [&] {
+            const Computation computation({.cpuTime = usesDefaultText ? Computation::Micros::max() : cpuTimeLimit.load()});
+            return Result<decltype(step(false))>(step(usesDefaultText));
+        });
     };
     return attempt(false).or_else([&](const Error &) { return attempt(true); });
 }

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertevaluation.h"
 
 #include "features/alerting/evaluation/evaluators.h"
+#include "platform/work/cpulimit.h"
 #include "platform/work/stuckthreads.h"
 
 namespace mdash {
@@ -52,7 +53,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
           return context;
       }))
 {
-    m_computations->start(options.threads, options.cpuLimit);
+    m_computations->start(options.threads, cpuTimeLimit);
     m_keeping = std::make_unique<RepeatingThread>(AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
     m_scheduling = std::make_unique<RepeatingThread>(scheduleInterval, [this] { schedule(); });
 }

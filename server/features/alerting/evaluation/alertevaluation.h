@@ -18,7 +18,6 @@ struct EvaluationOptions
     std::string recordingTarget{};
     bool hasOverloadAlerts = true;
     bool isOnlyForPanels = false; // see AlertingSwitches
-    Millis cpuLimit{10'000};
 };
 
 /// What evaluation needs from its node. Must outlive the evaluation.

@@ -319,6 +319,8 @@ bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
         enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.ordered, rule.waitsSince}});
     else if (const auto allowed = KnownCrashes::ofProcess().allow(*current->workLabel); !allowed)
         scheduleFinish(rule, notEvaluated(takeTurn(rule), allowed.error()));
+    else if (const auto recorded = m_unrecorded.allow(*current, m_caches.time.now().value_or(rule.dueAt)); !recorded)
+        scheduleFinish(rule, notEvaluated(takeTurn(rule), recorded.error()));
     else
         return false;
     return true;

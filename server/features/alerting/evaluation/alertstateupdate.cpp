@@ -293,6 +293,10 @@ private:
         AlertInstance &one = instance(labelsHashOf(labels), labels);
         one.annotations["summary"] = one.annotations["Error"] = error.text.toStdString();
         enter(one, AlertState::Error, "Error");
+        for (auto &[hash, other] : m_update.instances) { // the same alert from before an edit
+            if (&other != &one && other.state == AlertState::Error && isOfSource(other) && !other.labels.contains("ref_id"))
+                enter(other, AlertState::Normal, "Updated");
+        }
     }
 
     void applyToInstances(const EvaluationError &error, FailurePolicy policy)

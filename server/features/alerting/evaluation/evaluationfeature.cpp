@@ -25,7 +25,6 @@ EvaluationOptions evaluationOptions(const Settings &settings)
     options.isOnlyForPanels = switches.isOnlyForPanels;
     options.mode = evaluationModeOf(settings);
     options.limits.timeout = settings.duration(alertingSection, u"evaluation_timeout"_s);
-    options.cpuLimit = settings.duration(u"server"_s, u"cpu_time_limit"_s);
     options.minInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
     options.limits.attempts = static_cast<int>(settings.integer(alertingSection, u"max_attempts"_s));
     options.recordingTarget = settings.text(u"recording_rules"_s, u"default_datasource_uid"_s).toStdString();

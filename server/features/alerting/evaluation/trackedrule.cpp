@@ -4,6 +4,7 @@
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/datasources/queries/completeness.h"
+#include "platform/work/cpulimit.h"
 #include "platform/work/knowncrashes.h"
 
 #include <QLoggingCategory>
@@ -314,6 +315,7 @@ Millis TrackedRule::gapBefore(const BufferedResult &result, const EvaluationSche
 
 void TrackedRule::apply(const PreparedRule &rule, const BufferedResult &result, const NotificationConfig &config)
 {
+    const Computation computation({.cpuTime = cpuTimeLimit});
     const bool isChanged = (m_stored.version > 0 || m_state->hasAdvanced()) && m_state->ruleVersion() < m_sameSemanticsSince;
     m_state->skip(gapBefore(result, rule.schedule));
     const Millis unobserved = std::max<Millis>(result.outcome.tick - rule.schedule.after(m_state->tick()), Millis(0));
@@ -334,7 +336,12 @@ std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const Prepa
             continue;
         if (const auto allowed = KnownCrashes::ofProcess().allow(*rule->workLabel); !allowed) // since the result was buffered
             result->outcome = notEvaluated(result->outcome.tick, allowed.error());
+        else if (m_pause && m_pause->ruleVersion == rule->rule.version && result->outcome.tick < m_pause->until)
+            result->outcome = notEvaluated(result->outcome.tick, m_pause->error);
         if (const auto applied = Work().withLabel(rule->workLabel).attempt([&] { apply(*rule, *result, config); }); !applied) {
+            if (applied.error().messageId == Computation::tooSlow)
+                m_pause =
+                    std::make_unique<Pause>(Pause{applied.error(), result->outcome.tick + std::chrono::minutes(15), rule->rule.version});
             release(); // half of the state may be gone, so the stored one must be read again
             m_state.reset();
             m_mayDiffer = true;

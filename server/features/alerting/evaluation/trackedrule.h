@@ -135,6 +135,13 @@ private:
         int ruleVersion = 0; // that failed
         bool isPermanent = false; // the database has refused the data
     };
+    /// Applying a result has used up its CPU time. That holds up other rules, so it is not tried again at once.
+    struct Pause
+    {
+        Error error;
+        TimePoint until;
+        int ruleVersion = 0;
+    };
     /// The oldest result, if it is at least @p age older than the newest.
     [[nodiscard]] std::optional<BufferedResult> takeResult(const PreparedRulePtr &rule, Millis age);
     void apply(const PreparedRule &rule, const BufferedResult &result, const NotificationConfig &config);
@@ -167,6 +174,7 @@ private:
     std::unique_ptr<LocalRuleState> m_state;
     AlertRuleState m_stored; // without its instances
     Retry m_retry;
+    std::unique_ptr<Pause> m_pause;
 
     std::atomic<bool> m_isHeld{false}, m_isPutOff{false};
     std::atomic<bool> m_mayDiffer{true}; // m_state is missing, or was computed from other results than the stored state

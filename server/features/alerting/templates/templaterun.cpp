@@ -1,6 +1,7 @@
 #include "features/alerting/templates/templaterun.h"
 
 #include "base/commontexts.h"
+#include "base/computation.h"
 #include "base/utf8.h"
 #include "features/alerting/templates/templatefunctions.h"
 #include "features/alerting/templates/templatemembers.h"
@@ -52,6 +53,7 @@ tl::expected<std::string, Failure> Run::expand(const Template &source, const Val
 
 void Run::spend(std::size_t steps)
 {
+    checkpoint();
     m_steps += static_cast<qint64>(steps);
     if (m_steps > m_options.steps)
         exceed(userText("templates.tooManySteps", u"execution takes more than %1 steps"_s, m_options.steps));

@@ -24,6 +24,7 @@
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/feature/registeredmetrics.h"
 #include "platform/net/awsidentity.h"
+#include "platform/work/cpulimit.h"
 
 #include <QRandomGenerator>
 #include <QTimer>
@@ -78,6 +79,7 @@ QueriesNode::QueriesNode(NodeBase &node, Dependencies deps)
 {
     const auto bytes = [&node](const QString &key) { return static_cast<std::size_t>(node.settings->integer(u"memory"_s, key)) << 20; };
     MemoryBudget::setLimits({bytes(u"request_limit_mb"_s), bytes(u"node_limit_mb"_s)});
+    cpuTimeLimit = node.settings->duration(u"server"_s, u"cpu_time_limit"_s);
 }
 
 void QueriesNode::trackCallers()
