@@ -586,7 +586,7 @@ QT_TRANSLATE_NOOP3("Server", "target_datasource_uid refers to a data source of t
 QT_TRANSLATE_NOOP3("Server", "%1 %2: %3 cannot be parsed and is left unexpanded", "evaluation.templateUnparsable"),
 QT_TRANSLATE_NOOP3("Server", "the data source did not respond within %1 s", "evaluation.timeout"),
 QT_TRANSLATE_NOOP3("Server", "%1 series: the limit for a rule is %2", "evaluation.tooManySeries"),
-QT_TRANSLATE_NOOP3("Server", "It reads %1, whose recording rule is not evaluated", "evaluation.unrecordedMetric"),
+QT_TRANSLATE_NOOP3("Server", "Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated", "evaluation.unrecordedMetric"),
 QT_TRANSLATE_NOOP3("Server", "failed to write to %1: %2", "evaluation.writeFailed"),
 QT_TRANSLATE_NOOP3("Server", "a list", "expected.aList"),
 QT_TRANSLATE_NOOP3("Server", "all, internal or external", "expected.alertmanagerChoice"),

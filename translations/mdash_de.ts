@@ -31358,9 +31358,9 @@ Browser: %3</translation>
         <translation>Eine Sperre nach einem Absturz wurde beendet, weil das Element gespeichert wurde.</translation>
     </message>
     <message>
-        <source>It reads %1, whose recording rule is not evaluated</source>
+        <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
         <comment>evaluation.unrecordedMetric</comment>
-        <translation>Sie liest %1, und die Aufzeichnungsregel dafür wird nicht ausgewertet</translation>
+        <translation>Ihre Alarme werden nicht beendet, weil %1 eine Lücke hat: Eine Aufzeichnungsregel wurde nicht ausgewertet</translation>
     </message>
 </context>
 <context>

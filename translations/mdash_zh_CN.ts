@@ -31297,9 +31297,9 @@ IP 地址：%2
         <translation>由于该项已保存，崩溃后的拒绝已结束。</translation>
     </message>
     <message>
-        <source>It reads %1, whose recording rule is not evaluated</source>
+        <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
         <comment>evaluation.unrecordedMetric</comment>
-        <translation>它读取 %1，而该指标的记录规则未被评估</translation>
+        <translation>其告警不会恢复，因为 %1 存在缺口：有记录规则未被评估</translation>
     </message>
 </context>
 <context>

@@ -25,7 +25,7 @@ FAIL_POINTS = [*(f"work.{step}/{step}-{action}/1:{action}" for step, action, _ i
                *(f"work.{step}/bad-{step}:throw@2" for step in RULE_STEPS),
                "work.dashboard/whole:throw", "work.request//api/teams:throw", "work.parse//api/ds/query:throw", "work.job/sessions:throw@1",
                "work.group:throw@1", "work.template/worded-0:throw", "work.notification/retried-0:throw@1", "work.image:throw",
-               "work.report:throw@1", "work.state/slow:spin", "work.template/endless-0:spin", "work.rule/recorder:throw"]
+               "work.report:throw@1", "work.state/slow:spin", "work.template/endless-0:spin"]
 
 
 @pytest.fixture(scope="module")
@@ -33,15 +33,13 @@ def scenario(module_node, tmp_path_factory):
     with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("receiver")) as receiver, Mailbox() as mailbox:
         node = module_node({"MD_FAILPOINT": ",".join(FAIL_POINTS)}, **mailbox.settings(), **{
             "server.cpu_time_limit": "1s", "memory.request_limit_mb": "32", "unified_alerting.screenshots.capture": "true"})
-        source.set(value1=1, value2=2, drawn=9, slow=9, recorder=1, first=1, second=0, **{f"bad-{step}": 9 for step in RULE_STEPS})
+        source.set(value1=1, value2=2, drawn=9, slow=9, **{f"bad-{step}": 9 for step in RULE_STEPS})
         made = AlertScenario(node, receiver, prom=source.url)
         routes = [{"receiver": name, "object_matchers": [["alertname", "=", name]]} for name in ("worded", "retried", "endless")]
         made.configure({"all": [{}], "worded": [{"title": "{{ .Status }} by template"}], "retried": [{}], "endless": [{"title": "x"}]},
                        [*routes, {"group_by": ["alertname", "rulename"]}])
         made.put_rules([threshold_rule(f"bad-{step}", execErrState="OK", labels={"team": "ops"}) for step in RULE_STEPS])
-        records = [{"record": {"metric": name, "from": "B", "target_datasource_uid": "prom"}} for name in ("first", "second")]
-        for name, fields in (("slow", {}), ("recorder", records[0]), ("first", records[1]), ("second", {})):
-            made.put_rules([threshold_rule(name, **fields)], name)
+        made.put_rules([threshold_rule("slow")], "slow")
         yield made
 
 
@@ -120,9 +118,30 @@ def test_a_rule_keeps_its_alerts_and_says_that_it_was_not_evaluated(scenario, st
     assert [each["status"] for each in scenario.notified(f"bad-{step}", 1)] == ["firing"]
 
 
-@pytest.mark.parametrize("name, reason", [("slow", "CPU time"), ("first", "It reads first"), ("second", "It reads second")])
-def test_a_rule_is_not_evaluated_if_it_is_too_slow_or_reads_a_metric_that_is_not_recorded(scenario, name, reason):
-    assert reason in scenario.notified("DatasourceError", 1, rulename=name)[0]["commonAnnotations"]["summary"]
+def test_a_rule_whose_alerts_take_too_long_is_not_evaluated(scenario):
+    assert "CPU time" in scenario.notified("DatasourceError", 1, rulename="slow")[0]["commonAnnotations"]["summary"]
+
+
+@pytest.mark.on_each_database
+def test_alerts_fire_but_do_not_resolve_while_their_metric_is_not_recorded(make_node, tmp_path):
+    node = make_node()
+    node.environment["MD_FAILPOINT"] = "work.rule/raw:throw"
+    with ScriptedPrometheus() as source, Receiver(tmp_path) as receiver:
+        source.set(raw=1, first=None, second=9, other=9)
+        scenario = AlertScenario(node.start(), receiver, prom=source.url)
+        scenario.configure({"all": [{}]})
+        recorders = [threshold_rule(name, record={"metric": to, "from": "B"}) for name, to in (("raw", "first"), ("first", "second"))]
+        scenario.put_rules([*recorders, threshold_rule("second"), threshold_rule("other")])
+        for name in ("DatasourceError", "second", "other"):
+            scenario.notified(name, 1)
+        node.stop()
+        source.set(second=0, other=0)
+        node.start()
+        scenario.notified("other", 2)
+        wait_until(lambda: "second has a gap" in node.api()("GET", "/api/prometheus/grafana/api/v1/rules").text, 30, "the notice", 0.2)
+        assert [each["status"] for each in scenario.notified("second")] == ["firing"]
+        scenario.put_rules([threshold_rule("second")])
+        assert scenario.notified("second", 2, 90)[1]["status"] == "resolved"
 
 
 def test_endless_rules_leave_room_for_others(make_node, tmp_path):

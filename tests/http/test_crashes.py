@@ -33,6 +33,8 @@ def test_a_panel_is_refused_for_its_caller_until_it_is_lifted(make_node):
     node.environment = {}
     crash(node, lambda: visit(node, link))
     assert states_of(visit(node, link)) == ["work.refused", "done"]
+    token = link.split("/")[4]
+    assert states_of(visit(node, link.replace(token, f"{token[:8]}-{token[8:].upper()}"))) == ["work.refused", "done"]
     assert states_of(node.api()("POST", "/api/dashboards/uid/shop/view", json={})) == ["done", "done"]
     assert "the previous run of this node crashed" in node.process.text()
     wait_until(lambda: "crashed with SIGABRT" in node.api()("GET", "/api/cluster/events").text, 5, "the event", 0.2)

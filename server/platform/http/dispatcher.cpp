@@ -87,12 +87,12 @@ bool copes(const Route &route, const Authentication &who)
     return route.withoutDatabase == WithoutDatabase::Serves || (route.withoutDatabase == WithoutDatabase::Remembers && who.principal.staleFor);
 }
 
-/// The visitors of one public link are one caller, whoever they are.
+/// The visitors of one public link are one caller, whoever they are and however they spell its token.
 std::optional<std::string> linkOf(const Route &route, const Request &request)
 {
     if (route.access.kind != Access::Kind::Public || !route.isForViewers)
         return std::nullopt;
-    return "link:" + shortHashOf(request.param("code").toStdString());
+    return "link:" + shortHashOf(request.param("code").toLower().remove(u'-').toStdString());
 }
 
 std::string nameOfCaller(const Principal &caller)
@@ -105,7 +105,7 @@ std::string nameOfCaller(const Principal &caller)
 /// A link's visitors cannot choose their queries, and would each bring another time range.
 std::string variantOf(const Request &request, bool isOfLink)
 {
-    return shortHashOf(isOfLink ? request.path : request.path + request.rawQuery + shortHashOf(request.body));
+    return shortHashOf(isOfLink ? request.param("panelId").toStdString() : request.path + request.rawQuery + shortHashOf(request.body));
 }
 
 /// The response to an exception has always had the code's own messageId.

@@ -166,13 +166,14 @@ Result<void> KnownCrashes::allow(const WorkLabel &work)
     for (const Refusal &refusal : m_refusals) {
         if (refusal.until <= time)
             break;
-        if (isOfSameCaller(refusal.work, work) && ++ofCaller == refusalsOfOneCaller)
+        const bool isSame = identityOf(refusal.work) == identity;
+        if ((isSame && work.kind == WorkKind::Request) || (isOfSameCaller(refusal.work, work) && ++ofCaller == refusalsOfOneCaller))
             return fail(ErrorCode::Unprocessable,
                         userText("work.refusedForCaller",
                                  u"Refused until %1, because similar requests have crashed a node. A server administrator can lift this"_s,
                                  formatTimestamp(refusal.until)),
                         workRefused);
-        if (identityOf(refusal.work) == identity)
+        if (isSame)
             return fail(
                 ErrorCode::Unprocessable,
                 userText("work.refused",

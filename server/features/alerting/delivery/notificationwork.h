@@ -4,6 +4,10 @@
 #include "platform/work/cpulimit.h"
 #include "platform/work/knowncrashes.h"
 
+#include <QDeadlineTimer>
+
+#include <map>
+
 namespace mdash {
 
 /// A field of the payload of a notification that could not be rendered. The sender fails it with that text.
@@ -27,7 +31,15 @@ template<class Step>
             return Result<decltype(step(false))>(step(usesDefaultText));
         });
     };
-    return attempt(false).or_else([&](const Error &) { return attempt(true); });
+    thread_local std::map<std::tuple<OrgId, QString, qint64>, QDeadlineTimer> tooSlow; // would hold up others again for each group
+    std::erase_if(tooSlow, [](const auto &each) { return each.second.hasExpired(); });
+    if (tooSlow.contains({message.orgId, message.integrationUid, message.configVersion}))
+        return attempt(true);
+    return attempt(false).or_else([&](const Error &error) {
+        if (error.messageId == Computation::tooSlow)
+            tooSlow[{message.orgId, message.integrationUid, message.configVersion}].setRemainingTime(std::chrono::minutes(15));
+        return attempt(true);
+    });
 }
 
 } // namespace mdash

@@ -46,6 +46,7 @@ struct AlertOutcome
     std::optional<EvaluationError> error;
     std::string warning{}; // shown as the rule's error, without affecting its alerts
     UserText notices{}; // see noticesOf(); they affect neither its alerts nor its health
+    bool keepsAlerts = false; // new alerts fire, but none resolves; see UnrecordedMetrics
 
     [[nodiscard]] bool isDefect() const { return error && error->limit == Limit::Defect; }
 };

@@ -61,6 +61,8 @@ void AlertScheduler::adoptPeerResults()
     for (PeerEvaluation::Evaluated &result : m_caches.shared.peers->takeReceived()) {
         auto rule = m_caches.ruleRegistry.find(result.orgId, result.ruleUid);
         const TimePoint tick = result.outcome.tick;
+        if (rule)
+            m_caches.shared.unrecorded.protect(*rule->rule(), result.outcome);
         if (!rule || !rule->adopt(result.ruleVersion, std::move(result.outcome)))
             continue;
         if (!runsOnEveryNode(*rule))
@@ -319,8 +321,6 @@ bool AlertScheduler::divertIfOutdated(const EvaluationRun::Rule &rule)
         enqueue({{rule.tracked, current, rule.dueAt, rule.onDone, rule.ordered, rule.waitsSince}});
     else if (const auto allowed = KnownCrashes::ofProcess().allow(*current->workLabel); !allowed)
         scheduleFinish(rule, notEvaluated(takeTurn(rule), allowed.error()));
-    else if (const auto recorded = m_unrecorded.allow(*current, m_caches.time.now().value_or(rule.dueAt)); !recorded)
-        scheduleFinish(rule, notEvaluated(takeTurn(rule), recorded.error()));
     else
         return false;
     return true;

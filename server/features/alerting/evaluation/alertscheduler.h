@@ -4,7 +4,6 @@
 #include "features/alerting/evaluation/evaluationrun.h"
 #include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/shardcoordinator.h"
-#include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "platform/work/work.h"
 
 namespace mdash {
@@ -95,7 +94,6 @@ private:
     const BootClock &m_clock;
     const Millis m_startedAt = m_clock.now();
     const Post m_post;
-    UnrecordedMetrics m_unrecorded;
     TimePoint m_polledAt{}; // by the database's clock
     TimePoint m_frozeAt{}; // the last poll before a pause that was too short for a takeover, but may have lasted a whole interval
     mutable std::mutex m_mutex; // guards the members below

@@ -161,8 +161,7 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
     const bool hasFailed = outcome.error && outcome.error->isError;
     const TimePoint tick = outcome.tick;
     m_caches.metrics.countEvaluation(hasFailed);
-    if (outcome.isDefect())
-        m_unrecorded.noteFailure(*rule.rule, tick);
+    m_caches.shared.unrecorded.protect(*rule.rule, outcome);
     SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
     const bool writesAlerts = !hasFailed && writer.writesAlerts();
     if (writesAlerts) {

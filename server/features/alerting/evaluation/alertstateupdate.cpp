@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/fingerprint.h"
 #include "features/alerting/states/storabletext.h"
@@ -85,6 +86,7 @@ public:
 
     AlertStateUpdate run(const AlertOutcome &outcome)
     {
+        m_keepsAlerts |= outcome.keepsAlerts;
         auto annotations = annotationsOf(outcome.series);
         if (!annotations) {
             m_memory = MemoryCharge(MemoryBudget(m_rule.memoryOwner));
@@ -292,7 +294,7 @@ private:
         labels = storableLabels(std::move(labels));
         AlertInstance &one = instance(labelsHashOf(labels), labels);
         one.annotations["summary"] = one.annotations["Error"] = error.text.toStdString();
-        enter(one, AlertState::Error, "Error");
+        enter(one, AlertState::Error, m_rule.settings.recording ? notRecordedReason : "Error");
         for (auto &[hash, other] : m_update.instances) { // the same alert from before an edit
             if (&other != &one && other.state == AlertState::Error && isOfSource(other) && !other.labels.contains("ref_id"))
                 enter(other, AlertState::Normal, "Updated");
@@ -390,6 +392,8 @@ private:
     void enter(AlertInstance &one, AlertState state, const std::string &reason, Texts *texts = nullptr)
     {
         const bool wasFiring = one.isFiring(), wasNormal = one.state == AlertState::Normal;
+        if (m_keepsAlerts && wasFiring && state == AlertState::Normal && !isOfSource(one))
+            return;
         const AlertState from = std::exchange(one.state, state);
         one.reason = reason;
         if (state == AlertState::Normal && wasNormal)
@@ -413,6 +417,7 @@ private:
 
     const PreparedRule &m_rule;
     const TimePoint m_tick;
+    bool m_keepsAlerts = false;
     MemoryCharge m_memory; // of annotations
     AlertStateUpdate m_update;
 };

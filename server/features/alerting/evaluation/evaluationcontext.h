@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "features/alerting/evaluation/datasourcemonitor.h"
 #include "features/alerting/evaluation/sourcesettingscache.h"
+#include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasources/datasourcesservice.h"
@@ -54,6 +55,7 @@ struct EvaluationSharedState
     std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
     bool hasOverloadAlerts = true;
     DataSourceMonitor watch{};
+    UnrecordedMetrics unrecorded{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};
     /// From a failure of the database to the coordinator's next successful round, evaluation threads do not wait for the database.

@@ -42,12 +42,11 @@ public:
     std::vector<Query> queries;
     const PreparedExpressions expressions;
     const MemoryBudget::Owner memoryOwner;
-    /// Of its scheduled evaluations. The variant is the metric that it records, for UnrecordedMetrics.
+    /// Of its scheduled evaluations.
     const WorkLabelPtr workLabel = makeLabel({.kind = WorkKind::Rule,
                                               .orgId = rule.orgId.value,
                                               .object = rule.uid.toStdString(),
                                               .version = rule.version,
-                                              .variant = settings.recording ? settings.recording->metric : std::string(),
                                               .caller = "rule:" + std::to_string(rule.id)});
     std::string note; // errors in its expressions, labels and annotations; otherwise empty
     /// One of its data sources charges for requests, so only one node evaluates it. Set before its first query.

@@ -109,6 +109,7 @@ Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
+    TRY(m_caches.shared.unrecorded.update(*context.database, snapshot.now, snapshot.rulesChange, [&] { return keepLeases(context); }));
     const bool areOld = m_areRulesStale.exchange(false);
     ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
     if (mayOnlyRead()) // their leases may have expired, but their results are still to be stored

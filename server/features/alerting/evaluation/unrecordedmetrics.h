@@ -1,71 +1,53 @@
 #pragma once
 
+#include "features/alerting/evaluation/alertoutcome.h"
 #include "features/alerting/evaluation/preparedrule.h"
-#include "platform/work/knowncrashes.h"
 
+#include <functional>
 #include <map>
 #include <mutex>
 
 namespace mdash {
 
-/// The metrics whose recording rules are not evaluated. A rule that read one would see its series end, and resolve its alerts. Thread-safe.
+class Database;
+
+/// The reason of the alert by which a recording rule says that it is not evaluated.
+inline constexpr char notRecordedReason[] = "NotRecorded";
+
+/// The metrics whose recording rules are not evaluated, on whichever node, and the metrics that are recorded from them. A rule that reads
+/// one sees its series end, which must not resolve its alerts.
 class UnrecordedMetrics
 {
 public:
-    /// Call when @p rule was not evaluated at @p tick.
-    void noteFailure(const PreparedRule &rule, TimePoint tick)
-    {
-        if (!rule.settings.recording || !allow(rule, tick)) // rules that read each other's metrics must not wait for each other for ever
-            return;
-        const std::lock_guard lock(m_mutex);
-        extend({rule.rule.orgId.value, rule.settings.recording->metric}, tick + 2 * rule.schedule.interval, rule.schedule.interval);
-    }
+    using BeforePage = std::function<Result<void>()>;
 
-    /// Fails if @p rule reads such a metric. Its own metric then becomes one too.
-    [[nodiscard]] Result<void> allow(const PreparedRule &rule, TimePoint now)
-    {
-        using namespace Qt::Literals::StringLiterals;
-        const std::lock_guard lock(m_mutex);
-        noteRefusals(now);
-        const auto &recording = rule.settings.recording;
-        for (const std::string &metric : rule.selected.names) {
-            const auto gap = m_gaps.find({rule.rule.orgId.value, metric});
-            if (gap == m_gaps.end() || now >= (recording ? gap->second.endsAt : gap->second.filledAt))
-                continue;
-            if (recording)
-                extend({rule.rule.orgId.value, recording->metric}, gap->second.endsAt,
-                       gap->second.filledAt - gap->second.endsAt + rule.schedule.interval);
-            return fail(ErrorCode::Unavailable,
-                        userText("evaluation.unrecordedMetric", u"It reads %1, whose recording rule is not evaluated"_s, metric));
-        }
-        return {};
-    }
+    /// Call regularly, from one thread. Asks the database every few seconds, and reads rules only while one of them is not evaluated.
+    Result<void> update(Database &database, TimePoint now, qint64 rulesChange, const BeforePage &beforePage);
+    /// Has @p outcome keep the alerts of @p rule, if that may have read such a metric. Callable from any thread.
+    void protect(const PreparedRule &rule, AlertOutcome &outcome) const;
 
 private:
-    using Metric = std::pair<qint64, std::string>; // organisation and name
+    struct Recorder
+    {
+        std::string metric;
+        PreparedRulePtr rule;
+    };
+    using Recorders = std::vector<Recorder>;
     struct Gap
     {
-        TimePoint endsAt; // recording rules go on
-        TimePoint filledAt; // they have had time to write, so alert rules go on too
+        Millis timeToFill; // after the recovery
+        TimePoint recoveredAt = TimePoint::max();
     };
+    using Gaps = std::map<std::string, Gap>; // by metric
 
-    void extend(const Metric &metric, TimePoint endsAt, Millis timeToFill)
-    {
-        if (Gap &gap = m_gaps[metric]; endsAt > gap.endsAt)
-            gap = {endsAt, std::max(gap.filledAt, endsAt + timeToFill)};
-    }
+    [[nodiscard]] static Result<Recorders> readRecorders(Database &database, OrgId orgId, const BeforePage &beforePage);
+    [[nodiscard]] static Gaps gapsOf(const Recorders &recorders, const QStringList &failing);
 
-    /// The refused rule may belong to another node, or not have been due since this one started.
-    void noteRefusals(TimePoint now)
-    {
-        for (const auto &[work, crashIds, until] : KnownCrashes::ofProcess().refusals()) {
-            if (work.kind == WorkKind::Rule && !work.variant.empty())
-                extend({work.orgId, work.variant}, now + Millis(1), std::chrono::minutes(1));
-        }
-    }
-
-    std::mutex m_mutex; // guards m_gaps
-    std::map<Metric, Gap> m_gaps;
+    TimePoint m_updatedAt{};
+    qint64 m_rulesChange = 0;
+    std::map<OrgId, QStringList> m_failing; // UIDs
+    mutable std::mutex m_mutex; // guards m_gaps
+    std::map<OrgId, Gaps> m_gaps;
 };
 
 } // namespace mdash

@@ -58,8 +58,8 @@ void SnapshotsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
     router.add({Method::Post, "/api/snapshots", members, changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
-    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
-                handler(this, &SnapshotsRoutes::takeSnapshot)});
+    router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
+                           handler(this, &SnapshotsRoutes::takeSnapshot)}));
     router.add(forViewers({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)}));
     router.add(forViewers(
         {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)}));
