@@ -82,17 +82,10 @@ public:
     Account(const Account &) = delete;
     Account &operator=(const Account &) = delete;
 
-    ~Account()
-    {
-#ifdef __GLIBC__
-        if (m_wasLarge) // otherwise each thread's arena keeps the memory that its largest job freed
-            malloc_trim(0);
-#endif
-    }
+    ~Account() { trimHeap(); }
 
     Result<void> take(std::size_t bytes)
     {
-        constexpr std::size_t smallJob = 8u << 20, largeJob = 96u << 20;
         const std::size_t used = m_used += bytes;
         if (used > memoryLimits.each)
             m_isExceeded = true;
@@ -102,7 +95,8 @@ public:
                 m_wasLarge = true;
             return {};
         }
-        m_used -= bytes;
+        if ((m_used -= bytes) > smallJob)
+            m_wasLarge = true;
         if (isExceeded)
             return fail(ErrorCode::TooLarge,
                         userText("memory.requestLimit",
@@ -119,11 +113,23 @@ public:
     void release(std::size_t bytes)
     {
         m_used -= bytes;
+        if (bytes > smallJob) // before other threads may allocate as much
+            trimHeap();
         for (const LimitedPool &each : m_pools)
             each.pool->release(bytes);
     }
 
 private:
+    static constexpr std::size_t smallJob = 8u << 20, largeJob = 96u << 20;
+
+    void trimHeap() const
+    {
+#ifdef __GLIBC__
+        if (m_wasLarge) // otherwise each thread's arena keeps the memory that its largest job freed
+            malloc_trim(0);
+#endif
+    }
+
     const LimitedPools m_pools;
     std::atomic<std::size_t> m_used;
     std::atomic<bool> m_isExceeded{false}, m_wasLarge{false};
