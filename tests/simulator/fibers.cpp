@@ -1,14 +1,24 @@
 #include "simulator/fibers.h"
 
+#include "base/computation.h"
+#include "platform/work/threadkilled.h"
+#include "platform/work/work.h"
+
 #include <utility>
 
 namespace mdash::simulator {
 namespace {
 
-struct Killed
-{};
 constexpr std::size_t stackSize = 1 << 20;
 Fiber *startingFiber = nullptr; // makecontext() cannot pass a pointer
+
+/// Fibers share the thread's variables, so each puts its work and its limits aside while others run.
+void switchFiber(ucontext_t &from, ucontext_t &to)
+{
+    static const Work none;
+    const Computation withoutLimits({});
+    none.run([&] { swapcontext(&from, &to); });
+}
 
 } // namespace
 
@@ -17,7 +27,7 @@ void Scheduler::resume(Fiber &fiber)
     Fiber *const caller = std::exchange(m_current, &fiber);
     startingFiber = &fiber;
     fiber.m_hasStarted = true;
-    swapcontext(&fiber.m_caller, &fiber.m_context);
+    switchFiber(fiber.m_caller, fiber.m_context);
     m_current = caller;
 }
 
@@ -43,9 +53,9 @@ void Scheduler::suspend(Millis time, bool mayBeWoken)
     Fiber &fiber = *m_current;
     fiber.m_wakesAt = m_now + time;
     fiber.m_mayBeWoken = mayBeWoken;
-    swapcontext(&fiber.m_context, &fiber.m_caller);
+    switchFiber(fiber.m_context, fiber.m_caller);
     if (fiber.m_isKilled)
-        throw Killed();
+        throw ThreadKilled();
 }
 
 void Scheduler::sleep(Millis time)
@@ -91,9 +101,10 @@ Fiber::~Fiber()
 void Fiber::start()
 {
     Fiber &fiber = *startingFiber;
+    const Computation withoutLimits({}); // the current one is on the caller's stack
     try {
         fiber.m_run();
-    } catch (const Killed &) { // NOLINT(bugprone-empty-catch): the stack has been unwound
+    } catch (const ThreadKilled &) { // NOLINT(bugprone-empty-catch): the stack has been unwound
     }
     fiber.m_hasEnded = true;
 }

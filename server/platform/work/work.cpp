@@ -3,6 +3,7 @@
 #include "base/computation.h"
 #include "platform/work/crashhandler.h"
 #include "platform/work/stuckthreads.h"
+#include "platform/work/threadkilled.h"
 
 #include <QLoggingCategory>
 #include <QUuid>
@@ -102,6 +103,8 @@ Result<void> Work::attempt(const std::function<void()> &step) const
         return tl::unexpected(limit.error);
     } catch (const std::exception &error) {
         return reportException(label(), error.what());
+    } catch (const ThreadKilled &) {
+        throw;
     } catch (...) {
         return reportException(label(), "unknown");
     }

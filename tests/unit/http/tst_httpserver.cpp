@@ -198,7 +198,8 @@ private Q_SLOTS:
     void exception_endsItsRequestOnly()
     {
         HttpFixture fixture(declare);
-        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"request failed.*secret detail"_s));
+        QTest::ignoreMessage(QtCriticalMsg, QRegularExpression(u"work failed.*request /throws.*secret detail"_s));
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"request failed.*under the trace id"_s));
         const RawAnswer answer = fixture.get("/throws");
 
         QCOMPARE(answer.status, 500);
