@@ -1,5 +1,6 @@
 #include "platform/work/continuation.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <atomic>
@@ -71,7 +72,7 @@ private Q_SLOTS:
 
     void exception_cancelsLaterSteps()
     {
-        QTest::ignoreMessage(QtCriticalMsg, "a continuation failed exception a mistake");
+        QTest::ignoreMessage(QtCriticalMsg, QRegularExpression(QStringLiteral("work failed.*a mistake")));
         const auto next = whenFinished(QtFuture::makeReadyFuture(1), [](int) -> int { throw std::runtime_error("a mistake"); });
         QVERIFY(next.isFinished() && next.isCanceled());
     }
