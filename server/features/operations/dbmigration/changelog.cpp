@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/sqlfailure.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -48,11 +49,15 @@ QString ChangeLog::nameFor(const QString &table) const
 
 Result<void> ChangeLog::createTrigger(const QString &name, const QString &when, const QString &body)
 {
+    const auto run = [this](const QString &sql) { // a frozen node keeps its locks for idleTransactionTimeout, which outlasts one wait
+        const auto first = m_database.run(sql);
+        return !first && isLocked(first.error()) ? m_database.run(sql) : first;
+    };
     const QString head = u"CREATE TRIGGER %1 %2 FOR EACH ROW "_s.arg(name, when);
     if (m_database.dialect().kind() != DatabaseKind::Postgres)
-        return m_database.run(head + u"BEGIN %1 END"_s.arg(body));
-    return m_database.run(u"CREATE FUNCTION %1() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %2 RETURN NEW; END $$; "_s.arg(name, body) +
-                          head + u"EXECUTE FUNCTION %1()"_s.arg(name));
+        return run(head + u"BEGIN %1 END"_s.arg(body));
+    return run(u"CREATE FUNCTION %1() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %2 RETURN NEW; END $$; "_s.arg(name, body) + head +
+               u"EXECUTE FUNCTION %1()"_s.arg(name));
 }
 
 /// On SQLite this uses one commit, because readers fail if the schema changes again while they reload it. Database servers lock one table
