@@ -56,8 +56,8 @@ constexpr Member<Type, Value> nullable(std::string_view name, Value Type::*place
 }
 
 /// Numbers for drawing. They are written with only the digits that drawing needs, and missing values as null.
-template<class Type>
-constexpr Member<Type, std::vector<double>> drawn(Member<Type, std::vector<double>> numbers)
+template<class Type, std::derived_from<std::vector<double>> Numbers>
+constexpr Member<Type, Numbers> drawn(Member<Type, Numbers> numbers)
 {
     numbers.isDrawn = true;
     return numbers;

@@ -44,7 +44,7 @@ void writeMember(JsonWriter &json, const std::type_identity_t<Type> &object, con
     } else if constexpr (std::is_same_v<Value, UserTextList>) {
         writeUserTexts(json, member.name, value);
     } else {
-        if constexpr (std::is_same_v<Value, std::vector<double>>) {
+        if constexpr (std::derived_from<Value, std::vector<double>>) {
             if (member.isDrawn) {
                 json.rawMember(member.name, plotNumbers(value));
                 return;
@@ -194,7 +194,7 @@ void DescribedReader::readMember(const JsonValue &from, const JsonPath &path, co
     if (value.isNull() && (member.isSparse || DescribedOptional<Content>))
         return;
     const JsonPath inner{&path, member.name};
-    if constexpr (std::is_same_v<Content, std::vector<double>>) {
+    if constexpr (std::derived_from<Content, std::vector<double>>) {
         if (member.isDrawn)
             return readDrawn(value, inner, into.*member.place);
     }

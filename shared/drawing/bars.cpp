@@ -15,7 +15,7 @@ bool isOnBarAxis(const view::BarSeries &series, const view::Axis &axis)
 std::vector<Scale> barScales(const Canvas &canvas, const view::BarsBody &body, const std::vector<Layer> &layers, double tickCount)
 {
     std::vector<Scale> scales;
-    for (view::Axis axis : body.axes.empty() ? std::vector<view::Axis>(1) : body.axes) {
+    for (view::Axis axis : body.axes.empty() ? CheckedVector<view::Axis>(1) : body.axes) {
         Extent extent{axis.softMin ? HUGE_VAL : 0, axis.softMax ? -HUGE_VAL : 0};
         for (std::size_t n = 0; n < layers.size(); ++n) {
             if (isOnBarAxis(body.series[n], axis))

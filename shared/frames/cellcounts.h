@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/json.h"
+#include "frames/checkedvector.h"
 
 #include <cmath>
 #include <optional>
@@ -42,7 +43,7 @@ struct CellCounts
 {
     Spread across;
     Spread up;
-    std::vector<double> counts; // in column-major order
+    CheckedVector<double> counts; // in column-major order
 };
 
 /// Counts the @p points in each cell of a heatmap between two times. There must be at least one point, and each is a time and a finite

@@ -18,12 +18,12 @@ template<class T>
 std::shared_ptr<Column::Data> makeData(std::vector<T> values)
 {
     checkpoint();
-    return std::make_shared<Column::Data>(std::in_place_type<std::vector<T>>, std::move(values));
+    return std::make_shared<Column::Data>(std::in_place_type<CheckedVector<T>>, std::move(values));
 }
 
 std::shared_ptr<Column::Data> copyOfData(const Column::Data &data)
 {
-    const auto *texts = std::get_if<std::vector<std::string>>(&data);
+    const auto *texts = std::get_if<CheckedVector<std::string>>(&data);
     if (!texts)
         return std::make_shared<Column::Data>(data);
     std::vector<std::string> copy;
@@ -194,7 +194,7 @@ void Column::reserve(std::size_t rows)
 
 void Column::setNull(std::size_t row)
 {
-    writableMissing()[row] = 1;
+    writableMissing().at(row) = 1;
 }
 
 void Column::setNumber(std::size_t row, double number)

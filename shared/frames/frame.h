@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/error.h"
 #include "base/usertext.h"
+#include "frames/checkedvector.h"
 
 #include <cstdint>
 #include <map>
@@ -32,7 +33,7 @@ inline constexpr std::int64_t furthestMillis = 3'000'000'000'000'000'000;
 class Column
 {
 public:
-    using Data = std::variant<std::vector<std::int64_t>, std::vector<double>, std::vector<std::string>, std::vector<std::uint8_t>>;
+    using Data = std::variant<CheckedVector<std::int64_t>, CheckedVector<double>, CheckedVector<std::string>, CheckedVector<std::uint8_t>>;
 
     Column() : Column(FieldType::Number) {}
     explicit Column(FieldType type);
@@ -56,11 +57,11 @@ public:
     [[nodiscard]] bool hasNested() const { return static_cast<bool>(m_nested); }
     [[nodiscard]] bool hasNulls() const { return static_cast<bool>(m_missing); }
 
-    /// Typed access to all values; a null row holds an unspecified value. The type must match.
-    [[nodiscard]] const std::vector<std::int64_t> &times() const { return std::get<0>(*m_data); }
-    [[nodiscard]] const std::vector<double> &numbers() const { return std::get<1>(*m_data); }
-    [[nodiscard]] const std::vector<std::string> &strings() const { return std::get<2>(*m_data); }
-    [[nodiscard]] const std::vector<std::uint8_t> &booleans() const { return std::get<3>(*m_data); }
+    /// Typed access to all values; a null row holds an unspecified value. Another type, or a row beyond the last, throws.
+    [[nodiscard]] const CheckedVector<std::int64_t> &times() const { return std::get<0>(*m_data); }
+    [[nodiscard]] const CheckedVector<double> &numbers() const { return std::get<1>(*m_data); }
+    [[nodiscard]] const CheckedVector<std::string> &strings() const { return std::get<2>(*m_data); }
+    [[nodiscard]] const CheckedVector<std::uint8_t> &booleans() const { return std::get<3>(*m_data); }
 
     void append(std::int64_t millis);
     void append(double number);
@@ -161,6 +162,7 @@ struct FrameMeta
 };
 
 /// Columns as `/api/ds/query` answers them. Transformations and panels refuse a frame that fails checkColumnLengths().
+/// The lengths differ while it is being built, so it is reading a row that a column lacks that throws.
 struct Frame
 {
     std::string name;

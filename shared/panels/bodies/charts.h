@@ -40,7 +40,7 @@ struct Series
     bool negate = false;
     std::string fillBelowTo;
     Hidden hidden;
-    std::vector<std::string> legend; // one text a legend column
+    CheckedVector<std::string> legend; // one text a legend column
     Numbers legendNumbers;
     Links links;
     int barAlignment = 0; // the bar is before (-1), around (0) or after (1) its time
@@ -87,8 +87,8 @@ struct TimeSeriesBody
 {
     Times x;
     Range range;
-    std::vector<Series> series;
-    std::vector<Axis> axes;
+    CheckedVector<Series> series;
+    CheckedVector<Axis> axes;
     std::vector<ThresholdBand> thresholds;
     Legend legend;
     Tooltip tooltip;
@@ -130,10 +130,10 @@ struct HeatmapBody
         std::optional<double> exponent;
         friend bool operator==(const ColourScale &, const ColourScale &) = default;
     };
-    std::vector<Bucket> x;
-    std::vector<Bucket> y;
+    CheckedVector<Bucket> x;
+    CheckedVector<Bucket> y;
     Numbers cells; // column by column: cells[i * y.size() + j]
-    std::vector<Colour> colours;
+    CheckedVector<Colour> colours;
     ColourScale scale;
     Unit unit;
     std::optional<int> steps{}; // number of shades to interpolate from `colours`
@@ -155,11 +155,11 @@ struct BarSeries
     std::string name;
     Colour colour;
     Numbers values;
-    std::vector<std::string> texts;
-    std::vector<std::string> legend;
-    std::vector<Links> links{}; // by category; or empty
+    CheckedVector<std::string> texts;
+    CheckedVector<std::string> legend;
+    CheckedVector<Links> links{}; // by category; or empty
     std::string axis{}; // empty: the first
-    std::vector<Colour> colours{}; // by category; or empty
+    CheckedVector<Colour> colours{}; // by category; or empty
     std::optional<double> fill{}; // 0…1
     double lineWidth = 0;
     std::string gradient{}; // opacity, hue, or empty
@@ -171,7 +171,7 @@ struct BarSeries
 
 struct CategoryAxis
 {
-    std::vector<std::string> names{}; // shorter than the categories; or empty
+    CheckedVector<std::string> names{}; // shorter than the categories; or empty
     std::string label{};
     double rotation = 0; // degrees clockwise; 0: as needed
     double spacing = 0; // least distance of two names in pixels; if negative, the last category is named instead of the first
@@ -182,10 +182,10 @@ struct CategoryAxis
 
 struct BarsBody
 {
-    std::vector<std::string> categories;
-    std::vector<BarSeries> series;
-    std::vector<BarSeries> hiddenSeries; // only in the legend, until the viewer selects them
-    std::vector<Axis> axes;
+    CheckedVector<std::string> categories;
+    CheckedVector<BarSeries> series;
+    CheckedVector<BarSeries> hiddenSeries; // only in the legend, until the viewer selects them
+    CheckedVector<Axis> axes;
     std::string orientation = "vertical"; // horizontal, vertical
     std::string stacking = "none"; // none, normal, percent
     Legend legend;

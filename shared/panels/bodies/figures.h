@@ -14,14 +14,14 @@ struct MarkLayer
     Numbers x; // on a map the longitude
     Numbers y;
     Numbers sizes; // diameters in pixels
-    std::vector<Colour> colours; // empty: all have that of the layer
-    std::vector<std::string> labels;
+    CheckedVector<Colour> colours; // empty: all have that of the layer
+    CheckedVector<std::string> labels;
     std::string shape = "circle"; // circle, square, triangle, star, cross, x, heat, none
     double fill = 0.5; // 0…1
     double line = 0; // width of the line through the marks
     std::vector<double> dash;
     Hidden hidden;
-    std::vector<std::string> legend; // one text a legend column
+    CheckedVector<std::string> legend; // one text a legend column
     std::vector<LegendItem> key; // what the colours mean
     friend bool operator==(const MarkLayer &, const MarkLayer &) = default;
 };
@@ -30,7 +30,7 @@ struct XyBody
 {
     std::vector<MarkLayer> layers;
     Axis x;
-    std::vector<Axis> axes;
+    CheckedVector<Axis> axes;
     Legend legend;
     TableBody data;
     friend bool operator==(const XyBody &, const XyBody &) = default;
@@ -82,8 +82,8 @@ struct GraphEdge
 
 struct GraphBody
 {
-    std::vector<GraphNode> nodes;
-    std::vector<GraphEdge> edges;
+    CheckedVector<GraphNode> nodes;
+    CheckedVector<GraphEdge> edges;
     std::vector<LegendItem> key; // what the arcs mean
     TableBody data; // a row a node, then a row an edge
     friend bool operator==(const GraphBody &, const GraphBody &) = default;

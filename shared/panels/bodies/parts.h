@@ -16,7 +16,7 @@ namespace mdash::view {
 /// A palette name (`green`, `series-3`, `text`, `transparent`) or `#rrggbb[aa]`; clients map names by theme.
 using Colour = std::string;
 /// Numbers in a row; NaN stands for "none".
-using Numbers = std::vector<double>;
+using Numbers = CheckedVector<double>;
 
 struct Link
 {
@@ -69,7 +69,7 @@ struct Legend
     bool shown = true;
     std::string placement = "bottom"; // bottom, right
     std::string mode = "list"; // list, table
-    std::vector<LegendColumn> columns;
+    CheckedVector<LegendColumn> columns;
     std::string sortBy; // id of a column, or empty
     bool sortDesc = false;
     std::optional<double> width; // pixels
@@ -83,7 +83,7 @@ struct LegendItem
 {
     std::string name;
     Colour colour;
-    std::vector<std::string> texts{}; // one for each column
+    CheckedVector<std::string> texts{}; // one for each column
     Numbers numbers{};
     friend bool operator==(const LegendItem &, const LegendItem &) = default;
 };

@@ -57,16 +57,16 @@ struct TableSort
 
 struct TableBody
 {
-    std::vector<TableColumn> columns;
-    std::vector<std::vector<Cell>> rows;
-    std::vector<Cell> footer;
+    CheckedVector<TableColumn> columns;
+    CheckedVector<std::vector<Cell>> rows;
+    CheckedVector<Cell> footer;
     std::optional<TableSort> sort;
     std::size_t total = 0; // rows there are, also those not sent
     bool showHeader = true;
     std::string cellHeight; // sm, md, lg or empty
     bool pagination = false;
-    std::vector<std::string> frames; // names to choose from, when there are several
-    std::vector<TableBody> nested{}; // that cells open
+    CheckedVector<std::string> frames; // names to choose from, when there are several
+    CheckedVector<TableBody> nested{}; // that cells open
     std::size_t frame = 0; // which of `frames` is shown
     std::string data{}; // the stage of a DataRequest that this answers, or `visible` for only the columns that the panel shows
     bool combined = false; // the last of `frames` has the rows of all others

@@ -20,7 +20,7 @@ struct TraceSpan
     double start = 0, duration = 0; // ms; from the start of the trace
     bool isError = false;
     std::string defect{}; // missingParent, cycle, repeatedId, beforeParent or empty
-    std::vector<double> critical{}; // start and end of each part of it on the critical path
+    CheckedVector<double> critical{}; // start and end of each part of it on the critical path
     std::string details{}; // JSON: an object of the frame's other fields
     friend bool operator==(const TraceSpan &, const TraceSpan &) = default;
 };
@@ -30,8 +30,8 @@ struct Trace
     std::string id;
     std::string sourceUid; // empty if the viewer may not follow links to Explore
     double start = 0, duration = 0; // ms
-    std::vector<TraceService> services;
-    std::vector<TraceSpan> spans; // each is followed by its descendants
+    CheckedVector<TraceService> services;
+    CheckedVector<TraceSpan> spans; // each is followed by its descendants
     friend bool operator==(const Trace &, const Trace &) = default;
 };
 

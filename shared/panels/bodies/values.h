@@ -86,7 +86,7 @@ struct Slice
     std::string text;
     double ratio = 0;
     Colour colour;
-    std::vector<std::string> legend;
+    CheckedVector<std::string> legend;
     Links links{};
     Hidden hidden{};
     friend bool operator==(const Slice &, const Slice &) = default;

@@ -51,7 +51,7 @@ struct Extent
     {
         if (column.type() != FieldType::Number)
             return;
-        const std::vector<double> &numbers = column.numbers();
+        const CheckedVector<double> &numbers = column.numbers();
         for (std::size_t row = 0; row < numbers.size(); ++row) {
             if (column.isNull(row) || !std::isfinite(numbers[row]))
                 continue;

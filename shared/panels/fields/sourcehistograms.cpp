@@ -105,6 +105,8 @@ std::size_t SourceHistograms::bucketOf(const Cell &cell) const
 {
     checkpoint();
     auto found = std::ranges::lower_bound(buckets, cell.bounds.to, {}, &Bounds::to);
+    if (found == buckets.end())
+        throw std::out_of_range("a histogram cell is beyond the last bucket");
     if (std::next(found) != buckets.end() && *std::next(found) == cell.bounds) // a zero bucket without width, after a gap
         ++found;
     return static_cast<std::size_t>(found - buckets.begin());

@@ -25,8 +25,8 @@ struct SourceHistograms
         std::vector<Cell> cells{};
     };
 
-    std::vector<Histogram> histograms;
-    std::vector<Bounds> buckets; // ascending, without gaps or overlaps
+    CheckedVector<Histogram> histograms;
+    CheckedVector<Bounds> buckets; // ascending, without gaps or overlaps
 
     [[nodiscard]] std::size_t bucketOf(const Cell &cell) const;
     /// The bounds of a bucket, with a finite stand-in for an infinite one.

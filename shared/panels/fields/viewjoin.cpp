@@ -37,7 +37,7 @@ double numberAt(const Column &column, std::size_t row, std::size_t &notFinite)
 
 bool isAscending(const Column &times)
 {
-    const std::vector<std::int64_t> &values = times.times();
+    const CheckedVector<std::int64_t> &values = times.times();
     return !times.hasNulls() &&
            std::adjacent_find(values.begin(), values.end(), std::greater_equal<>()) == values.end();
 }
@@ -45,7 +45,7 @@ bool isAscending(const Column &times)
 Points pointsOf(const TimedValues &series, std::size_t &notFinite)
 {
     checkpoint();
-    const std::vector<std::int64_t> &times = series.times.times();
+    const CheckedVector<std::int64_t> &times = series.times.times();
     std::vector<std::size_t> order;
     order.reserve(times.size());
     for (std::size_t row = 0; row < times.size(); ++row) {

@@ -21,11 +21,11 @@ struct TimedValues
 /// Series on one common x.
 struct JoinedSeries
 {
-    std::vector<std::int64_t> times;   // ascending, epoch ms
-    std::vector<view::Numbers> values; // one a series, NaN = none
+    CheckedVector<std::int64_t> times; // ascending, epoch ms
+    CheckedVector<view::Numbers> values; // one a series, NaN = none
     /// Per series: distance in ms up to which neighbours belong together although other series have points between
     /// them.
-    std::vector<std::optional<double>> bridges;
+    CheckedVector<std::optional<double>> bridges;
     std::size_t notFinite = 0; // NaN and infinities that became "none"
     bool isCoarse = false;     // the series have too many different times: they show the extremes of short stretches
 };

@@ -13,7 +13,7 @@ bool isLong(const PanelFrame &frame)
     const PanelField *time = frame.first(FieldType::Time);
     if (!time || !frame.first(FieldType::String) || !frame.first(FieldType::Number))
         return false;
-    const std::vector<std::int64_t> &times = time->field.values.times();
+    const CheckedVector<std::int64_t> &times = time->field.values.times();
     return std::adjacent_find(times.begin(), times.end(), std::greater_equal<>()) != times.end();
 }
 

@@ -148,7 +148,7 @@ std::optional<std::vector<ScopeValue>> VariableResolver::repeatValues(std::strin
         std::vector<std::string> properties = propertiesOfValues(resolved.choice.values, resolved.options);
         properties.resize(resolved.choice.values.size());
         for (std::size_t i = 0; i < properties.size(); ++i)
-            add(resolved.choice.texts[i], resolved.choice.values[i], properties[i]);
+            add(resolved.choice.texts.at(i), resolved.choice.values[i], properties[i]);
     }
     return values;
 }

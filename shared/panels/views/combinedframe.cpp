@@ -38,7 +38,7 @@ void padWithNulls(Column &column, std::size_t size)
 void appendJoinedFields(const PanelFrame &frame, const std::vector<std::int64_t> &times, PanelFrame &joined)
 {
     const PanelField *time = frame.first(FieldType::Time);
-    const std::vector<std::int64_t> &own = time->field.values.times();
+    const CheckedVector<std::int64_t> &own = time->field.values.times();
     std::vector<std::size_t> order(own.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     std::ranges::stable_sort(order, {}, [&own](std::size_t row) { return own[row]; });

@@ -22,7 +22,7 @@ view::Cell *DataRows::cellIn(const std::string &column, std::string_view type)
         added.align = type == "number" ? "right" : "left";
     }
     m_table.rows.back().resize(m_table.columns.size());
-    return &m_table.rows.back()[position];
+    return &m_table.rows.back().at(position);
 }
 
 void DataRows::setText(const std::string &column, std::string text)

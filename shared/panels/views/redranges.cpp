@@ -27,17 +27,23 @@ std::vector<RedRange> redRangesOfField(const PanelField &field, const PanelModel
     const auto &[isPercentage, steps] = field.options.thresholds;
     const auto [min, max] = thresholdBoundsOf(field, panel.type);
     std::vector<RedRange> ranges;
+    std::optional<double> redFrom;
+    const auto endRange = [&](std::optional<double> to) {
+        if (redFrom != to) // a colour for all values or none is no threshold
+            ranges.emplace_back(redFrom, to);
+    };
     bool wasRed = false;
     for (std::size_t i = 0; i < steps.size() && (i == 0 || std::isfinite(steps[i].from)); ++i) {
         const double from = isPercentage ? min + (max - min) * steps[i].from / 100 : steps[i].from;
         const bool isRed = isRedColour(steps[i].colour);
         if (isRed && !wasRed)
-            ranges.push_back(i == 0 ? RedRange() : RedRange{from});
+            redFrom = i == 0 ? std::nullopt : std::optional(from);
         else if (wasRed && !isRed)
-            ranges.back().to = from;
+            endRange(from);
         wasRed = isRed;
     }
-    std::erase_if(ranges, [](const RedRange &range) { return range.from == range.to; }); // a colour for all values or none is no threshold
+    if (wasRed)
+        endRange(std::nullopt);
     return ranges;
 }
 
@@ -150,6 +156,12 @@ void noteUnlikeValues(const PanelModel &panel, const PanelFrames &frames, std::v
 }
 
 } // namespace
+
+RedRange::RedRange(std::optional<double> from, std::optional<double> to) : m_from(from), m_to(to)
+{
+    if (!from && !to)
+        throw std::invalid_argument("a red range needs a bound");
+}
 
 std::vector<RedSeries> QueryRedRanges::overridden() const
 {

@@ -6,11 +6,19 @@
 
 namespace mdash {
 
-/// Adjacent red threshold steps. It includes `from` but not `to`, and has at least one of them.
-struct RedRange
+/// Adjacent red threshold steps. It includes `from` but not `to`.
+class RedRange
 {
-    std::optional<double> from{}, to{};
+public:
+    /// Throws std::invalid_argument if it has neither bound.
+    RedRange(std::optional<double> from, std::optional<double> to);
+
+    [[nodiscard]] const std::optional<double> &from() const { return m_from; }
+    [[nodiscard]] const std::optional<double> &to() const { return m_to; }
     friend bool operator==(const RedRange &, const RedRange &) = default;
+
+private:
+    std::optional<double> m_from, m_to;
 };
 
 struct RedSeries

@@ -10,7 +10,7 @@ namespace mdash {
 
 namespace {
 
-using TraceSpans = std::vector<view::TraceSpan>;
+using TraceSpans = CheckedVector<view::TraceSpan>;
 using SpanIndexes = std::vector<std::size_t>;
 
 /// Servers differ in whether they write leading zeros. Empty for no ID.

@@ -85,7 +85,7 @@ const view::LegendItem &rangeOfValue(const PanelField &field, double number, con
     return ranges[step];
 }
 
-std::vector<std::size_t> withoutBridgedRows(const std::vector<std::size_t> &order, const std::vector<std::int64_t> &times,
+std::vector<std::size_t> withoutBridgedRows(const std::vector<std::size_t> &order, const CheckedVector<std::int64_t> &times,
                                             const std::function<bool(std::size_t)> &isMissing, const RowRules &rules)
 {
     std::vector<std::size_t> kept;
@@ -109,7 +109,7 @@ view::SpanRow rowOf(const PanelFrame &frame, const PanelField &time, const Panel
                     const ViewContext &context, std::vector<Notice> &notices)
 {
     const ValueDisplay display(field, context);
-    const std::vector<std::int64_t> &times = time.field.values.times();
+    const CheckedVector<std::int64_t> &times = time.field.values.times();
     const auto isMissing = [&](std::size_t at) { return field.field.values.isNull(at) && !field.options.mappings.find(Reduced()); };
     const std::vector<std::size_t> order = withoutBridgedRows(timeOrder(time.field.values), times, isMissing, rules);
     view::SpanRow row;
@@ -160,7 +160,7 @@ double intervalOf(const PanelField &time)
 {
     if (time.field.config.intervalMs)
         return *time.field.config.intervalMs;
-    const std::vector<std::int64_t> &times = time.field.values.times();
+    const CheckedVector<std::int64_t> &times = time.field.values.times();
     std::int64_t least = 0;
     for (std::size_t row = 1; row < times.size(); ++row) {
         const std::int64_t step = times[row] - times[row - 1];

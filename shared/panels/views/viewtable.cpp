@@ -182,11 +182,11 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
 void colourRow(std::vector<view::Cell> &row, const std::vector<Shown> &columns)
 {
     for (std::size_t i = 0; i < columns.size(); ++i) {
-        if (!columns[i].wholeRow || row[i].background.empty())
+        if (!columns[i].wholeRow || row.at(i).background.empty())
             continue;
         for (view::Cell &cell : row) {
             if (cell.background.empty())
-                cell.background = row[i].background;
+                cell.background = row.at(i).background;
         }
         return;
     }
@@ -207,7 +207,7 @@ void linkNestedTables(const std::vector<Shown> &columns, std::size_t row, TableR
 {
     for (std::size_t i = 0; i < columns.size() && frames.size() < mostTableRows; ++i) {
         if (const Frame *frame = columns[i].field->field.values.nested(row); frame && !isSparkline(*frame) && frame->rows() > 0) {
-            cells[i].nested = frames.size();
+            cells.at(i).nested = frames.size();
             const std::vector<std::size_t> &rows = columns[i].field->field.values.nestedRows(row);
             frames.push_back(rows.empty() ? *frame : withRows(*frame, rows));
         }

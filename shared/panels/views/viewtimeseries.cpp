@@ -185,7 +185,7 @@ void addJoinNotices(const JoinedSeries &data, std::size_t points, bool reduced, 
 }
 
 /// A comparison series is dashed, has the palette colour of its original, and is stacked only within its own period.
-void styleComparisons(const std::vector<Candidate> &candidates, std::vector<view::Series> &series)
+void styleComparisons(const std::vector<Candidate> &candidates, CheckedVector<view::Series> &series)
 {
     if (!isComparisonTime(candidates.back().time->field))
         return;

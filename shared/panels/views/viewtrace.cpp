@@ -71,7 +71,7 @@ view::Trace traceOfFrame(const TraceFields &fields)
     view::Trace trace{.id = TraceFields::text(fields.trace, 0), .start = TraceFields::number(fields.start, 0)};
     for (std::size_t row = 0; row < fields.frame.rows(); ++row)
         trace.start = std::min(trace.start, TraceFields::number(fields.start, row));
-    std::vector<view::TraceSpan> spans;
+    CheckedVector<view::TraceSpan> spans;
     std::vector<std::string> parents;
     for (std::size_t row = 0; row < fields.frame.rows(); ++row) {
         spans.push_back({.id = TraceFields::text(fields.id, row),

@@ -68,7 +68,7 @@ PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendT
 using TrendSources = std::vector<std::pair<const PanelFrame *, const PanelField *>>; // each frame with its x field
 
 /// Links refer to the fields of the data, and not to those of timedAlong().
-void linkTrendSeries(std::vector<view::Series> &all, const TrendSources &sources, const ViewContext &context)
+void linkTrendSeries(CheckedVector<view::Series> &all, const TrendSources &sources, const ViewContext &context)
 {
     auto series = all.begin();
     for (const auto &[frame, x] : sources) {

@@ -1,5 +1,6 @@
 #include "panelfixture.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/views/redranges.h"
 
 #include <QTest>
 
@@ -31,6 +32,18 @@ class tst_ViewOthers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void brokenInvariants_throw()
+    {
+        const Frame uneven{.fields = {plainField("a", Column::times({1, 2})), plainField("b", Column::numbers({1}))}};
+        const Column &shorter = uneven.fields[1].values;
+        QVERIFY_THROWS_EXCEPTION(std::out_of_range, std::ignore = shorter.numbers()[uneven.rows() - 1]);
+        QVERIFY_THROWS_EXCEPTION(std::out_of_range, std::ignore = shorter.selected({1}));
+        QVERIFY_THROWS_EXCEPTION(std::out_of_range, Column().setNull(0));
+        QVERIFY_THROWS_EXCEPTION(std::out_of_range, std::ignore = view::TimeSeriesBody().series[view::Candles().close]);
+        QVERIFY_THROWS_EXCEPTION(std::out_of_range, std::ignore = view::HeatmapBody().cells.back());
+        QVERIFY_THROWS_EXCEPTION(std::invalid_argument, std::ignore = RedRange(std::nullopt, std::nullopt));
+    }
+
     void pie_sharesTheWhole()
     {
         const PanelFixture panel(R"json({"type":"piechart","options":{"pieType":"donut","displayLabels":["name","percent","x"],"legend":{"displayMode":"table","values":["value","percent"]},"sort":"desc"},"fieldConfig":{"defaults":{"unit":"bytes"}}})json");

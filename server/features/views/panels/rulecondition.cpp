@@ -50,19 +50,19 @@ void addThresholdStep(view::ExportedQueries &rule, const std::string &input, con
 /// As ` >= 5` and ` < 9`, with @p between them.
 std::string comparisonsOf(const RedRange &range, const std::string &between = {})
 {
-    return (range.from ? " >= " + plainText(*range.from) : "") + (range.from && range.to ? between : "") +
-           (range.to ? " < " + plainText(*range.to) : "");
+    return (range.from() ? " >= " + plainText(*range.from()) : "") + (range.from() && range.to() ? between : "") +
+           (range.to() ? " < " + plainText(*range.to()) : "");
 }
 
 void addComparisonSteps(const std::vector<QueryRedRanges> &queries, const std::string &reducer, view::ExportedQueries &rule)
 {
     std::string math;
     for (const QueryRedRanges &query : queries) {
-        const bool isOneBound = queries.size() == 1 && query.usual.size() == 1 && !(query.usual[0].from && query.usual[0].to);
+        const bool isOneBound = queries.size() == 1 && query.usual.size() == 1 && !(query.usual[0].from() && query.usual[0].to());
         const std::string value = addReduceStep(rule, query.refId, reducer, isOneBound);
         for (const RedRange &range : query.usual) {
             if (isOneBound)
-                return addThresholdStep(rule, value, range.from ? "gte" : "lt", range.from ? *range.from : *range.to);
+                return addThresholdStep(rule, value, range.from() ? "gte" : "lt", range.from() ? *range.from() : *range.to());
             appendWith(" || ", "($" + value + comparisonsOf(range, " && $" + value) + ')', math);
         }
     }
