@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/unrecordedmetrics.h"
 
+#include "base/epochtime.h"
 #include "base/try.h"
 #include "features/alerting/rules/alertrulesstore.h"
 
@@ -10,6 +11,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 namespace {
+
+constexpr Millis gapRetention = std::chrono::days(8); // covers `offset 1w`
 
 /// Ignores labels and data sources, because a recording rule may write through another data source than the one that is read.
 bool mayReadMetric(const PreparedRule &rule, const std::string &metric)
@@ -43,17 +46,38 @@ Result<UnrecordedMetrics::Recorders> UnrecordedMetrics::readRecorders(Database &
     return recorders;
 }
 
-UnrecordedMetrics::Gaps UnrecordedMetrics::gapsOf(const Recorders &recorders, const QStringList &failing)
+Result<UnrecordedMetrics::Failures> UnrecordedMetrics::readEndedFailures(Database &database, TimePoint endedAfter)
 {
-    Gaps gaps;
-    std::vector<Gaps::const_iterator> toFollow;
+    Failures failures;
+    std::map<std::tuple<OrgId, QString, QString>, TimePoint> begun; // by alert
+    const auto read = [&](const Row &row) {
+        const OrgId orgId{row.integer(0)};
+        const std::tuple alert(orgId, row.text(1), row.text(2));
+        const TimePoint tick = fromEpochMillis(row.integer(3));
+        if (row.utf8(4) == notRecordedReason)
+            begun.emplace(alert, tick);
+        else if (const auto start = begun.extract(alert); start && tick > endedAfter)
+            failures[orgId].push_back({row.text(1), start.mapped(), tick});
+    };
+    // Starts from the recording rules, which have few transitions. CROSS JOIN fixes that order in SQLite.
+    TRY(database.forEach(u"SELECT t.org_id, t.rule_uid, t.labels_hash, t.tick, t.reason FROM alert_rule r CROSS JOIN alert_transition t"
+                         " WHERE r.definition LIKE ? AND t.org_id = r.org_id AND t.rule_uid = r.uid"
+                         " AND (t.reason = ? OR t.from_state = 'Error') ORDER BY t.tick + 0"_s,
+                         {u"%\"record%"_s, QString::fromLatin1(notRecordedReason)}, read));
+    return failures;
+}
+
+std::map<std::string, Millis> UnrecordedMetrics::timesToFill(const Recorders &recorders, const QString &ruleUid)
+{
+    std::map<std::string, Millis> times;
+    std::vector<decltype(times)::const_iterator> toFollow;
     const auto add = [&](const Recorder &recorder, Millis ofInput) {
-        const Gap gap{ofInput + queryLagOf(*recorder.rule) + 2 * recorder.rule->schedule.interval}; // a rate needs two samples
-        if (const auto [added, isNew] = gaps.emplace(recorder.metric, gap); isNew)
+        const Millis time = ofInput + queryLagOf(*recorder.rule) + 2 * recorder.rule->schedule.interval; // a rate needs two samples
+        if (const auto [added, isNew] = times.emplace(recorder.metric, time); isNew)
             toFollow.emplace_back(added);
     };
     for (const Recorder &recorder : recorders) {
-        if (failing.contains(recorder.rule->rule.uid))
+        if (recorder.rule->rule.uid == ruleUid)
             add(recorder, Millis(0));
     }
     while (!toFollow.empty()) {
@@ -61,36 +85,65 @@ UnrecordedMetrics::Gaps UnrecordedMetrics::gapsOf(const Recorders &recorders, co
         toFollow.pop_back();
         for (const Recorder &recorder : recorders) {
             if (mayReadMetric(*recorder.rule, input->first))
-                add(recorder, input->second.timeToFill);
+                add(recorder, input->second);
         }
     }
-    return gaps;
+    return times;
+}
+
+/// Joins gaps that are close together, so that a rule that keeps failing and recovering leaves few.
+void UnrecordedMetrics::addGap(std::vector<Gap> &gaps, const Gap &gap)
+{
+    const auto close = std::ranges::find_if(gaps, [&](const Gap &other) {
+        return std::max(gap.since, other.since) - std::chrono::minutes(10) <= std::min(gap.recoveredAt, other.recoveredAt);
+    });
+    if (close == gaps.end())
+        gaps.push_back(gap);
+    else
+        *close = {std::max(gap.timeToFill, close->timeToFill), std::min(gap.since, close->since),
+                  std::max(gap.recoveredAt, close->recoveredAt)};
 }
 
 Result<void> UnrecordedMetrics::update(Database &database, TimePoint now, qint64 rulesChange, const BeforePage &beforePage)
 {
     if (std::chrono::abs(now - m_updatedAt) < std::chrono::seconds(5))
         return {};
-    std::map<OrgId, QStringList> failing;
-    TRY(database.forEach(u"SELECT org_id, rule_uid FROM alert_instance WHERE org_id IN (SELECT DISTINCT org_id FROM alert_instance)"
+    Failures failures;
+    TRY(database.forEach(u"SELECT org_id, rule_uid, since FROM alert_instance WHERE org_id IN (SELECT DISTINCT org_id FROM alert_instance)"
                          " AND state = 'Error' AND reason = ? ORDER BY rule_uid"_s, // the subquery lets it use the index
-                         {QString::fromLatin1(notRecordedReason)},
-                         [&](const Row &row) { failing[OrgId{row.integer(0)}].append(row.text(1)); }));
+                         {QString::fromLatin1(notRecordedReason)}, [&](const Row &row) {
+                             failures[OrgId{row.integer(0)}].push_back({row.text(1), fromEpochMillis(row.integer(2))});
+                         }));
     m_updatedAt = now;
-    if (failing == m_failing && rulesChange == m_rulesChange)
+    if (m_historyAttemptsLeft > 0) {
+        --m_historyAttemptsLeft;
+        const Failures ended = TRY(readEndedFailures(database, now - gapRetention));
+        for (const auto &[orgId, its] : ended)
+            std::ranges::copy(its, std::back_inserter(failures[orgId]));
+    } else if (failures == m_failures && rulesChange == m_rulesChange) {
         return {};
-    std::map<OrgId, Gaps> gaps;
-    for (const auto &[orgId, uids] : failing) {
-        const Recorders recorders = TRY(readRecorders(database, orgId, beforePage));
-        gaps[orgId] = gapsOf(recorders, uids);
     }
-    m_failing = std::move(failing);
+    std::map<OrgId, Gaps> gaps;
+    for (const auto &[orgId, its] : failures) {
+        const Recorders recorders = TRY(readRecorders(database, orgId, beforePage));
+        std::map<QString, std::map<std::string, Millis>> times; // by rule
+        for (const auto &[uid, since, recoveredAt] : its) {
+            if (!times.contains(uid))
+                times[uid] = timesToFill(recorders, uid);
+            for (const auto &[metric, timeToFill] : times[uid])
+                addGap(gaps[orgId][metric], {timeToFill, since, recoveredAt});
+        }
+    }
+    m_historyAttemptsLeft = 0;
+    m_failures = std::move(failures);
     m_rulesChange = rulesChange;
     const std::lock_guard lock(m_mutex);
-    for (const auto &[orgId, earlier] : m_gaps) {
-        for (const auto &[metric, gap] : earlier) {
-            if (gap.recoveredAt > now - gap.timeToFill - std::chrono::hours(24))
-                gaps[orgId].emplace(metric, Gap{gap.timeToFill, std::min(gap.recoveredAt, now)});
+    for (const auto &[orgId, byMetric] : m_gaps) {
+        for (const auto &[metric, earlier] : byMetric) {
+            for (const Gap &gap : earlier) {
+                if (gap.recoveredAt > now - gap.timeToFill - gapRetention)
+                    addGap(gaps[orgId][metric], {gap.timeToFill, gap.since, std::min(gap.recoveredAt, now)});
+            }
         }
     }
     m_gaps.swap(gaps);
@@ -104,12 +157,22 @@ void UnrecordedMetrics::protect(const PreparedRule &rule, AlertOutcome &outcome)
     if (gaps == m_gaps.end() || rule.settings.recording)
         return;
     const TimePoint readTo = outcome.tick - queryLagOf(rule);
-    for (const auto &[metric, gap] : gaps->second) {
-        if (readTo - gap.timeToFill >= gap.recoveredAt || !mayReadMetric(rule, metric))
+    const auto isRead = [&](const Gap &gap) {
+        const TimePoint from = gap.since - gap.timeToFill - std::chrono::minutes(5); // crashes and restarts precede a refusal
+        const auto meetsGap = [&](Millis offset) {
+            return outcome.tick - offset >= from && readTo - offset - gap.timeToFill < gap.recoveredAt;
+        };
+        return meetsGap(Millis(0)) || std::ranges::any_of(rule.selected.offsets, meetsGap);
+    };
+    for (const auto &[metric, its] : gaps->second) {
+        if (!mayReadMetric(rule, metric) || std::ranges::none_of(its, isRead))
             continue;
         outcome.keepsAlerts = true;
-        outcome.notices = userText("evaluation.unrecordedMetric",
-                                   u"Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated"_s, metric);
+        const UserText notice =
+            userText("evaluation.unrecordedMetric",
+                     u"Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated"_s, metric);
+        if (!outcome.notices.contains(notice)) // a peer's result may have it already
+            outcome.notices = outcome.notices.isEmpty() ? notice : joinTexts({outcome.notices, notice}, u"; "_s);
         return;
     }
 }

@@ -22,6 +22,7 @@ public:
     using BeforePage = std::function<Result<void>()>;
 
     /// Call regularly, from one thread. Asks the database every few seconds, and reads rules only while one of them is not evaluated.
+    /// The first call also finds the recent gaps in the state history.
     Result<void> update(Database &database, TimePoint now, qint64 rulesChange, const BeforePage &beforePage);
     /// Has @p outcome keep the alerts of @p rule, if that may have read such a metric. Callable from any thread.
     void protect(const PreparedRule &rule, AlertOutcome &outcome) const;
@@ -33,19 +34,31 @@ private:
         PreparedRulePtr rule;
     };
     using Recorders = std::vector<Recorder>;
+    /// A time in which a recording rule was not evaluated.
+    struct Failure
+    {
+        QString ruleUid;
+        TimePoint since, recoveredAt = TimePoint::max();
+        friend bool operator==(const Failure &, const Failure &) = default;
+    };
+    using Failures = std::map<OrgId, std::vector<Failure>>;
     struct Gap
     {
         Millis timeToFill; // after the recovery
-        TimePoint recoveredAt = TimePoint::max();
+        TimePoint since, recoveredAt;
     };
-    using Gaps = std::map<std::string, Gap>; // by metric
+    using Gaps = std::map<std::string, std::vector<Gap>>; // by metric
 
     [[nodiscard]] static Result<Recorders> readRecorders(Database &database, OrgId orgId, const BeforePage &beforePage);
-    [[nodiscard]] static Gaps gapsOf(const Recorders &recorders, const QStringList &failing);
+    [[nodiscard]] static Result<Failures> readEndedFailures(Database &database, TimePoint endedAfter);
+    /// By each metric that has a gap while the rule is not evaluated.
+    [[nodiscard]] static std::map<std::string, Millis> timesToFill(const Recorders &recorders, const QString &ruleUid);
+    static void addGap(std::vector<Gap> &gaps, const Gap &gap);
 
     TimePoint m_updatedAt{};
     qint64 m_rulesChange = 0;
-    std::map<OrgId, QStringList> m_failing; // UIDs
+    int m_historyAttemptsLeft = 3; // a history that cannot be read must not keep the rules from being loaded
+    Failures m_failures;
     mutable std::mutex m_mutex; // guards m_gaps
     std::map<OrgId, Gaps> m_gaps;
 };

@@ -1,6 +1,8 @@
 #include "features/alerting/rules/selectedmetrics.h"
 
 #include "api/bodyreader.h"
+#include "base/asciitext.h"
+#include "base/duration.h"
 #include "base/json.h"
 #include "panels/queries/promqlselectors.h"
 
@@ -21,6 +23,23 @@ std::string_view metricInMatchers(const PromQlTokens &tokens, const PromQlSelect
     return {};
 }
 
+std::set<Millis> promQlOffsetsIn(const PromQlTokens &tokens)
+{
+    constexpr std::size_t maxSums = 64;
+    std::set<Millis> offsets;
+    for (std::size_t at = 0; at < tokens.size(); ++at) {
+        if (lowered(tokens[at]) != "offset")
+            continue;
+        const Millis offset = parseDuration(tokens[at + 1]).value_or(Millis(0));
+        if (offset <= Millis(0) || offset > std::chrono::years(1))
+            continue;
+        for (const Millis earlier : offsets.size() < maxSums ? offsets : std::set<Millis>()) // a copy
+            offsets.insert(earlier + offset);
+        offsets.insert(offset);
+    }
+    return offsets;
+}
+
 } // namespace
 
 bool writesAlertsSeries(std::string_view jsonData)
@@ -33,6 +52,7 @@ SelectedMetrics selectedMetricsOf(std::string_view expression)
 {
     const PromQlTokens tokens(expression);
     SelectedMetrics selected;
+    selected.offsets = promQlOffsetsIn(tokens);
     for (const PromQlSelector &selector : selectorsOf(tokens)) {
         if (const std::string_view name = selector.name ? tokens[*selector.name] : metricInMatchers(tokens, selector); name.empty())
             selected.hasUnnamed = true;
@@ -52,6 +72,7 @@ SelectedMetrics selectedMetricsOf(const AlertRule &rule)
         const std::string_view expression = model ? model->root()["expr"].string() : std::string_view();
         SelectedMetrics selected = selectedMetricsOf(expression);
         all.names.merge(selected.names);
+        all.offsets.merge(selected.offsets);
         all.hasUnnamed |= selected.hasUnnamed || expression.empty();
     }
     return all;

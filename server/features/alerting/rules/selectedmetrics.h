@@ -16,6 +16,7 @@ struct SelectedMetrics
 {
     std::set<std::string> names;
     bool hasUnnamed = false; // a selector without a fixed metric name, such as {job="a"}, or a query in another language
+    std::set<Millis> offsets{}; // by which a selector may look back: each positive `offset`, and their sums, as subqueries add them up
 
     [[nodiscard]] bool isEmpty() const { return names.empty() && !hasUnnamed; }
 };

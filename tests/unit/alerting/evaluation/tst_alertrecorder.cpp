@@ -1,6 +1,8 @@
 #include "alertrules.h"
 #include "features/alerting/evaluation/alertgrouping.h"
 #include "features/alerting/evaluation/trackedrule.h"
+#include "features/alerting/evaluation/unrecordedmetrics.h"
+#include "features/alerting/rules/alertrulesstore.h"
 #include "support/testdatabase.h"
 
 using namespace mdash;
@@ -78,6 +80,32 @@ private Q_SLOTS:
         QCOMPARE(at(40), TrackedRule::PersistResult::Done);
         QCOMPARE(state().health, "ok");
         QCOMPARE(state().instances.at(0).state, AlertState::Alerting);
+    }
+
+    void gapOfARecordingRule_isKnownAfterARestartAndFollowsOffsets()
+    {
+        TEST_DATABASE(database);
+        release(database, u"a/1"_s, 1);
+        m_rule.otherSettings = R"({"record":{"metric":"recorded","from":"B"}})";
+        QVERIFY(AlertRulesStore(database).insert(m_rule, 1, u"admin"_s));
+        const auto tracked = held(database);
+        const TimePoint recovery = fromEpochMillis(20'000);
+        for (const AlertOutcome &outcome : {notEvaluated(recovery - 10s, Error{}), AlertOutcome{recovery}})
+            QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {outcome}), TrackedRule::PersistResult::Done);
+        UnrecordedMetrics restarted;
+        for (const Millis later : {1s, 9s})
+            QVERIFY(restarted.update(database, recovery + later, 1, [] { return Result<void>(); }));
+        const auto read = [&](const std::string &expression, Millis later) {
+            AlertRule reader = loadRule();
+            reader.data[0].model = R"({"expr":")" + expression + R"("})";
+            AlertOutcome outcome{.tick = recovery + later, .notices = u"other"_s};
+            restarted.protect(PreparedRule(reader), outcome);
+            return outcome;
+        };
+        QVERIFY(read("recorded", 10s).notices.startsWith(u"other; Its alerts are not resolved"));
+        QVERIFY(read("recorded", 10s).keepsAlerts && !read("recorded", 20s).keepsAlerts);
+        for (const char *expression : {"recorded offset 1h", "max_over_time((recorded offset 50m)[1m:] OFFSET 10m)"})
+            QVERIFY(!read(expression, 30min).keepsAlerts && read(expression, 1h).keepsAlerts && !read(expression, 61min).keepsAlerts);
     }
 
     void error_isStoredWithoutNulAndSeparatelyFromItsReason()
