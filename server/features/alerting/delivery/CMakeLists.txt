@@ -6,5 +6,5 @@ mdash_add_feature(
 # Recovery from lost commits, and the warnings about them and about overdue work.
 mdash_add_feature(
     STORE alertstaterepair.cpp journalrecord.cpp notificationrepair.cpp overduework.cpp
-    SERVICE alertingmonitor.cpp reconciler.cpp
+    SERVICE alertingmonitor.cpp reconciler.cpp rulerefusals.cpp
     ROUTES alertingmonitorfeature.cpp)

@@ -91,7 +91,7 @@ Result<void> AlertingMonitor::check(Database &database)
         TRY(checkOverdueWork(database, m_boot.now() - since >= catchUpTime));
     }
     m_connectedSince = since;
-    return {};
+    return m_refusals.liftOutdated(database);
 }
 
 Result<void> AlertingMonitor::checkLostCommits(Database &database)

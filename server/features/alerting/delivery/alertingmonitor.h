@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "features/alerting/delivery/rulerefusals.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/finding.h"
 #include "platform/config/alertingswitches.h"
@@ -12,7 +13,7 @@
 namespace mdash {
 
 /// Reports overdue flushes, overdue or switched off evaluations, shadow mode and lost commits of the whole cluster as warnings and metrics.
-/// One call at a time.
+/// Also lifts outdated refusals of rules. One call at a time.
 class AlertingMonitor
 {
 public:
@@ -42,6 +43,7 @@ private:
     const BootClock &m_boot;
     prometheus::Gauge &m_overdueFlushes, &m_flushDelay, &m_evaluationDelay, &m_commitsLostAt, &m_shadowedOrganisations;
     std::optional<Millis> m_connectedSince; // by the boot clock
+    RuleRefusals m_refusals{KnownCrashes::ofProcess()};
 };
 
 } // namespace mdash

@@ -95,7 +95,7 @@ UserText textOf(const ClusterEventRow &event)
     if (const auto crash = event.kind == "node-crashed"_L1 ? Crash::parse(event.detail) : std::nullopt)
         return userText("nodes.crashedWith", u"%1 crashed with %2. %3"_s, first, crash->signal, crash->cause());
     if (event.kind == "refusal-lifted"_L1 && event.subject.isEmpty())
-        return userText("nodes.refusalEnded", u"A refusal after a crash ended, because the item was saved."_s);
+        return userText("nodes.refusalEnded", u"A refusal after a crash ended, because the item was saved or deleted."_s);
     if (event.kind == "refusal-lifted"_L1)
         return userText("nodes.refusalLifted", u"%1 lifted a refusal after a crash."_s, first);
     if (event.kind == "node-left"_L1)
