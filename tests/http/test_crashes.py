@@ -5,8 +5,11 @@ import signal
 import subprocess
 
 import pytest
+import reports
 from alertscenario import AlertScenario, threshold_rule
 from containment import crash, crashes_of, publish, save_panels, states_of, supervised, visit
+from licences import install_licence
+from mailbox import Mailbox
 from outagecluster import V2
 from ports import wait_until
 from receiver import Receiver
@@ -61,6 +64,22 @@ def test_a_report_leads_to_the_source_and_saving_lifts_the_refusal(make_node):
     save_panels(node.api(), "shop")
     assert states_of(visit(node, link)) == ["done", "done"] and not crashes_of(node)["refusals"]
     wait_until(lambda: "the item was saved" in node.api()("GET", "/api/cluster/events").text, 10, "other nodes are told", 0.2)
+
+
+def test_saving_its_dashboard_lifts_the_refusal_of_a_report(make_node):
+    with Mailbox() as mailbox:
+        node = make_node(**mailbox.settings())
+        node.environment["MD_FAILPOINT"] = "work.report:abort"
+        assert install_licence(node.start()).ok
+        del node.environment["MD_FAILPOINT"]
+        reports.save_dashboard(node.api(), "shop")
+        number = reports.create(node.api(), "shop")
+        crash(node, lambda: reports.send_now(node.api(), number))
+        assert "crashed a node" in reports.run_in_state(node.api(), number, "failed")["error"]
+        save_panels(node.api(), "shop")
+        assert reports.send_now(node.api(), number).ok
+        reports.run_in_state(node.api(), number, "sent")
+        assert not crashes_of(node)["refusals"]
 
 
 def test_signals_from_outside_are_reported_but_blame_nothing(make_node):

@@ -130,8 +130,11 @@ void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<cons
     const auto viewer = report.and_then([this](const StoredReport &stored) { return m_service.viewerOf(stored); });
     if (!viewer)
         return done(tl::unexpected(viewer.error()));
+    const auto savedAt = ReportsStore(m_database).lastSavedAt(*report);
+    if (!savedAt)
+        return done(tl::unexpected(savedAt.error()));
     const std::string id = std::to_string(report->id);
-    const auto label = makeLabel({WorkKind::Report, run.orgId.value, id, {}, report->updatedAt, {}, "report:" + id});
+    const auto label = makeLabel({WorkKind::Report, run.orgId.value, id, {}, *savedAt, {}, "report:" + id});
     if (const auto allowed = KnownCrashes::ofProcess().allow(*label); !allowed)
         return done(tl::unexpected(allowed.error()));
     Work::current().withLabel(label).run([&] { render(*report, *viewer, run, std::move(isUnwanted), done); });

@@ -119,6 +119,13 @@ Result<bool> ReportsStore::hasOrganisation(OrgId orgId)
     return m_database.selectOne(u"SELECT id FROM org WHERE id = ?"_s, {orgId}, reportNumber).map(numberOrZero).map(anyRow);
 }
 
+Result<qint64> ReportsStore::lastSavedAt(const StoredReport &report)
+{
+    const auto ofDashboard = TRY(m_database.selectOne(u"SELECT updated_at FROM dashboard WHERE org_id = ? AND uid = ?"_s,
+                                                      {report.orgId, report.shown().dashboard.uid}, reportNumber));
+    return std::max(report.updatedAt, ofDashboard.value_or(0));
+}
+
 Result<bool> ReportsStore::mentionsUserVariable(const StoredReport &report)
 {
     if (jsonOf(report.definition).find("__user") != std::string::npos)

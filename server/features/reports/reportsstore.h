@@ -45,6 +45,8 @@ public:
     /// Empty if the account was deleted.
     [[nodiscard]] Result<std::optional<ReportOwner>> ownerOf(const StoredReport &report);
     [[nodiscard]] Result<bool> hasOrganisation(OrgId orgId);
+    /// When the report or its dashboard was last saved.
+    [[nodiscard]] Result<qint64> lastSavedAt(const StoredReport &report);
     /// Whether the report, its dashboard or one of its library panels may use `${__user}`.
     [[nodiscard]] Result<bool> mentionsUserVariable(const StoredReport &report);
 

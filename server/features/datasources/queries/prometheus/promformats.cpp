@@ -56,7 +56,7 @@ std::vector<Field> emptyLabelColumns(const std::vector<const Frame *> &series, L
 
 void sortPromTableByTime(Frame &table)
 {
-    const std::vector<std::int64_t> &times = table.fields[0].values.times();
+    const CheckedVector<std::int64_t> &times = table.fields[0].values.times();
     if (std::ranges::is_sorted(times))
         return;
     std::vector<std::size_t> order(times.size());
