@@ -136,6 +136,20 @@ def test_after_two_crashes_a_notification_has_the_default_text(make_node, tmp_pa
     assert "disk = sda" in message["message"]
 
 
+def test_a_rejected_replacement_of_a_custom_payload_has_failed_and_its_fallback_is_notified(make_node, tmp_path):
+    node = started(make_node, "work.template/all-0:throw")
+    with Receiver(tmp_path) as receiver:
+        receiver.behave(status=400, times=1)
+        scenario = AlertScenario(node, receiver)
+        scenario.configure({"all": [{"payload": {"template": "{{ .Status }}"}, "fallbackAfter": "5m", "fallbackTo": "spare"}],
+                            "spare": [{}]})
+        scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "full"}}])
+        rejected = scenario.notified("full", 1)[0]
+        assert "default text" in rejected["message"]
+        wait_until(lambda: any(each["receiver"] == "spare" for each in scenario.notified("full")), 20, "the fallback", 0.2)
+        assert re.search(r"\b400\b", node.api()("GET", "/api/alerting/notifications?state=failed").text)
+
+
 def test_after_three_crashes_it_has_failed_and_its_fallback_is_notified(make_node, tmp_path):
     node = started(make_node, "work.notification/all-0:abort")
     with Receiver(tmp_path) as receiver, supervised([node]) as ended:
