@@ -168,7 +168,7 @@ struct Frame
     std::string name;
     std::string refId;
     FrameMeta meta;
-    std::vector<Field> fields;
+    CheckedVector<Field> fields;
 
     [[nodiscard]] std::size_t rows() const { return fields.empty() ? 0 : fields.front().values.size(); }
     friend bool operator==(const Frame &, const Frame &) = default;

@@ -314,7 +314,7 @@ Result<std::vector<Field>> fieldsWithCalculated(const CalculationInput &input, s
     if (!field)
         return tl::unexpected(field.error());
     const bool replaces = options["replaceFields"].boolean();
-    std::vector<Field> fields = replaces ? std::vector<Field>() : input.frame.fields;
+    std::vector<Field> fields = replaces ? CheckedVector<Field>() : input.frame.fields;
     if (!*field)
         return fields;
     const auto time = firstFieldOf(input.frame, FieldType::Time);
