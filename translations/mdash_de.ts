@@ -20008,11 +20008,6 @@ Browser: %3</translation>
         <translation>Abfrage %1 ergab %2</translation>
     </message>
     <message>
-        <source>another node has taken over the rule</source>
-        <comment>evaluation.ruleTakenOver</comment>
-        <translation>ein anderer Knoten hat die Regel übernommen</translation>
-    </message>
-    <message>
         <source>Failed to store the rule&apos;s state: %1</source>
         <comment>evaluation.stateNotStored</comment>
         <translation>Der Zustand der Regel kann nicht gespeichert werden: %1</translation>
@@ -29163,11 +29158,6 @@ Browser: %3</translation>
         <translation>die Tabelle %1 kann nicht genutzt werden: %2</translation>
     </message>
     <message>
-        <source>its statements or connections fail; see the node&apos;s log</source>
-        <comment>outage.workFails</comment>
-        <translation>ihre Anweisungen oder Verbindungen schlagen fehl; siehe das Protokoll des Knotens</translation>
-    </message>
-    <message>
         <source>Check the database&apos;s locks and connections, and the node&apos;s data directory. Without a current copy, the node cannot work during a database outage.</source>
         <comment>outage.copyAdvice</comment>
         <translation>Prüfen Sie Sperren und Verbindungen der Datenbank sowie das Datenverzeichnis des Knotens. Ohne aktuelle Kopie kann der Knoten bei einem Datenbankausfall nicht arbeiten.</translation>
@@ -29996,11 +29986,6 @@ Browser: %3</translation>
         <source>More than %1 state changes would have to be searched: choose a rule or a shorter time range</source>
         <comment>history.tooManyToSearch</comment>
         <translation>Es müssten mehr als %1 Zustandsänderungen durchsucht werden: Wählen Sie eine Regel oder einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>The database refuses new connections, so some requests fail.</source>
-        <comment>outage.connectionsRefused</comment>
-        <translation>Die Datenbank lehnt neue Verbindungen ab, daher schlagen einige Anfragen fehl.</translation>
     </message>
     <message>
         <source>Check the connection limits and the password of the database user. The node&apos;s log has the reason.</source>
@@ -31353,14 +31338,64 @@ Browser: %3</translation>
         <translation>Alarmregel %1 (Version %2)</translation>
     </message>
     <message>
-        <source>A refusal after a crash ended, because the item was saved.</source>
-        <comment>nodes.refusalEnded</comment>
-        <translation>Eine Sperre nach einem Absturz wurde beendet, weil das Element gespeichert wurde.</translation>
-    </message>
-    <message>
         <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
         <comment>evaluation.unrecordedMetric</comment>
         <translation>Ihre Alarme werden nicht beendet, weil %1 eine Lücke hat: Eine Aufzeichnungsregel wurde nicht ausgewertet</translation>
+    </message>
+    <message>
+        <source>These rules notify nobody, because their states cannot be stored: %1.</source>
+        <comment>cluster.statesUnstored</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End the transaction that holds their rows, or read the database&apos;s reason in the node&apos;s log.</source>
+        <comment>cluster.statesUnstoredAdvice</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refusal after a crash ended, because the item was saved or deleted.</source>
+        <comment>nodes.refusalEnded</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the alert ended before its notification could be delivered</source>
+        <comment>notifications.lapsed</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another node reports that</source>
+        <comment>outage.blockedElsewhere</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refuses new connections, so requests can be slow or fail.</source>
+        <comment>outage.connectionsRefused</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another transaction holds a lock</source>
+        <comment>outage.lockHeld</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a statement gets no response</source>
+        <comment>outage.noResponse</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resolving DatabaseUnavailable before joining the new cluster</source>
+        <comment>outage.resolvingAlert</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The table %1 is still empty after a restore. The nodes wait up to 10 minutes for its rows</source>
+        <comment>outage.restoreLacksRows</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
+        <comment>outage.restoreMayGoOn</comment>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -19947,11 +19947,6 @@ IP 地址：%2
         <translation>查询 %1 返回了 %2</translation>
     </message>
     <message>
-        <source>another node has taken over the rule</source>
-        <comment>evaluation.ruleTakenOver</comment>
-        <translation>另一个节点已接管该规则</translation>
-    </message>
-    <message>
         <source>Failed to store the rule&apos;s state: %1</source>
         <comment>evaluation.stateNotStored</comment>
         <translation>无法存储规则的状态：%1</translation>
@@ -29102,11 +29097,6 @@ IP 地址：%2
         <translation>无法使用表 %1：%2</translation>
     </message>
     <message>
-        <source>its statements or connections fail; see the node&apos;s log</source>
-        <comment>outage.workFails</comment>
-        <translation>其语句或连接失败；请查看节点日志</translation>
-    </message>
-    <message>
         <source>Check the database&apos;s locks and connections, and the node&apos;s data directory. Without a current copy, the node cannot work during a database outage.</source>
         <comment>outage.copyAdvice</comment>
         <translation>请检查数据库的锁和连接，以及节点的数据目录。没有最新副本，节点在数据库故障期间无法工作。</translation>
@@ -29935,11 +29925,6 @@ IP 地址：%2
         <source>More than %1 state changes would have to be searched: choose a rule or a shorter time range</source>
         <comment>history.tooManyToSearch</comment>
         <translation>需要搜索的状态变更超过 %1 条：请选择一条规则或更短的时间范围</translation>
-    </message>
-    <message>
-        <source>The database refuses new connections, so some requests fail.</source>
-        <comment>outage.connectionsRefused</comment>
-        <translation>数据库拒绝新连接，因此部分请求失败。</translation>
     </message>
     <message>
         <source>Check the connection limits and the password of the database user. The node&apos;s log has the reason.</source>
@@ -31292,14 +31277,64 @@ IP 地址：%2
         <translation>告警规则 %1（版本 %2）</translation>
     </message>
     <message>
-        <source>A refusal after a crash ended, because the item was saved.</source>
-        <comment>nodes.refusalEnded</comment>
-        <translation>由于该项已保存，崩溃后的拒绝已结束。</translation>
-    </message>
-    <message>
         <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
         <comment>evaluation.unrecordedMetric</comment>
         <translation>其告警不会恢复，因为 %1 存在缺口：有记录规则未被评估</translation>
+    </message>
+    <message>
+        <source>These rules notify nobody, because their states cannot be stored: %1.</source>
+        <comment>cluster.statesUnstored</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End the transaction that holds their rows, or read the database&apos;s reason in the node&apos;s log.</source>
+        <comment>cluster.statesUnstoredAdvice</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A refusal after a crash ended, because the item was saved or deleted.</source>
+        <comment>nodes.refusalEnded</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the alert ended before its notification could be delivered</source>
+        <comment>notifications.lapsed</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another node reports that</source>
+        <comment>outage.blockedElsewhere</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refuses new connections, so requests can be slow or fail.</source>
+        <comment>outage.connectionsRefused</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another transaction holds a lock</source>
+        <comment>outage.lockHeld</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a statement gets no response</source>
+        <comment>outage.noResponse</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resolving DatabaseUnavailable before joining the new cluster</source>
+        <comment>outage.resolvingAlert</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The table %1 is still empty after a restore. The nodes wait up to 10 minutes for its rows</source>
+        <comment>outage.restoreLacksRows</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
+        <comment>outage.restoreMayGoOn</comment>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

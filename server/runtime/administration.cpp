@@ -2,8 +2,9 @@
 
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
+#include "features/outage/copy/copyfile.h"
 #include "features/signin/settings/signinsettingsfeature.h"
-#include "platform/cluster/outagehistory.h"
+#include "platform/cluster/newstart.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/schemastore.h"
@@ -53,8 +54,13 @@ Result<void> migrateNow(const NodeOptions &options, const QString &by)
     migration.report = [&out](const MigrationProgress &progress) {
         out << u"step %1 of %2 %3"_s.arg(progress.step).arg(progress.steps).arg(progress.waitingFor).trimmed() << '\n' << Qt::flush;
     };
+    const bool hadSchema = TRY(SchemaStore(**database).exists());
     TRY(migrate(**database, migration));
-    return options.database.kind == DatabaseKind::Sqlite ? Result<void>() : recordNewStart(**database, NewStart::Migrate, by);
+    if (options.database.kind == DatabaseKind::Sqlite)
+        return {};
+    return recordNewStart(**database,
+                          {hadSchema ? NewStart::Command::Migrate : NewStart::Command::Initialise, by, clusterOfCopyIn(options.dataPath),
+                           existingSecretKey(options.security.secretKey, options.dataPath).value_or(Secret())});
 }
 
 Result<QStringList> pendingSteps(const NodeOptions &options)

@@ -3,8 +3,9 @@
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "features/operations/dbmigration/restore.h"
+#include "features/outage/copy/copyfile.h"
 #include "platform/cluster/mustmatch.h"
-#include "platform/cluster/outagehistory.h"
+#include "platform/cluster/newstart.h"
 #include "runtime/administration.h"
 #include "runtime/commandlock.h"
 #include "runtime/databaserights.h"
@@ -122,7 +123,9 @@ Result<void> restoreFromFile(const NodeOptions &options, const QString &path, co
         const auto target = TRY(openForDbMigration(options.database, Millis(0)));
         const RowProgress progress{u"copying: %1 of "_s + QString::number(rows) + u" rows"_s};
         TRY(restoreBackup(file, *target, progress).map_error([&](const Error &error) { return explainRefusal(error, *target); }));
-        return options.database.kind == DatabaseKind::Sqlite ? Result<void>() : recordNewStart(*target, NewStart::Restore, by);
+        return options.database.kind == DatabaseKind::Sqlite
+                   ? Result<void>()
+                   : recordNewStart(*target, {NewStart::Command::Restore, by, clusterOfCopyIn(options.dataPath), {}});
     }));
     QTextStream(stdout) << "restored " << rows << " rows to " << databaseName(options.database) << ": the checksums of "
                         << header.tables.size() << " tables match\n";

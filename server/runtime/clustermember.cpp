@@ -2,7 +2,7 @@
 
 #include "base/json.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
-#include "features/outage/copy/admission.h"
+#include "features/outage/copy/wholecluster.h"
 #include "platform/cluster/clusterfindings.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
@@ -12,6 +12,7 @@
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/storage/schemastore.h"
+#include "platform/storage/sqlfailure.h"
 #include "runtime/periodicjobs.h"
 #include "runtime/publishedsettings.h"
 
@@ -158,13 +159,30 @@ ClusterHooks ClusterMember::hooks()
     hooks.afterBeat = [this](Database &database) { watch(database); };
     hooks.onIdentityTaken = [this] { m_callbacks.onIdentityTaken(); };
     hooks.onStored = [this] { m_options.gate->writes.recordStored(); };
-    hooks.onEmptied = [this] { m_options.gate->isForeign = true; };
+    hooks.onEmptied = [this] {
+        m_options.gate->isForeign = true;
+        m_callbacks.onEmptied();
+    };
     hooks.onReplaced = [this](Database &database) {
         m_options.gate->isForeign = true;
         m_callbacks.onDatabaseReplaced(database);
     };
-    hooks.isComplete = [this](Database &database) { return !isEmptied() || requireWholeCluster(database).has_value(); };
+    hooks.isComplete = [this](Database &database) { return !isEmptied() || mayRejoin(database); };
     return hooks;
+}
+
+bool ClusterMember::mayRejoin(Database &database)
+{
+    const auto joinable = requireWholeCluster(database).and_then([&] { return m_callbacks.requireJoinable(database); });
+    const std::lock_guard lock(m_mutex);
+    m_whyEmptied = joinable || joinable.error().messageId != databaseEmptied ? UserText() : joinable.error().detail;
+    return joinable.has_value();
+}
+
+UserText ClusterMember::whyEmptied()
+{
+    const std::lock_guard lock(m_mutex);
+    return m_whyEmptied.isEmpty() ? toError(SqlFailure::Emptied).detail : m_whyEmptied;
 }
 
 NodeReport ClusterMember::report() const

@@ -28,6 +28,8 @@ public:
         std::function<void(bool)> onDrainWanted;  // by an administrator or for isOutdated(); when it changes, on the cluster thread
         std::function<void()> onIdentityTaken;    // on the cluster thread
         std::function<void(Database &)> onDatabaseReplaced; // by one of another cluster; each round, on the cluster thread
+        std::function<void()> onEmptied; // likewise
+        std::function<Result<void>(Database &)> requireJoinable; // after either, when the database holds this cluster again
     };
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.
@@ -46,6 +48,8 @@ public:
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     /// The database is not the one that this node joined, or has lost its tables: it must not serve. Any thread.
     [[nodiscard]] bool isEmptied() const { return m_options.gate->isForeign; }
+    /// Why it does not use the database while isEmptied(). Any thread.
+    [[nodiscard]] UserText whyEmptied();
     /// Brings the metrics up to date. Any thread.
     void refreshFigures();
 
@@ -61,6 +65,7 @@ public:
     [[nodiscard]] Leases &leases() { return m_leases; }
 
 private:
+    [[nodiscard]] bool mayRejoin(Database &database);
     struct Found // in the database
     {
         QString clusterId;
@@ -89,6 +94,7 @@ private:
     std::atomic<bool> m_isOutdated{false};
     std::mutex m_mutex;
     std::unique_ptr<JobThread> m_jobThread; // guarded by m_mutex
+    UserText m_whyEmptied; // guarded by m_mutex; empty unless the database holds a part of this cluster
     ClusterRounds m_rounds;
     std::unique_ptr<ClusterThread> m_thread;
 };

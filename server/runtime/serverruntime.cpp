@@ -135,6 +135,8 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
         d->tellDatabaseProblem();
         if (d->bus->position() >= 0 && !std::exchange(d->hasBusLooked, true))
             d->moveWatch->wake(); // the bus tells of no move that began before its first look
+        if (d->node.hasStaleCaches.exchange(false))
+            d->features->forget();
         d->features->tick();
     });
     connect(&d->pauseEnd, &QTimer::timeout, this, [this] { d->endPause(); });
@@ -278,7 +280,9 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
                                        [this, &runtime, onMainThread](Database &other) {
                                            if (outage().requireJoinable(other))
                                                onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); });
-                                       }});
+                                       },
+                                       [this] { outage().noteEmptied(); },
+                                       [this](Database &restored) { return outage().requireJoinable(restored); }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
@@ -324,6 +328,8 @@ std::shared_ptr<void> ServerRuntime::Private::makeGraph(Worker &worker)
     }
     if (!connection)
         return nullptr;
+    Database *const own = connection->get();
+    worker.setConnection([own] { return own->isConnected(); }, [own] { static_cast<void>(own->ping()); });
     const auto isWatched = figures.watch(**connection);
     std::shared_ptr<HandlerContext> graph =
         std::make_shared<WorkerGraph>(node, features->parts(), std::move(*connection), isWatched, worker);
@@ -472,7 +478,7 @@ void ServerRuntime::Private::tellDatabaseProblem()
 {
     using Fault = std::pair<std::string_view, UserText>;
     const WriteMonitor::State writes = gate->writes.state();
-    const auto [reason, problem] = cluster->isEmptied()                     ? Fault("database-emptied", toError(SqlFailure::Emptied).detail)
+    const auto [reason, problem] = cluster->isEmptied()                     ? Fault("database-emptied", cluster->whyEmptied())
                                    : writes == WriteMonitor::State::Full    ? Fault("database-full", toError(SqlFailure::Full).detail)
                                    : writes == WriteMonitor::State::Stalled ? Fault("database-stalled", toError(SqlFailure::Stalled).detail)
                                                                             : Fault();

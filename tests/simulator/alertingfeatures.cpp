@@ -1,5 +1,6 @@
 #include "simulator/alertingfeatures.h"
 
+#include "features/alerting/evaluation/ownprogress.h"
 #include "simulator/databaseserver.h"
 
 namespace mdash::simulator {
@@ -16,13 +17,15 @@ public:
         QueryResults results;
         for (const DataQuery &query : queries) {
             const auto model = must(JsonDocument::parse(query.model));
-            const Signal &signal = *std::ranges::find(m_world.series, model.root()["expr"].string(), &Signal::name);
+            const Signal &signal = *m_world.signal(model.root()["expr"].text());
             const TimePoint present = std::min(m_now(), startOfTime + m_world.now());
-            const double value = signal.valueAt(m_world.now() - std::max(0ms, present - query.range.to));
-            if (const auto health = healthOf(source); !health)
+            const Millis time = m_world.now() - std::max(0ms, present - query.range.to);
+            if (const auto health = healthOf(source); !health) {
                 results[query.refId].error = health.error();
-            else
-                results[query.refId].frames = {frameOf(query, value)};
+                continue;
+            }
+            results[query.refId].frames = {frameOf(query, signal.valueAt(time))};
+            m_world.sightings[{signal.name, signal.valueAt(time)}].push_back({m_node, time});
         }
         return readyFuture(std::move(results));
     }
@@ -32,7 +35,8 @@ public:
 private:
     [[nodiscard]] Result<UserText> healthOf(const DataSourceSettings &source) const
     {
-        return m_world.reachesSource(m_node, source.name) ? Result<UserText>() : fail(ErrorCode::BadGateway, u"connection refused"_s);
+        return m_world.reachesSource(m_node, QString::fromStdString(source.name)) ? Result<UserText>()
+                                                                                  : fail(ErrorCode::BadGateway, u"connection refused"_s);
     }
     [[nodiscard]] static Frame frameOf(const DataQuery &query, double value)
     {
@@ -93,12 +97,16 @@ AlertingFeatures::AlertingFeatures(World &world, Host host) : m_world(world), m_
                                                     .onAttempts = m_host.onAttempts,
                                                     .countInProgress = [&control](int change) { control.deliveriesInProgress += change; },
                                                     .work = control.work});
-    const auto configOf = [this](OrgId orgId, qint64) -> Result<NotificationConfigPtr> {
-        return m_config ? m_config : m_flushing.context.configs.find(orgId).map([this](const auto &found) { return m_config = found; });
+    const auto configOf = [this](OrgId orgId, qint64 version) -> Result<NotificationConfigPtr> {
+        return m_config && m_config->version == version
+                   ? m_config
+                   : m_flushing.context.configs.find(orgId).map([this](const auto &found) { return m_config = found; });
     };
     const FlushNode node{.owner = m_host.owner, .clusterId = m_host.clusterId, .rootUrl = "http://dashboards/", .configOf = configOf};
     m_notifier =
         std::make_unique<Notifier>(m_flushing.database, *m_outlet, NotifierDependencies{node, m_host.boot, m_deliveryMetrics, control});
+    for (int i = 0; i < (control.isOnCopy() ? 1 : 2); ++i)
+        m_storing.push_back(std::make_unique<Fiber>(m_world.scheduler, m_host.isFrozen, [this] { store(); }));
     for (int i = 0; i < (control.isOnCopy() ? 1 : 3); ++i)
         m_workers.push_back(std::make_unique<Worker>(*this));
 }
@@ -115,30 +123,45 @@ EvaluationSharedState &AlertingFeatures::sharedState()
     m_shared.backends.add({"testdata"}, std::make_shared<SignalSource>(m_world, m_host.node, [this] { return *m_time.now(); }));
     m_shared.work = m_host.control.work;
     m_shared.peers = &m_host.peers;
+    m_host.peers.sharesShards = m_world.schedule.isSharded;
     m_shared.copy = m_host.control.isOnCopy() ? &m_host.control : nullptr;
     return m_shared;
 }
 
+void AlertingFeatures::keep()
+{
+    for (;; m_world.scheduler.sleep(AlertShards::pollInterval))
+        static_cast<void>(m_coordinator.run(m_keeping, m_host.evaluates && !isDraining));
+}
+
 void AlertingFeatures::evaluate()
 {
-    for (Millis keepsAt{0};; m_world.scheduler.sleep(500ms)) {
-        if (m_storing.states.isFailing())
-            m_storing.checkConnection();
-        if (m_world.now() >= keepsAt) {
-            static_cast<void>(m_coordinator.run(m_keeping, m_host.evaluates));
-            keepsAt = m_world.now() + AlertShards::pollInterval;
-        }
-        if (m_host.evaluates)
+    for (;; m_world.scheduler.sleep(500ms)) {
+        if (m_host.evaluates && !isDraining)
             m_scheduler.run();
         for (; !m_evaluations.empty(); m_evaluations.pop_front())
-            m_evaluations.front()(m_storing);
+            m_evaluations.front()();
+        if (!m_shared.unstored.isEmpty() || m_shared.work->isWaiting(WorkMonitor::Work::States))
+            std::ranges::for_each(m_storing, &Fiber::wake);
     }
+}
+
+void AlertingFeatures::store()
+{
+    EvaluationContext context(m_shared, connect(Purpose::States));
+    for (StateWriter writer(m_caches, context, m_host.boot);;)
+        m_world.scheduler.wait(writer.run() ? 0ms : 1h);
+}
+
+void AlertingFeatures::warn(OwnFindings &warnings) const
+{
+    warnOfUnstoredRules(m_coordinator.report(), warnings);
 }
 
 void AlertingFeatures::notify()
 {
     for (;;) {
-        const bool isMore = m_notifier->poll(true).value_or(false);
+        const bool isMore = m_notifier->poll(!isDraining).value_or(false);
         m_world.scheduler.wait(isMore ? 1ms : m_notifier->takeIdleTime());
     }
 }
@@ -175,11 +198,13 @@ RunOnWorker AlertingFeatures::workers()
 void AlertingFeatures::forget()
 {
     m_shared.configs.forget();
+    m_shared.sources.forget();
     m_coordinator.reloadRules();
 }
 
-void AlertingFeatures::releaseShards()
+void AlertingFeatures::stop()
 {
+    m_outlet->abort();
     static_cast<void>(m_shards.releaseAll(m_requests.database));
 }
 

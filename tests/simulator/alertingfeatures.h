@@ -3,6 +3,7 @@
 #include "features/alerting/delivery/notifier.h"
 #include "features/alerting/evaluation/alertscheduler.h"
 #include "features/alerting/evaluation/peerevaluation.h"
+#include "features/alerting/evaluation/statewriter.h"
 #include "features/outage/journal/journalimport.h"
 #include "features/outage/mode/outagehost.h"
 #include "simulator/outlet.h"
@@ -53,14 +54,20 @@ public:
     [[nodiscard]] Services &requests() { return m_requests; }
     /// As after the database has returned.
     void forget();
+    void warn(OwnFindings &warnings) const;
+    [[nodiscard]] bool isSending() const { return !m_outlet->isIdle(); }
     /// As a node that is shut down does.
-    void releaseShards();
+    void stop();
+
+    bool isDraining = false;
 
 private:
     struct Worker;
     [[nodiscard]] std::unique_ptr<Database> connect(Purpose purpose) const;
     [[nodiscard]] EvaluationSharedState &sharedState();
     void evaluate();
+    void keep();
+    void store();
     void notify();
     void work(Worker &worker);
 
@@ -70,15 +77,14 @@ private:
     prometheus::Registry m_registry;
     DataSourceSettingsCache m_sourceSettings;
     EvaluationSharedState m_shared{m_host.owner, m_requests.keys, m_sourceSettings, {}, m_requests.shared.executor};
-    EvaluationContext m_keeping{sharedState(), connect(Purpose::Shards)}, m_storing{m_shared, connect(Purpose::States)};
+    EvaluationContext m_keeping{sharedState(), connect(Purpose::Shards)};
     RuleRegistry m_rules;
-    AlertShards m_shards{m_host.owner, EvaluationMode::All, m_host.boot};
+    AlertShards m_shards{m_host.owner, m_world.schedule.isSharded ? EvaluationMode::Shard : EvaluationMode::All, m_host.boot};
     DatabaseTime m_time{m_host.boot};
     EvaluationMetrics m_evaluationMetrics{m_registry};
-    std::deque<std::function<void(EvaluationContext &)>> m_evaluations;
+    std::deque<std::function<void()>> m_evaluations;
     const ShardCoordinator::Caches m_caches{m_shared, m_rules, m_shards, m_time, m_evaluationMetrics};
-    AlertScheduler m_scheduler{
-        m_caches, EvaluationMode::All, {}, m_host.boot, [this](auto job) { m_evaluations.push_back(std::move(job)); }};
+    AlertScheduler m_scheduler{m_caches, m_shards.mode(), {}, m_host.boot, [this](auto job) { m_evaluations.push_back(std::move(job)); }};
     ShardCoordinator m_coordinator{m_caches, m_host.boot, [this](auto rule) { m_scheduler.schedulePersist(std::move(rule)); }};
     DeliveryMetrics m_deliveryMetrics{m_registry};
     std::unique_ptr<Outlet> m_outlet;
@@ -86,7 +92,8 @@ private:
     NotificationConfigPtr m_config;
     std::deque<std::function<void(OutageWork &)>> m_jobs;
     std::vector<std::unique_ptr<Worker>> m_workers;
-    // The evaluation has one fiber, because its threads hold mutexes while they wait for the database.
+    Fiber m_coordinating{m_world.scheduler, m_host.isFrozen, [this] { keep(); }};
+    std::vector<std::unique_ptr<Fiber>> m_storing;
     Fiber m_evaluating{m_world.scheduler, m_host.isFrozen, [this] { evaluate(); }};
     Fiber m_notifying{m_world.scheduler, m_host.isFrozen, [this] { notify(); }};
 };

@@ -5,7 +5,7 @@
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/copy/copyfile.h"
 #include "platform/cluster/lostcommits.h"
-#include "platform/cluster/outagehistory.h"
+#include "platform/cluster/newstart.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/tabledeclaration.h"
@@ -20,7 +20,12 @@
 namespace mdash::simulator {
 namespace {
 
-constexpr Millis lockTimeout = 5s;
+using enum Fault::Kind;
+
+bool mayLock(const QString &sql)
+{
+    return !sql.startsWith("SELECT"_L1) || sql.contains("{forupdate}"_L1);
+}
 
 sqlite3 *openFile(const QString &path)
 {
@@ -82,11 +87,11 @@ Image makeNewDatabase(const QString &path)
 AlertRule ruleOf(const Signal &signal)
 {
     AlertRule rule = loadRule();
-    rule.uid = rule.title = rule.group = QString::fromStdString(signal.name);
+    rule.uid = rule.title = rule.group = signal.name;
     rule.pendingFor = std::chrono::duration_cast<std::chrono::seconds>(signal.pendingFor);
     rule.execErrState = ExecErrState::KeepLast;
-    rule.data[0].datasourceUid = signal.source;
-    rule.data[0].model = R"({"expr":")" + signal.name + "\"}";
+    rule.data[0].datasourceUid = signal.source.toStdString();
+    rule.data[0].model = R"({"expr":")" + signal.name.toStdString() + "\"}";
     rule.data[2].model = R"({"type":"math","expression":"$B % 2 == 1"})";
     return rule;
 }
@@ -119,7 +124,7 @@ struct DatabaseServer::Connection
     std::shared_ptr<DatabaseGate> gate;
     int content;
     QString clusterId; // that it found first
-    std::size_t faults; // of the world, at its last statement
+    std::ptrdiff_t faults; // of the world, at its last statement
 };
 
 DatabaseServer::DatabaseServer(World &world) : m_world(world), m_options(localFileOptions(world.directory + "/shared.db"_L1))
@@ -140,69 +145,103 @@ DatabaseServer::~DatabaseServer()
 
 bool DatabaseServer::isReachable(int node) const
 {
-    return !m_world.active(Fault::Kind::Down, node) && !m_world.active(Fault::Kind::ReadOnly);
+    return !m_world.active(Down, node) && !m_world.active(ReadOnly);
 }
 
 bool DatabaseServer::serves(int node, const QString &clusterId) const
 {
-    return isReachable(node) && !m_world.active(Fault::Kind::Stalled) && clusterId == m_clusterId && !clusterId.isEmpty();
+    return isReachable(node) && !m_world.active(Stalled) && clusterId == m_clusterId && !clusterId.isEmpty();
 }
 
 bool DatabaseServer::worksFor(int node, const QString &clusterId) const
 {
-    using enum Fault::Kind;
-    return serves(node, clusterId) && !m_world.active(Slow, node) && !m_world.active(LockedTable) && !m_world.active(NoConnections, node);
+    return serves(node, clusterId) &&
+           !m_world.faultSince({Slow, LockedTable, Hanging, FailingWrites, NoConnections, LateRows}, m_world.now() + 1ms, node);
 }
 
 bool DatabaseServer::areStatesReadable() const
 {
-    const Fault *lock = m_world.active(Fault::Kind::LockedTable);
-    return !lock || !lock->blocksReads;
+    const Fault *lock = m_world.active(LockedTable);
+    return !(lock && lock->how == u"reads") && !m_world.active(Hanging);
+}
+
+bool DatabaseServer::hasFailedNotification(const QString &alert, int value) const
+{
+    const QString sql = u"SELECT 1 FROM alert_outbox WHERE state = 'dead' AND firing > 0 AND payload ->> '$.alerts[0].labels.alertname' = ?"
+                        " AND COALESCE(payload ->> '$.alerts[0].annotations.value', payload ->> '$.alerts[0].values.B') + 0 >= ?"_s;
+    return !m_clusterId.isEmpty() && must(m_admin->selectOne(sql, {alert, value}, [](const Row &) { return true; }));
 }
 
 SqlFailure DatabaseServer::refusalOf(const Connection &connection, const QString &sql) const
 {
-    const bool writes = !sql.startsWith("SELECT"_L1) || sql.contains("{forupdate}"_L1);
-    const Fault *limit = m_world.active(Fault::Kind::NoConnections, connection.node), *lock = m_world.active(Fault::Kind::LockedTable);
-    if (!isReachable(connection.node) || (limit && limit->purposes.contains(connection.purpose)))
+    const Fault *limit = m_world.active(NoConnections);
+    if (!isReachable(connection.node) || (limit && limit->refuses(connection.node, connection.purpose)))
         return SqlFailure::ConnectionLost;
     if (m_clusterId.isEmpty() && sql.contains("FROM"_L1) && !sql.contains("sqlite_master"_L1))
         return SqlFailure::Emptied;
-    if (writes && m_world.active(Fault::Kind::Stalled))
-        return SqlFailure::Stalled;
-    return lock && (writes || lock->blocksReads) && sql.contains(lock->table) ? SqlFailure::LockTimeout : SqlFailure::None;
+    return m_world.active(Stalled) && mayLock(sql) ? SqlFailure::Stalled : SqlFailure::None;
+}
+
+const Fault *DatabaseServer::obstacleOf(const QString &sql, bool isInTransaction)
+{
+    if (const Fault *ofRow = m_rows.takeFault(); ofRow && isInTransaction)
+        return ofRow;
+    return m_world.findFault([&](const Fault &fault) {
+        if (fault.to() <= m_world.now() || fault.table.isEmpty() || !sql.contains(fault.table))
+            return false;
+        if (fault.kind == FailingWrites)
+            return !isInTransaction && sql.startsWith(u"UPDATE "_s + fault.table);
+        return fault.kind == Hanging || (fault.kind == LockedTable && (mayLock(sql) || fault.how == u"reads"));
+    });
+}
+
+SqlFailure DatabaseServer::waitFor(const Fault &obstacle, const Connection &connection, bool isInTransaction)
+{
+    if (obstacle.how == u"error")
+        return SqlFailure::Mistake;
+    const bool hangs = obstacle.kind == Hanging;
+    const bool storesStates = connection.purpose == Purpose::States;
+    const Millis timeout = hangs ? (storesStates ? 15s : 35s) : (storesStates || connection.purpose == Purpose::Flushes ? 1s : 5s);
+    if (isInTransaction) // it would lock the whole file meanwhile
+        m_rows.rollBack();
+    for (const Millis end = std::min(m_world.now() + timeout, obstacle.to());
+         m_world.scheduler.current() && m_world.now() < end && isReachable(connection.node);)
+        m_world.scheduler.sleep(std::min<Millis>(1s, end - m_world.now()));
+    if (m_world.now() >= obstacle.to() && !isInTransaction)
+        return SqlFailure::None;
+    return hangs ? SqlFailure::ConnectionLost : SqlFailure::LockTimeout;
 }
 
 SqlFailure DatabaseServer::failureOf(Connection &connection, const QString &sql, bool isInTransaction)
 {
-    const auto pass = [&](Millis time) { isInTransaction ? m_world.scheduler.owe(time) : m_world.scheduler.sleep(time); };
     const bool isAlerting = connection.purpose >= Purpose::Shards && connection.purpose <= Purpose::Attempts;
     if (const QString use = isAlerting ? undeclaredTableIn(sql) : QString(); !use.isEmpty())
         m_world.violate(u"alerting runs \"%1\", which the table's AlertingUse does not declare"_s.arg(use));
-    const Fault *slow = m_world.active(Fault::Kind::Slow, connection.node);
-    pass(slow ? slow->delay : 0ms);
-    const auto isCut = [&](const Fault &fault) {
-        return fault.kind == Fault::Kind::Down && (fault.nodes.empty() || fault.nodes.contains(connection.node));
-    };
-    const auto newFaults = std::span(m_world.faults).subspan(std::exchange(connection.faults, m_world.faults.size()));
+    const Fault *slow = m_world.active(Slow, connection.node);
+    if (slow)
+        m_world.scheduler.owe(slow->delay, slow->to());
+    if (!isInTransaction)
+        m_world.scheduler.sleep(0ms);
+    const auto isCut = [&](const Fault &fault) { return fault.kind == Down && fault.concerns(connection.node); };
+    const auto newFaults = m_world.faults.begin() + std::exchange(connection.faults, std::ssize(m_world.faults));
     const bool isReplaced = std::exchange(connection.content, m_content) != m_content;
     if (isReplaced && connection.gate && connection.purpose != Purpose::Heartbeat && connection.clusterId != m_clusterId)
         connection.gate->isForeign = true; // as DatabaseProbe does
-    if (isReplaced || std::ranges::any_of(newFaults, isCut))
+    if (isReplaced || std::any_of(newFaults, m_world.faults.end(), isCut))
         return SqlFailure::ConnectionLost;
     const SqlFailure failure = refusalOf(connection, sql);
-    if (failure == SqlFailure::LockTimeout)
-        pass(lockTimeout);
-    return failure;
+    const Fault *obstacle = obstacleOf(sql, isInTransaction);
+    return failure == SqlFailure::None && obstacle ? waitFor(*obstacle, connection, isInTransaction) : failure;
 }
 
 DatabaseOptions DatabaseServer::optionsFor(int node, Purpose purpose, std::shared_ptr<DatabaseGate> gate)
 {
     DatabaseOptions options = m_options;
     options.gate = gate;
+    options.writers = std::make_shared<WriterQueue>();
     options.probesWrites = purpose == Purpose::Heartbeat;
     const auto connection =
-        std::make_shared<Connection>(Connection{node, purpose, std::move(gate), m_content, m_clusterId, m_world.faults.size()});
+        std::make_shared<Connection>(Connection{node, purpose, std::move(gate), m_content, m_clusterId, std::ssize(m_world.faults)});
     options.substitute = std::make_shared<const SqliteSubstitute>(
         SqliteSubstitute{.now = m_options.substitute->now, .failureOf = [this, connection](const QString &sql, bool isInTransaction) {
                              return failureOf(*connection, sql, isInTransaction);
@@ -228,6 +267,22 @@ void DatabaseServer::replace(const Image &image)
     sqlite3_close(source);
     ++m_content;
     m_clusterId = image ? must(SchemaStore(*m_admin).state()).clusterId : QString();
+}
+
+void DatabaseServer::restoreWithout(const Image &image, const QString &table)
+{
+    replace(image);
+    must(m_admin->run(u"DELETE FROM "_s + table));
+    m_world.note(u"the restore has loaded all rows but those of "_s + table);
+}
+
+void DatabaseServer::restoreRows(const Image &image, const QString &table)
+{
+    const QString path = m_world.directory + "/dump.db"_L1;
+    writeImage(image, path);
+    must(m_admin->execute(u"ATTACH DATABASE ? AS dump"_s, {path}));
+    must(m_admin->run(u"INSERT OR IGNORE INTO main.%1 SELECT * FROM dump.%1"_s.arg(table)));
+    must(m_admin->run(u"DETACH DATABASE dump"_s));
 }
 
 void DatabaseServer::initialise(bool hasRules)
@@ -259,7 +314,7 @@ void DatabaseServer::addRules()
     must(m_admin->transact([&](Transaction &transaction) {
         AlertRulesStore store(*m_admin);
         const qint64 change = must(store.nextChange(transaction, mainOrg));
-        for (const Signal &signal : m_world.series) {
+        for (const Signal &signal : m_world.schedule.series) {
             if (signal.kind != Signal::Kind::Posted)
                 must(store.insert(ruleOf(signal), change, u"user"_s));
         }
@@ -267,11 +322,11 @@ void DatabaseServer::addRules()
     }));
 }
 
-void DatabaseServer::recordCommand(bool isRestore)
+void DatabaseServer::recordCommand(bool isRestore, const QString &clusterOfCopy)
 {
     if (isRestore)
         must(startNewTimeline(*m_admin));
-    must(recordNewStart(*m_admin, isRestore ? NewStart::Restore : NewStart::Migrate, u"operator"_s));
+    must(recordNewStart(*m_admin, {isRestore ? NewStart::Command::Restore : NewStart::Command::Migrate, u"operator"_s, clusterOfCopy, {}}));
 }
 
 void writeImage(const Image &image, const QString &path)

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "platform/storage/database.h"
+#include "platform/storage/sqlfailure.h"
+#include "simulator/rowfaults.h"
 #include "simulator/world.h"
 
 struct sqlite3;
@@ -25,14 +27,17 @@ public:
     /// Whether it can also do its alerting there.
     [[nodiscard]] bool worksFor(int node, const QString &clusterId) const;
     [[nodiscard]] bool areStatesReadable() const;
+    [[nodiscard]] bool hasFailedNotification(const QString &alert, int value) const;
 
     [[nodiscard]] Image image() const;
     /// Ends all connections. Null empties the database.
     void replace(const Image &image);
+    void restoreWithout(const Image &image, const QString &table);
+    void restoreRows(const Image &image, const QString &table);
     /// Puts a new cluster there, with the users' rules if @p hasRules.
     void initialise(bool hasRules);
     /// As the command `migrate` or `restore` does at its end.
-    void recordCommand(bool isRestore);
+    void recordCommand(bool isRestore, const QString &clusterOfCopy);
 
     /// Empty without tables.
     [[nodiscard]] const QString &clusterId() const { return m_clusterId; }
@@ -42,10 +47,14 @@ private:
     struct Connection;
     [[nodiscard]] SqlFailure failureOf(Connection &connection, const QString &sql, bool isInTransaction);
     [[nodiscard]] SqlFailure refusalOf(const Connection &connection, const QString &sql) const;
+    /// The fault for which the statement must wait, or null.
+    [[nodiscard]] const Fault *obstacleOf(const QString &sql, bool isInTransaction);
+    [[nodiscard]] SqlFailure waitFor(const Fault &obstacle, const Connection &connection, bool isInTransaction);
     void addRules();
 
     World &m_world;
     DatabaseOptions m_options;
+    RowFaults m_rows{m_world};
     std::unique_ptr<Database> m_admin; // without faults
     sqlite3 *m_file = nullptr;
     QString m_clusterId;

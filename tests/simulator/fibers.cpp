@@ -74,10 +74,10 @@ void Scheduler::wait(Millis time)
     m_current->m_isWoken = false;
 }
 
-void Scheduler::owe(Millis time)
+void Scheduler::owe(Millis time, Millis limit)
 {
     if (m_current)
-        m_current->m_owed += time;
+        m_current->m_owed = std::min(m_current->m_owed + time, limit - m_now);
 }
 
 Fiber::Fiber(Scheduler &scheduler, const bool &isFrozen, std::function<void()> run)

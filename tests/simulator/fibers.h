@@ -23,8 +23,8 @@ public:
     void sleep(Millis time);
     /// As sleep(), but Fiber::wake() ends it.
     void wait(Millis time);
-    /// Adds @p time to the next sleep. For a fiber that holds a lock of SQLite, which would block the thread.
-    void owe(Millis time);
+    /// Adds @p time to the next sleep, but not beyond @p limit. For a fiber that holds a lock of SQLite, which would block the thread.
+    void owe(Millis time, Millis limit);
     [[nodiscard]] Fiber *current() const { return m_current; }
 
 private:

@@ -5,8 +5,8 @@
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
-#include <QElapsedTimer>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTextStream>
 
@@ -21,30 +21,23 @@ World *runningWorld = nullptr; // for the log
 void keepLogLine(QtMsgType type, const QMessageLogContext &, const QString &text)
 {
     if (type == QtFatalMsg)
-        QTextStream(stderr) << (runningWorld ? runningWorld->trace.join(u'\n') : QString()) << '\n' << text << '\n';
+        QTextStream(stderr) << (runningWorld ? runningWorld->outcome.trace.join(u'\n') : QString()) << '\n' << text << '\n';
     else if (runningWorld && text.contains("no such column"_L1))
         runningWorld->violate(u"reduceUnusedTables() has removed too much: "_s + text);
     else if (runningWorld && type != QtDebugMsg && type != QtInfoMsg)
         runningWorld->log(u"    "_s + text.left(240));
 }
 
-struct Outcome
-{
-    QString violation;
-    QStringList trace;
-    size_t traceHash;
-};
-
-Outcome simulate(unsigned seed, const Options &options, Statistics &statistics)
+Outcome simulate(const Schedule &schedule, const Options &options)
 {
     const QString parent = !options.keepsFilesIn.isEmpty()         ? options.keepsFilesIn
                            : QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
                                                                    : QDir::tempPath();
-    QTemporaryDir directory(u"%1/mdash-simulator-%2-XXXXXX"_s.arg(parent).arg(seed));
+    QTemporaryDir directory(u"%1/mdash-simulator-%2-XXXXXX"_s.arg(parent).arg(schedule.seed));
     if (!directory.isValid())
         qFatal("no directory can be created in %s: %s", qPrintable(parent), qPrintable(directory.errorString()));
     directory.setAutoRemove(options.keepsFilesIn.isEmpty());
-    World world(seed, options, statistics, directory.path());
+    World world(schedule, options, directory.path());
     runningWorld = &world;
     Users users(world);
     Faults faults(world);
@@ -53,100 +46,95 @@ Outcome simulate(unsigned seed, const Options &options, Statistics &statistics)
         world.note(node->name() + (node->evaluates ? u" starts"_s : u" starts, without evaluation"_s));
         node->start();
     }
-    for (Millis time = 1s; time <= options.duration && world.violation.isEmpty(); time += 1s) {
+    for (Millis time = 1s; time <= schedule.duration; time += 1s) {
         world.scheduler.runUntil(time);
         oracle.check();
-        for (const auto &node : world.nodes) {
-            if (node->isRunning() && node->process->isReplaced) {
-                world.note(node->name() + u" starts again, in another cluster"_s);
-                node->crash();
-                node->start();
-            }
-        }
+        for (const auto &node : world.nodes)
+            node->step();
         users.step();
         faults.step();
     }
-    if (world.violation.isEmpty())
-        oracle.checkRecovery();
+    oracle.checkRecovery();
     runningWorld = nullptr;
-    return {world.violation, world.trace, world.traceHash};
+    return world.outcome;
 }
 
-void printStatistics(const Statistics &statistics, int seeds, double minutes)
+/// Adds a violation unless the run was in the situation that the schedule describes, and needs the safeguard that it names.
+void checkSituation(const Schedule &schedule, Outcome &outcome)
 {
+    const auto lineWith = [](const QString &pattern) { return QRegularExpression(u".*(%1).*"_s.arg(pattern)); };
+    qsizetype line = -1;
+    for (const QString &pattern : schedule.expected) {
+        line = outcome.trace.indexOf(lineWith(pattern), line + 1);
+        if (line < 0)
+            return outcome.violations.append(u"the trace does not go on with: "_s + pattern);
+    }
+    for (const QString &pattern : schedule.forbidden) {
+        for (const QString &found : outcome.trace.filter(lineWith(pattern)))
+            outcome.violations.append(u"the trace must not have: "_s + found);
+    }
+    if (!schedule.safeguard.isEmpty() &&
+        simulate(schedule, {.without = schedule.safeguard}).violations.indexOf(lineWith(schedule.violationWithout)) < 0)
+        outcome.violations.append(u"without %1, there is no violation: %2"_s.arg(schedule.safeguard, schedule.violationWithout));
+}
+
+QString contentOf(const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        qFatal("%s: %s", qPrintable(path), qPrintable(file.errorString()));
+    return QString::fromUtf8(file.readAll());
+}
+
+std::vector<Fault::Kind> kindsIn(const QString &list)
+{
+    std::vector<Fault::Kind> kinds;
+    for (const QString &name : list.split(u',', Qt::SkipEmptyParts)) {
+        if (!faultNames.contains(name))
+            qFatal("--faults: expected some of %s, got %s", qPrintable(faultNames.join(u',')), qPrintable(name));
+        kinds.push_back(static_cast<Fault::Kind>(faultNames.indexOf(name)));
+    }
+    return kinds;
+}
+
+/// @p run is a seed or the path of a schedule. Returns false if it has a violation.
+bool runOne(const QString &run, const QCommandLineParser &parser, Totals &totals)
+{
+    const Options options{.keepsFilesIn = parser.value(u"keep"_s), .printsTrace = parser.isSet(u"trace"_s)};
+    const Schedule schedule =
+        run.toUInt() > 0 ? Schedule::random(run.toUInt(), kindsIn(parser.value(u"faults"_s))) : Schedule::parse(contentOf(run));
     QTextStream out(stdout);
-    out << u"%1 seeds, %2 a minute; %3 notifications, of which %4 are duplicates with a documented cause; the longest delay is %5 s\n"_s
-               .arg(seeds)
-               .arg(seeds / minutes, 0, 'f', 1)
-               .arg(statistics.notifications)
-               .arg(statistics.allowedDuplicates)
-               .arg(statistics.longestDelay / 1s);
-    for (const auto &[kind, count] : statistics.faults)
-        out << "fault " << faultNames().at(static_cast<int>(kind)) << ": " << count << '\n';
-    for (const auto &[phase, count] : statistics.phases)
-        out << "phase " << nameOf(phase) << ": " << count << '\n';
-    for (const auto &[transition, count] : statistics.transitions)
-        out << "transition " << nameOf(transition.first) << " -> " << nameOf(transition.second) << ": " << count << '\n';
+    if (parser.isSet(u"print"_s)) {
+        out << schedule.text();
+        return true;
+    }
+    Outcome outcome = simulate(schedule, options);
+    checkSituation(schedule, outcome);
+    if (parser.isSet(u"twice"_s) && simulate(Schedule::parse(schedule.text()), options).traceHash != outcome.traceHash)
+        outcome.violations.append(u"the second run differs"_s);
+    totals.add(outcome);
+    if (!outcome.violations.isEmpty() && !options.printsTrace)
+        out << outcome.trace.join(u'\n') << '\n';
+    out << run << ": " << outcome.summary() << '\n';
+    if (parser.isSet(u"pairs"_s))
+        out << run << " reaches " << outcome.pairsText() << '\n';
+    for (const QString &violation : outcome.violations)
+        out << run << " FAILS: " << violation << '\n';
+    return outcome.violations.isEmpty();
 }
 
-Options optionsOf(const QCommandLineParser &parser)
+bool runAll(const QCommandLineParser &parser)
 {
-    Options options{.duration = parser.value(u"minutes"_s).toInt() * 1min,
-                    .deadline = parser.value(u"deadline"_s).toInt() * 1s,
-                    .kinds = {},
-                    .without = parser.value(u"without"_s),
-                    .keepsFilesIn = parser.value(u"keep"_s),
-                    .printsTrace = parser.isSet(u"trace"_s)};
-    for (const QString &name : parser.value(u"faults"_s).split(u',', Qt::SkipEmptyParts)) {
-        if (!faultNames().contains(name))
-            qFatal("--faults: expected some of %s, got %s", qPrintable(faultNames().join(u',')), qPrintable(name));
-        options.kinds.insert(static_cast<Fault::Kind>(faultNames().indexOf(name)));
-    }
-    return options;
-}
-
-/// Returns whether one of @p count seeds has a violation without the fix, and none with it.
-bool needsFix(const Options &options, unsigned first, unsigned count)
-{
-    Options fixed = options;
-    fixed.without.clear();
-    Statistics ignored;
-    for (unsigned seed = first; seed < first + count; ++seed) {
-        const QString violation = simulate(seed, options, ignored).violation;
-        if (violation.isEmpty())
-            continue;
-        const QString withFix = simulate(seed, fixed, ignored).violation;
-        QTextStream(stdout) << "seed " << seed << " without the fix: " << violation << "\nseed " << seed
-                            << " with it: " << (withFix.isEmpty() ? u"no violation"_s : withFix) << '\n';
-        return withFix.isEmpty();
-    }
-    QTextStream(stdout) << "no seed has a violation without the fix\n";
-    return false;
-}
-
-bool runSeeds(const QCommandLineParser &parser)
-{
-    const Options options = optionsOf(parser);
-    const unsigned first = parser.value(u"seed"_s).toUInt(), count = parser.value(u"count"_s).toUInt();
-    if (!options.without.isEmpty())
-        return needsFix(options, first, count);
-    Statistics statistics;
-    QElapsedTimer timer;
-    timer.start();
-    int failures = 0;
-    for (unsigned seed = first; seed < first + count; ++seed) {
-        Outcome outcome = simulate(seed, options, statistics);
-        if (Statistics ignored; parser.isSet(u"twice"_s) && simulate(seed, options, ignored).traceHash != outcome.traceHash)
-            outcome.violation = u"the second run differs"_s;
-        if (outcome.violation.isEmpty())
-            continue;
-        QTextStream out(stdout);
-        if (++failures == 1 && !options.printsTrace)
-            out << outcome.trace.join(u'\n') << '\n';
-        out << "seed " << seed << ": " << outcome.violation << '\n';
-    }
-    printStatistics(statistics, static_cast<int>(count), static_cast<double>(timer.elapsed()) / 60'000);
-    return failures == 0;
+    QStringList runs = parser.positionalArguments();
+    for (unsigned i = 0; parser.positionalArguments().isEmpty() && i < parser.value(u"count"_s).toUInt(); ++i)
+        runs.append(QString::number(parser.value(u"seed"_s).toUInt() + i));
+    Totals totals;
+    bool isGood = true;
+    for (const QString &run : runs)
+        isGood &= runOne(run, parser, totals);
+    if (runs.size() > 1)
+        isGood &= totals.reportChecks();
+    return (!parser.isSet(u"pairs"_s) || totals.reportPairs()) && isGood;
 }
 
 } // namespace
@@ -159,18 +147,15 @@ int main(int argc, char *argv[])
     const QCoreApplication application(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions(
-        {{u"seed"_s, u"The first seed."_s, u"number"_s, u"1"_s},
-         {u"count"_s, u"How many seeds to run."_s, u"number"_s, u"1"_s},
-         {u"minutes"_s, u"Simulated minutes per seed."_s, u"number"_s, u"30"_s},
-         {u"deadline"_s, u"Seconds in which an alert must arrive, from its change or the last fault."_s, u"number"_s, u"120"_s},
-         {u"faults"_s, u"Only these kinds: "_s + faultNames().join(u", "_s), u"list"_s},
-         {u"without"_s,
-          u"Takes out a fix, and succeeds only if a seed needs it: admission, table-probe, refresh, yielding, peer-results or callers."_s,
-          u"fix"_s},
-         {u"keep"_s, u"Keeps the database and the nodes' files there, as they are at the end or the violation."_s, u"directory"_s},
-         {u"twice"_s, u"Runs each seed twice, and compares the traces."_s},
-         {u"trace"_s, u"Prints what happens."_s}});
+    parser.addPositionalArgument(u"runs"_s, u"Seeds or files with schedules, instead of --seed and --count."_s, u"[runs...]"_s);
+    parser.addOptions({{u"seed"_s, u"The first seed."_s, u"number"_s, u"1"_s},
+                       {u"count"_s, u"How many seeds to run."_s, u"number"_s, u"1"_s},
+                       {u"faults"_s, u"Only these kinds: "_s + faultNames.join(u", "_s), u"list"_s},
+                       {u"print"_s, u"Prints the schedule instead of running it."_s},
+                       {u"pairs"_s, u"Prints the pairs of fault and phase, and fails unless the runs together reach all."_s},
+                       {u"keep"_s, u"Keeps the database and the nodes' files there, as they are at the end."_s, u"directory"_s},
+                       {u"twice"_s, u"Runs each schedule again from its text, and compares the traces."_s},
+                       {u"trace"_s, u"Prints what happens."_s}});
     parser.process(application);
     qInstallMessageHandler(keepLogLine);
     sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
@@ -178,5 +163,5 @@ int main(int argc, char *argv[])
     mallopt(M_TRIM_THRESHOLD, 1 << 28); // stacks and images come and go
     mallopt(M_MMAP_THRESHOLD, 1 << 24);
     sqlite3_vfs_register(sqlite3_vfs_find("unix-excl"), 1); // one process needs no file locks
-    return runSeeds(parser) ? 0 : 1;
+    return runAll(parser) ? 0 : 1;
 }

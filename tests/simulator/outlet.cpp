@@ -40,19 +40,35 @@ void Outlet::begin(const DeliveryAttempts &attempts)
 
 void Outlet::deliver(const DeliveryAttemptPtr &attempt)
 {
-    Delivery delivery{m_world.now(), m_node, attempt->message.isInOutage};
-    QString text = u"the receiver gets from %1%2:"_s.arg(QChar(u'a' + m_node), delivery.isFromCopy ? u" (copy)"_s : QString());
-    for (const JsonValue &alert : attempt->outgoing.payload()["alerts"].elements()) {
-        const JsonValue posted = alert["annotations"]["value"];
-        delivery.alerts.push_back({std::string(alert["labels"]["alertname"].string()), alert["status"].string() == "firing",
-                                   posted.exists() ? posted.text().toInt() : static_cast<int>(alert["values"]["B"].number())});
-        text += u" %1 %2 (%3)"_s.arg(alert["labels"]["alertname"].text(), alert["status"].text()).arg(delivery.alerts.back().value);
+    const Fault *slow = m_world.active(Fault::Kind::SlowReceiver), *failing = m_world.active(Fault::Kind::FailingReceiver);
+    const JsonValue alert = *attempt->outgoing.payload()["alerts"].elements().begin(), posted = alert["annotations"]["value"];
+    Delivery delivery{.name = alert["labels"]["alertname"].text(),
+                      .isFiring = alert["status"].string() == "firing",
+                      .value = posted.exists() ? posted.text().toInt() : static_cast<int>(alert["values"]["B"].number()),
+                      .key = attempt->message.idempotencyKey,
+                      .body = attempt->message.payload,
+                      .at = m_world.now(),
+                      .respondsAt = m_world.now() + (slow ? slow->delay : 50ms),
+                      .node = m_node,
+                      .isFromCopy = attempt->message.isInOutage,
+                      .unansweredBy = failing,
+                      .knownTo = {{m_node, m_world.now()}}};
+    if (failing && failing->how != u"drops") {
+        m_world.note(u"the receiver %1 %2"_s.arg(failing->how, delivery.text()));
+        return end(attempt, failing->how == u"rejects" ? DeliveryResult::Rejected : DeliveryResult::NotDelivered);
     }
-    m_world.note(text);
-    const Fault *slow = m_world.active(Fault::Kind::SlowReceiver);
-    delivery.respondsAt = m_world.now() + (slow ? slow->delay : 50ms);
-    m_open.push_back({attempt, delivery.respondsAt, m_world.deliveries.size()});
-    m_world.deliveries.push_back(std::move(delivery));
+    m_world.note(u"the receiver gets "_s + delivery.text());
+    m_world.outcome.deliveriesHash = qHashMulti(m_world.outcome.deliveriesHash, delivery.at.count(), delivery.text());
+    m_open.push_back({attempt, &m_world.deliveries.emplace_back(std::move(delivery))});
+}
+
+void Outlet::abort()
+{
+    for (const Open &open : m_open) {
+        open.delivery->unansweredBy = m_world.faultSince({Fault::Kind::SlowReceiver}, open.delivery->at);
+        open.delivery->respondsAt = m_world.now();
+    }
+    record();
 }
 
 void Outlet::end(const DeliveryAttemptPtr &attempt, DeliveryResult result)
@@ -69,11 +85,11 @@ void Outlet::end(const DeliveryAttemptPtr &attempt, DeliveryResult result)
 
 void Outlet::record()
 {
-    std::vector<std::size_t> inTime; // before their leases ended
+    std::vector<Delivery *> inTime; // before their leases ended
     std::erase_if(m_open, [&](const Open &open) {
-        if (open.respondsAt > m_world.now())
+        if (open.delivery->respondsAt > m_world.now())
             return false;
-        end(open.attempt, DeliveryResult::Delivered);
+        end(open.attempt, open.delivery->unansweredBy ? DeliveryResult::Ambiguous : DeliveryResult::Delivered);
         if (m_deps.boot.now() < open.attempt->leaseEndsAt.load())
             inTime.push_back(open.delivery);
         return true;
@@ -81,8 +97,11 @@ void Outlet::record()
     const DeliveryAttempts complete = m_recorder.record(std::exchange(m_ended, {}));
     for (const DeliveryAttemptPtr &attempt : complete)
         m_sending.erase(m_sending.find(attempt->message.idempotencyKey));
-    for (const std::size_t delivery : inTime)
-        m_world.deliveries.at(delivery).isConfirmed = !complete.empty();
+    for (Delivery *delivery : inTime) {
+        delivery->isRecorded = !complete.empty() && m_world.now() < delivery->respondsAt + AttemptRecorder::renewalInterval;
+        if (!delivery->isFromCopy && !complete.empty())
+            delivery->knownTo[sharedDatabase] = m_world.now();
+    }
     if (!complete.empty())
         m_deps.onProgress();
 }

@@ -17,13 +17,15 @@ public:
     [[nodiscard]] bool isSending(const std::string &idempotencyKey) const override { return m_sending.contains(idempotencyKey); }
     [[nodiscard]] DeliveryJournal &journal() override { return m_journal; }
     void send(const std::vector<Order> &orders) override;
+    [[nodiscard]] bool isIdle() const { return m_accepted.empty() && m_open.empty(); }
+    /// As NotificationSender does when it has waited long enough for the responses. Call from outside the fibers.
+    void abort();
 
 private:
     struct Open
     {
         DeliveryAttemptPtr attempt;
-        Millis respondsAt;
-        std::size_t delivery; // in World::deliveries
+        Delivery *delivery;
     };
     void run();
     void begin(const DeliveryAttempts &attempts);

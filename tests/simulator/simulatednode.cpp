@@ -2,7 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
-#include "features/outage/copy/admission.h"
+#include "features/outage/copy/wholecluster.h"
 #include "features/outage/journal/deliveryentry.h"
 #include "features/outage/journal/outageentries.h"
 #include "platform/cluster/clusterwatch.h"
@@ -25,14 +25,14 @@ public:
 
     std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets, PeerStatus caller) override
     {
-        m_world.scheduler.sleep(m_world.pick(1ms, 10ms));
+        m_world.scheduler.sleep(m_world.dice.pick(1ms, 10ms));
         std::vector<Result<PeerStatus>> results;
         bool hasTimeout = false;
         for (const ListedNode &target : targets) {
             Process *process = responderAt(target.url, hasTimeout);
             results.push_back(process ? respond(*process, caller) : fail(ErrorCode::BadGateway, u"no response"_s));
         }
-        m_world.scheduler.sleep(hasTimeout ? timers::peerTimeout : m_world.pick(1ms, 10ms));
+        m_world.scheduler.sleep(hasTimeout ? timers::peerTimeout : m_world.dice.pick(1ms, 10ms));
         return results;
     }
 
@@ -55,7 +55,7 @@ private:
             if (url == loadBalancerUrl ? isInRotation : url == node->name())
                 candidates.push_back(node.get());
         }
-        SimulatedNode *node = candidates.empty() ? nullptr : candidates.at(m_world.random() % candidates.size());
+        SimulatedNode *node = candidates.empty() ? nullptr : m_world.dice.oneOf(candidates);
         const bool isSilent = node && (node->isFrozen || !m_world.reaches(m_node, url == loadBalancerUrl ? loadBalancer : node->number));
         hasTimeout |= isSilent;
         return node && !isSilent ? node->process.get() : nullptr;
@@ -105,7 +105,7 @@ NodeReport Member::report() const
 ClusterHooks Member::hooks()
 {
     Process &process = *m_node.process;
-    return {.state = [] { return NodeState::Ready; },
+    return {.state = [&process] { return process.health.state(); },
             .report = [this] { return report(); },
             .onAnswered =
                 [this, &process](const NodeLook &) {
@@ -120,11 +120,21 @@ ClusterHooks Member::hooks()
                     static_cast<void>(watchCluster(store, m_node.name()));
                 },
             .onIdentityTaken = [&process] { process.isReplaced = true; },
-            .onEmptied = [&process] { process.gate->isForeign = true; },
+            .onEmptied =
+                [&process] {
+                    process.gate->isForeign = true;
+                    process.coordinator->admission().noteEmptied();
+                },
             .onReplaced =
                 [this, &process](Database &database) {
                     process.gate->isForeign = true;
-                    process.isReplaced |= m_node.world.options.without == "admission"_L1 || process.coordinator->requireJoinable(database);
+                    process.isReplaced |=
+                        m_node.world.options.without == "admission"_L1 || process.coordinator->admission().requireJoinable(database);
+                },
+            .isComplete =
+                [&process](Database &database) {
+                    return !process.gate->isForeign ||
+                           (requireWholeCluster(database) && process.coordinator->admission().requireJoinable(database));
                 }};
 }
 
@@ -136,7 +146,7 @@ void Member::wake()
 
 void Member::leave()
 {
-    features.releaseShards();
+    features.stop();
     static_cast<void>(rounds.leave(*m_database));
 }
 
@@ -198,7 +208,7 @@ Process::~Process()
 
 SimulatedNode::SimulatedNode(World &given, int ownNumber, bool isEvaluating) : world(given), number(ownNumber), evaluates(isEvaluating)
 {
-    clock.error = world.pick(-3s, 3s);
+    clock.error = world.dice.pick(-3'000ms, 3'000ms);
     loseData();
 }
 
@@ -216,7 +226,7 @@ void SimulatedNode::loseData()
 
 bool SimulatedNode::hasDatabase() const
 {
-    return process && process->member && world.database->serves(number, process->member->clusterId);
+    return process && process->member && !process->gate->isForeign && world.database->serves(number, process->member->clusterId);
 }
 
 std::optional<CopyAccess> SimulatedNode::copyAccess() const
@@ -233,9 +243,26 @@ bool SimulatedNode::isAstray() const
     return process && process->member ? process->member->clusterId != users : copy->header() && copy->header()->cluster.clusterId != users;
 }
 
+bool SimulatedNode::hasFreshCopy() const
+{
+    const auto isUsable = [&](const SimulatedNode &each) {
+        return each.isReady() && each.copy->header() && each.copy->header()->cluster.clusterId == world.database->usersCluster;
+    };
+    return isUsable(*this) && std::ranges::none_of(world.nodes, [&](const auto &other) {
+               return isUsable(*other) && other->evaluates && other->copy->header()->copiedAt() > copy->header()->copiedAt() + 20s;
+           });
+}
+
+bool SimulatedNode::warnsOf(const QString &rule) const
+{
+    return isRunning() && std::ranges::any_of(process->warnings.all(), [&](const Finding &each) {
+               return each.kind == u"alert-states-unstored" && each.text.contains(rule);
+           });
+}
+
 bool SimulatedNode::hasWorkingDatabase() const
 {
-    return isRunning() && world.database->worksFor(number, world.database->usersCluster);
+    return isReady() && hasDatabase() && world.database->worksFor(number, world.database->usersCluster);
 }
 
 DatabaseStatus SimulatedNode::status() const
@@ -263,7 +290,7 @@ OutageContext SimulatedNode::outageContext()
     };
     return {.host = {.nodeId = id(),
                      .url = name(),
-                     .loadBalancerUrl = world.hasLoadBalancer ? loadBalancerUrl : QString(),
+                     .loadBalancerUrl = world.schedule.hasLoadBalancer ? loadBalancerUrl : QString(),
                      .databases = {},
                      .gate = world.options.without == "table-probe"_L1 ? std::make_shared<DatabaseGate>() : process->gate,
                      .status = [this] { return status(); },
@@ -283,13 +310,14 @@ OutageContext SimulatedNode::outageContext()
                     if (!hasWorkingDatabase()) // an incident may enter outage mode in its first round
                         copy->write();
                     return std::make_unique<SimulatedNetwork>(world, number);
-                }};
+                },
+            .secretKey = Secret("key")};
 }
 
 bool SimulatedNode::tryToJoin(Database &database)
 {
     DatabaseServer &server = *world.database;
-    if (!database.ping() || (world.options.without != "admission"_L1 && !process->coordinator->requireJoinable(database)))
+    if (!database.ping() || (world.options.without != "admission"_L1 && !process->coordinator->admission().requireJoinable(database)))
         return false;
     if (server.clusterId().isEmpty()) {
         world.note(name() + u" initialises the database"_s);
@@ -322,20 +350,22 @@ void SimulatedNode::coordinate()
 {
     for (;; world.scheduler.wait(timers::outageRound)) {
         process->coordinator->run();
-        const OutagePhase phase = process->coordinator->phase(), before = std::exchange(process->phase, phase);
-        if (phase != OutagePhase::Normal)
+        if (process->member)
+            process->member->features.warn(process->warnings);
+        process->phase = process->coordinator->phase();
+        if (process->phase != OutagePhase::Normal)
             copy->write();
-        if (phase == before)
-            continue;
-        ++world.statistics.phases[phase];
-        ++world.statistics.transitions[{before, phase}];
-        world.note(u"%1: %2"_s.arg(name(), nameOf(phase)));
+        const QString role = phaseNames.at(static_cast<int>(process->phase)) + (report().sends ? u", sends"_s : QString()) +
+                             (copyAccess() && copyAccess()->reads ? u", admits users"_s : QString());
+        if (std::exchange(process->role, role) != role)
+            world.note(u"%1: %2"_s.arg(name(), role));
     }
 }
 
 void SimulatedNode::keepCopy()
 {
-    for (const auto first = must(Database::open(world.database->optionsFor(number, Purpose::Requests, nullptr))); !tryToJoin(*first);) {
+    for (const auto first = must(Database::open(world.database->optionsFor(number, Purpose::Requests, nullptr)));
+         process->stoppingSince || !tryToJoin(*first);) {
         process->waitsForDatabase = true;
         world.scheduler.sleep(500ms);
     }
@@ -353,18 +383,47 @@ void SimulatedNode::keepCopy()
 
 void SimulatedNode::start()
 {
+    copy->write();
     process = std::make_unique<Process>(*this);
     process->coordinator = std::make_unique<OutageCoordinator>(outageContext(), process->board);
     process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { coordinate(); }));
     process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { keepCopy(); }));
-    ++world.statistics.phases[OutagePhase::Starting];
 }
 
-void SimulatedNode::stop()
+void SimulatedNode::beginStop()
 {
-    if (process && process->member && !isFrozen)
+    process->stoppingSince = world.now();
+    process->health.beginEnd();
+    if (process->member) {
+        process->member->features.isDraining = true;
+        process->member->wake();
+    }
+}
+
+void SimulatedNode::step()
+{
+    if (isReady() && process->isReplaced) {
+        world.note(name() + u" starts again, in another cluster"_s);
+        crash();
+        start();
+    }
+    if (!process || !process->stoppingSince)
+        return;
+    const bool isSending =
+        (process->member && process->member->features.isSending()) || (process->copyServer && process->copyServer->features->isSending());
+    if (world.now() < *process->stoppingSince + (isSending ? longestStop : drainDelay))
+        return;
+    if (process->copyServer)
+        process->copyServer->features->stop();
+    if (process->member)
         process->member->leave();
+    world.note(name() + u" has stopped"_s);
     crash();
+}
+
+void SimulatedNode::authoriseReads()
+{
+    isAuthorised |= authoriseOutageReads(OutageFiles(dataDirectory()), u"operator"_s).has_value();
 }
 
 void SimulatedNode::crash()

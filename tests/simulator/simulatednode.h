@@ -78,17 +78,25 @@ struct Process
     std::unique_ptr<OutageCoordinator> coordinator;
     std::vector<std::unique_ptr<Fiber>> fibers; // the coordinator's first
     OutagePhase phase = OutagePhase::Starting; // after the last round
+    QString role; // as last noted in the trace
+    std::optional<Millis> stoppingSince;
 };
 
 /// A machine with its clocks and its data directory.
 class SimulatedNode
 {
 public:
+    static constexpr Millis drainDelay = 5s, longestStop = drainDelay + 5s;
+
     SimulatedNode(World &given, int ownNumber, bool isEvaluating);
     ~SimulatedNode();
 
     void start();
-    void stop();
+    /// It drains, waits for its attempts, and is gone within longestStop.
+    void beginStop();
+    /// Call every second.
+    void step();
+    void authoriseReads();
     void crash();
     /// Call while it is down.
     void loseData();
@@ -97,12 +105,19 @@ public:
     [[nodiscard]] QString id() const { return name() + QString::number(m_identity); }
     [[nodiscard]] QString dataDirectory() const { return world.directory + u'/' + id(); }
     [[nodiscard]] bool isRunning() const { return process && !isFrozen; }
+    [[nodiscard]] bool isReady() const { return isRunning() && !process->stoppingSince; }
     [[nodiscard]] bool hasDatabase() const;
     /// It belongs to another cluster than that of the users' rules.
     [[nodiscard]] bool isAstray() const;
     /// Whether nothing keeps its alerting from using the users' database.
     [[nodiscard]] bool hasWorkingDatabase() const;
     [[nodiscard]] std::optional<CopyAccess> copyAccess() const;
+    [[nodiscard]] OutageReport report() const { return process ? process->board.report().value_or(OutageReport()) : OutageReport(); }
+    [[nodiscard]] bool isSender() const { return isRunning() && report().sends; }
+    /// One that is no more than 30 s older than another node's, with a margin for the polls.
+    [[nodiscard]] bool hasFreshCopy() const;
+    /// Whether it warns that the state of @p rule is not stored.
+    [[nodiscard]] bool warnsOf(const QString &rule) const;
 
     struct Clocks final : Clock
     {

@@ -15,15 +15,16 @@ public:
     /// Call every second.
     void step();
 
-    struct Accepted
+    struct Silence
     {
         Millis at;
         int value; // of the signal
-        bool isOnCopy = false;
+        int node;
+        bool isOnCopy;
     };
-    std::vector<Accepted> silences;
-    /// The first post of the signal's present value, while each later one was accepted too.
-    std::optional<Accepted> post;
+    std::vector<Silence> silences;
+    int postedValue = 0; // the last that a node has accepted
+    bool isPostAccepted = false; // the last one
     /// The latest date that a node whose clock is ahead of the database's has given to a post, in the world's time.
     Millis misdatedUntil{0};
 

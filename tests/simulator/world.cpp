@@ -8,24 +8,19 @@
 
 namespace mdash::simulator {
 
-World::World(unsigned seed, const Options &given, Statistics &counts, const QString &temporaryDirectory)
-    : options(given), statistics(counts), directory(temporaryDirectory), random(seed)
+QString Delivery::text() const
 {
-    seedJitter(seed);
-    hasLoadBalancer = chance(50);
-    series = {{"first", "near"},
-              {"second", "far"},
-              {"pending", "near", Signal::Kind::Rule, 20s},
-              {"silenced", "near", Signal::Kind::SilencedRule},
-              {"posted", {}, Signal::Kind::Posted}};
-    for (Signal &signal : series) {
-        for (Millis time = pick(45s, 200s); time < options.duration - 3min; time += pick(60s, 300s))
-            signal.changes.push_back(time);
-    }
+    return u"%1 %2 (%3) from %4%5"_s.arg(name, isFiring ? u"firing"_s : u"resolved"_s, QString::number(value), QChar(u'a' + node),
+                                         isFromCopy ? u"'s copy"_s : QString());
+}
+
+World::World(const Schedule &planned, const Options &given, const QString &temporaryDirectory)
+    : schedule(planned), options(given), directory(temporaryDirectory), dice(planned.seed)
+{
+    seedJitter(schedule.seed);
     database = std::make_unique<DatabaseServer>(*this);
-    const int count = std::array{1, 2, 2, 2, 3, 3, 3, 4, 5}.at(static_cast<std::size_t>(pick(0, 8)));
-    for (int number = 0; number < count; ++number)
-        nodes.push_back(std::make_unique<SimulatedNode>(*this, number, number == 0 || chance(75)));
+    for (const bool evaluates : schedule.evaluates)
+        addNode(evaluates);
 }
 
 World::~World()
@@ -33,66 +28,91 @@ World::~World()
     nodes.clear();
 }
 
+int World::addNode(bool evaluates)
+{
+    return nodes.emplace_back(std::make_unique<SimulatedNode>(*this, static_cast<int>(nodes.size()), evaluates))->number;
+}
+
+std::set<OutagePhase> World::phases() const
+{
+    std::set<OutagePhase> all;
+    for (const auto &each : nodes) {
+        if (each->isRunning())
+            all.insert(each->process->phase);
+    }
+    return all;
+}
+
+const Signal *World::signal(const QString &name) const
+{
+    const auto found = std::ranges::find(schedule.series, name, &Signal::name);
+    return found == schedule.series.end() ? nullptr : &*found;
+}
+
+const Fault *World::findFault(const std::function<bool(const Fault &)> &matches) const
+{
+    const auto found = std::ranges::find_if(faults, matches);
+    return found == faults.end() ? nullptr : &*found;
+}
+
 const Fault *World::active(Fault::Kind kind, std::optional<int> node) const
 {
+    return faultSince({kind}, now() + 1ms, node);
+}
+
+const Fault *World::faultSince(std::initializer_list<Fault::Kind> kinds, Millis time, std::optional<int> node) const
+{
     for (const Fault &fault : faults) {
-        if (fault.kind == kind && fault.to > now() && (!node || fault.nodes.empty() || fault.nodes.contains(*node)))
+        if (fault.to() >= time && fault.is(kinds) && (!node || fault.concerns(*node)))
             return &fault;
     }
     return nullptr;
 }
 
-bool World::hadFault(std::initializer_list<Fault::Kind> kinds, Millis time, std::optional<int> node) const
-{
-    return std::ranges::any_of(faults, [&](const Fault &fault) {
-        return fault.to >= time && std::ranges::count(kinds, fault.kind) > 0 &&
-               (!node || fault.nodes.empty() || fault.nodes.contains(*node));
-    });
-}
-
 bool World::reaches(int from, int to) const
 {
-    return std::ranges::none_of(faults, [&](const Fault &fault) {
-        return fault.kind == Fault::Kind::Partition && fault.to > now() && fault.nodes.contains(from) && fault.others.contains(to);
-    });
+    return !findFault([&](const Fault &fault) { return fault.to() > now() && fault.blocks(from, to); });
 }
 
-bool World::reachesSource(int node, const std::string &source) const
+bool World::reachesSource(int node, const QString &source) const
 {
-    return std::ranges::none_of(faults, [&](const Fault &fault) {
-        return fault.kind == Fault::Kind::SourceUnreachable && fault.to > now() && fault.source == source && fault.nodes.contains(node);
+    return !findFault([&](const Fault &fault) {
+        return fault.kind == Fault::Kind::SourceUnreachable && fault.to() > now() && fault.names.contains(source) && fault.concerns(node);
     });
 }
 
 void World::note(const QString &text)
 {
-    traceHash = qHashMulti(traceHash, now().count(), text);
+    outcome.traceHash = qHashMulti(outcome.traceHash, now().count(), text);
     log(text);
 }
 
 void World::log(const QString &text)
 {
-    trace.append(timeText(now()) + u' ' + text);
+    outcome.trace.append(timeText(now()) + u' ' + text);
     if (options.printsTrace)
-        QTextStream(stdout) << trace.back() << '\n';
+        QTextStream(stdout) << outcome.trace.back() << '\n';
 }
 
 void World::violate(const QString &text)
 {
+    if (outcome.violations.contains(text))
+        return;
     note(u"VIOLATION: "_s + text);
-    if (violation.isEmpty())
-        violation = text;
+    outcome.violations.append(text);
 }
 
-QString nameOf(OutagePhase phase)
+void World::fail(Check check, const QString &text, const Fault *excuse)
 {
-    static const QStringList names = u"Starting Normal Waiting OnCopy StoringStates AwaitingSender WritingBack AwaitingPeers"_s.split(u' ');
-    return names.at(static_cast<int>(phase));
+    if (!excuse)
+        return violate(text);
+    ++outcome.checks[check].excused;
+    note(u"EXCUSED by \"%1\": %2"_s.arg(excuse->text(), text));
 }
 
 QString timeText(Millis time)
 {
-    return u"%1:%2"_s.arg(time / 1min, 2, 10, QChar(u'0')).arg(static_cast<double>((time % 1min).count()) / 1'000, 6, 'f', 3, u'0');
+    return QString::number(std::chrono::duration<double>(time).count(), 'f', 1);
 }
 
 } // namespace mdash::simulator

@@ -88,6 +88,12 @@ Result<void> OutageNode::requireJoinable(Database &database) const
     return m_service ? m_service->requireJoinable(database) : Result<void>();
 }
 
+void OutageNode::noteEmptied() const
+{
+    if (m_service)
+        m_service->noteEmptied();
+}
+
 void OutageNode::declare(DirectRoutes &routes)
 {
     routes.addHealth(std::string(PeerCipher::journalPath), std::bind_front(&StatusBoard::serveJournal, m_board));

@@ -38,9 +38,10 @@ public:
     /// For the set on the working copy. Call before its workers start.
     void workFor(const OutageNode &owner);
     [[nodiscard]] RunOnWorker workers() const;
-    // Any thread; see OutageCoordinator:
+    // Any thread; see OutageCoordinator and Admission:
     [[nodiscard]] bool hasUsableCopy() const;
     [[nodiscard]] Result<void> requireJoinable(Database &database) const;
+    void noteEmptied() const;
 
     void declare(DirectRoutes &routes) override;
     void follow(EventBus &bus) override;

@@ -19,7 +19,8 @@ OutageService::OutageService(NodeBase &node, OutageHost host, StatusBoard &board
                              const auto local = copy();
                              return local ? local->header() : nullptr;
                          },
-                     .openNetwork = [&node] { return std::make_unique<PeerClient>(node.secretKey); }},
+                     .openNetwork = [&node] { return std::make_unique<PeerClient>(node.secretKey); },
+                     .secretKey = node.secretKey},
                     board)
 {
     const OutageContext &context = m_coordinator.context();
@@ -80,7 +81,7 @@ Result<void> OutageService::requireJoinable(Database &database)
 {
     if (const auto local = copy())
         local->waitUntilLoaded();
-    return m_coordinator.requireJoinable(database);
+    return m_coordinator.admission().requireJoinable(database);
 }
 
 } // namespace mdash

@@ -20,6 +20,7 @@ public:
     /// These wait until the copy of an earlier run has been checked.
     [[nodiscard]] bool hasUsableCopy();
     [[nodiscard]] Result<void> requireJoinable(Database &database);
+    void noteEmptied() { m_coordinator.admission().noteEmptied(); }
 
 private:
     [[nodiscard]] std::shared_ptr<LocalCopy> copy() const;

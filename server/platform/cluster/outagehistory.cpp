@@ -73,15 +73,4 @@ Result<void> recordTimeWithoutNodes(Database &database)
     return {};
 }
 
-Result<void> recordNewStart(Database &database, NewStart command, const QString &operatorName)
-{
-    return recordHistory(database, command == NewStart::Restore ? u"restore-run"_s : u"migrate-run"_s, {}, operatorName.left(190));
-}
-
-Result<bool> hasNewStartSince(Database &database, TimePoint time)
-{
-    return hasMatchingRow(database, u"SELECT 1 FROM cluster_history WHERE happened_at >= ? AND kind IN ('restore-run', 'migrate-run')"_s,
-                          {epochMillisOf(time)});
-}
-
 } // namespace mdash

@@ -19,9 +19,4 @@ Result<void> recordOutage(Database &database, const QString &nodeName, Millis du
 /// node joins.
 Result<void> recordTimeWithoutNodes(Database &database);
 
-/// Records that an operator has run `migrate` or `restore`. Nodes whose copies of another cluster are older may then join this one.
-enum class NewStart { Migrate, Restore };
-Result<void> recordNewStart(Database &database, NewStart command, const QString &operatorName);
-[[nodiscard]] Result<bool> hasNewStartSince(Database &database, TimePoint time);
-
 } // namespace mdash

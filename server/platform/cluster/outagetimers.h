@@ -21,6 +21,7 @@ constexpr Millis copyInterval{5'000};
 constexpr Millis maxCopyLag = 6 * copyInterval; // a copy that is older than a peer's by more neither notifies nor serves
 constexpr Millis smallestClockJump{5'000}; // less can be the error of a slow heartbeat
 constexpr Millis databaseAlertDelay{60'000};
+constexpr Millis restoreQuiet{60'000}, restoreQuietWithoutRules{600'000}; // see RestoreWatch
 
 // The peers:
 constexpr Millis outageRound{1'000}, peerTimeout{1'500};

@@ -1,55 +1,92 @@
 #pragma once
 
-#include <algorithm>
-#include <array>
+#include "base/clock.h"
+#include "base/error.h"
+
 #include <atomic>
+#include <list>
 #include <memory>
-#include <utility>
+#include <mutex>
 
 namespace mdash {
 
-/// Whether the database does what alerting asks of it. A heartbeat cannot tell, because it has a connection and a table of its own.
-/// Thread-safe.
+class Database;
+
+/// How long alerting has been waiting for the database. A heartbeat cannot tell, because it has a connection and a table of its own. Work
+/// waits while a statement has no response, and from a failure until the same statements have succeeded. Thread-safe.
 class WorkMonitor
 {
-public:
-    enum class Work { Shards, States, Flushes, Attempts };
+    struct Wait;
 
-    /// The latest outcome on one connection. Its owner must keep trying while that is a failure. Use from one thread.
+public:
+    enum class Work { Shards, States, Flushes, Attempts, Probe };
+
+    /// For a lock or a response. It outlasts the locks of a frozen node.
+    static constexpr Millis patience{10'000};
+
+    /// The work on one connection. Its owner must keep trying while it is waiting.
     class Reporter
     {
     public:
-        Reporter(std::shared_ptr<WorkMonitor> monitor, Work work) : m_monitor(std::move(monitor)), m_work(work) {}
-        ~Reporter() { report(true); }
+        Reporter(std::shared_ptr<WorkMonitor> monitor, Work work);
+        ~Reporter();
         Reporter(const Reporter &) = delete;
         Reporter &operator=(const Reporter &) = delete;
 
-        void report(bool hasSucceeded)
+        /// From now on, a statement of @p database that gets no response is waiting work.
+        void watch(const Database &database);
+        /// A success ends the wait. A lock counts as a failure only after `patience`.
+        template<class T>
+        void report(const Result<T> &outcome)
         {
-            if (std::exchange(m_isFailing, !hasSucceeded) == hasSucceeded)
-                m_monitor->m_failing.at(static_cast<std::size_t>(m_work)) += hasSucceeded ? -1 : 1;
+            setError(outcome ? nullptr : &outcome.error());
         }
-        [[nodiscard]] bool isFailing() const { return m_isFailing; }
+        [[nodiscard]] bool isWaiting() const;
 
     private:
+        void setError(const Error *error);
+
         const std::shared_ptr<WorkMonitor> m_monitor;
-        const Work m_work;
-        bool m_isFailing = false;
+        std::list<Wait>::iterator m_wait;
     };
 
-    [[nodiscard]] bool isFailing(Work work) const { return m_failing.at(static_cast<std::size_t>(work)) > 0; }
-    [[nodiscard]] bool isFailing() const
+    struct Failure
     {
-        return std::ranges::any_of(m_failing, [](const std::atomic<int> &connections) { return connections > 0; });
-    }
+        Millis age;
+        UserText cause;
+    };
 
-    /// Set while a copy or a peer does this node's alerting. The work then only reads, and lets its leases expire.
+    /// Call about once a second. Ages grow only by @p elapsed, so the time in which the process was frozen can be left out.
+    void observe(Millis elapsed);
+    /// The oldest, of any work or of @p work. States fail only if they do on all their connections, because each can store any state.
+    [[nodiscard]] std::optional<Failure> failure(std::optional<Work> work = {}) const;
+    [[nodiscard]] bool isFailing(std::optional<Work> work = {}) const { return failure(work).has_value(); }
+    /// On any connection, however briefly.
+    [[nodiscard]] bool isWaiting(Work work) const;
+
+    /// Set while a copy or a peer does this node's alerting. The work then stores nothing, and lets its leases expire.
     std::atomic<bool> isSuspended{false};
     /// Set from a failure or a pause until the notifier has flushed what was due.
     std::atomic<bool> isCatchingUp{false};
+    /// Asks for a probe, which tells a few locked rows from a table in which most are locked.
+    std::atomic<bool> hasSkippedLockedRows{false};
 
 private:
-    std::array<std::atomic<int>, 4> m_failing{};
+    struct Wait
+    {
+        Work work;
+        std::shared_ptr<const std::atomic<qint64>> awaited{}; // see Database::awaitedStatement()
+        qint64 lastAwaited = 0;
+        Millis age{0};
+        UserText cause{}; // empty unless a statement has failed, or has had no response for `patience`
+        bool isFailing = false;
+    };
+
+    mutable std::mutex m_mutex; // guards m_waits
+    std::list<Wait> m_waits;
 };
+
+/// Why a statement of alerting has failed, as a part of a sentence.
+[[nodiscard]] UserText causeOfFailedWork(const Error &error);
 
 } // namespace mdash

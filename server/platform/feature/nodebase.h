@@ -60,6 +60,7 @@ struct NodeBase
     HealthService health{boot}; // whether the node is starting, ready or draining
     OwnFindings warnings; // any part may raise a cluster warning about this node here
     OutageControl outage{boot};
+    std::atomic<bool> hasStaleCaches{false}; // any part may set it, and all parts then forget() at the next tick
     IdleWorker workers;
     ComputePool computations;
 

@@ -24,7 +24,8 @@ Result<void> writeRows(Database &database, std::span<const SqlValues> rows, Stat
         for (qsizetype bytes = 0; count < std::min(maxBatchRows, rows.size()) && bytes < enoughBytes; ++count) {
             for (const SqlValue &value : rows[count]) {
                 const auto *text = std::get_if<SqlValue::Utf8>(&value.content());
-                bytes += text ? text->bytes.size() : 0;
+                const auto *binary = std::get_if<QByteArray>(&value.content());
+                bytes += text ? text->bytes.size() : binary ? binary->size() : 0;
             }
         }
         if (count > sizeStep)

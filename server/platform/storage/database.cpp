@@ -10,6 +10,7 @@
 #include <QThread>
 
 #include <bit>
+#include <poll.h>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -191,6 +192,8 @@ void Database::share(const QString &sql, const SqlValues &values, std::any answe
 
 bool Database::waitBeforeRetry(int attempt)
 {
+    if (d->isDryRun)
+        return false;
     const bool transient = d->lastFailure == SqlFailure::Transient || d->lastFailure == SqlFailure::StalePlan;
     const bool lost = d->lastFailure == SqlFailure::ConnectionLost && attempt == 1 && !d->committing && d->backoff.mayTry();
     d->committing = false;
@@ -239,6 +242,17 @@ int Database::socket() const
 qint64 Database::announcedServerProcess() const
 {
     return d->connection.isValid() ? announcedProcessOf(d->connection) : 0;
+}
+
+bool Database::isConnected() const
+{
+    pollfd closed{.fd = d->socket, .events = POLLRDHUP, .revents = 0};
+    return d->options.kind == DatabaseKind::Sqlite || (d->socket >= 0 && ::poll(&closed, 1, 0) <= 0);
+}
+
+std::shared_ptr<const std::atomic<qint64>> Database::awaitedStatement() const
+{
+    return d->awaited;
 }
 
 int Database::openings() const

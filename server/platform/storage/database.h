@@ -108,6 +108,9 @@ public:
     template<class Work>
     auto transact(Work work) -> decltype(work(std::declval<Transaction &>()));
 
+    /// Runs @p work in a transaction, which takes in those that it begins, and rolls that back.
+    Result<void> dryRun(const std::function<Result<void>()> &work);
+
     /// Asks whether the database answers and accepts writes. A connection to one that became read-only is left, so that the
     /// next call looks for the writable host.
     Result<void> ping();
@@ -120,6 +123,8 @@ public:
     [[nodiscard]] int socket() const;
     /// The process id that PostgreSQL has announced for the connection. A pooler makes one up. Otherwise 0.
     [[nodiscard]] qint64 announcedServerProcess() const;
+    /// False if the next statement would have to connect. Does not wait.
+    [[nodiscard]] bool isConnected() const;
     /// How often the connection was opened. What was set in the session before, as by listen(), is gone when it grows.
     [[nodiscard]] int openings() const;
 
@@ -128,6 +133,8 @@ public:
 
     /// How many statements this connection ran, for md_db_statements_total and tests. Any thread.
     [[nodiscard]] qint64 statementCount() const;
+    /// A number for the statement whose response is outstanding, or 0. Any thread may read it.
+    [[nodiscard]] std::shared_ptr<const std::atomic<qint64>> awaitedStatement() const;
     /// Time that statements took, prepared or not, without the callbacks of forEach(). Any thread.
     [[nodiscard]] std::chrono::nanoseconds statementTime() const;
 
@@ -162,8 +169,8 @@ public:
     Result<void> commit();
 
 private:
-    explicit Transaction(Database &database) : m_database(&database) {}
-    Database *m_database; // null once committed, rolled back or moved away
+    explicit Transaction(Database *database) : m_database(database) {}
+    Database *m_database; // null once committed, rolled back or moved away, and within a dry run
     std::vector<ClusterEvent> m_events;
     qint64 m_eventId = 0;
 };

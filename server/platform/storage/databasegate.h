@@ -67,7 +67,7 @@ public:
     std::atomic<quint64> tableProblems{0}; // slow writes, and failures that may concern a whole table
     /// The database is empty, half restored or another cluster's. Statements fail with SqlFailure::Emptied.
     std::atomic<bool> isForeign{false};
-    /// Alerting runs on copies, or soon will. Changes of tables with AlertingUse::Definitions fail with SqlFailure::Frozen.
+    /// Alerting runs on copies. Changes of tables with AlertingUse::Definitions fail with SqlFailure::Frozen.
     std::atomic<bool> freezesAlerting{false};
 
 private:

@@ -12,6 +12,7 @@
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSqlError>
 
 using namespace Qt::Literals::StringLiterals;
@@ -44,6 +45,12 @@ private:
     DatabaseGate *const m_gate;
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
 };
+
+[[nodiscard]] auto markAwaited(std::atomic<qint64> &awaited, qint64 number)
+{
+    awaited.store(number, std::memory_order_relaxed);
+    return qScopeGuard([&awaited] { awaited.store(0, std::memory_order_relaxed); });
+}
 
 bool changesRows(const QString &sql)
 {
@@ -333,6 +340,7 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
         sharesReadsSince.reset();
     if (auto answered = takeReadAhead(sql, values))
         return *std::move(answered);
+    const auto awaiting = markAwaited(*awaited, ++awaitedCount);
     auto mine = waitForTurn(sql);
     if (!mine)
         return tl::unexpected(mine.error());
@@ -356,6 +364,7 @@ Result<void> Database::Private::run(const QString &sql)
     if (const auto sent = sendDeferred(); !sent)
         return sent;
     lastFailure = SqlFailure::None;
+    const auto awaiting = markAwaited(*awaited, ++awaitedCount);
     const auto mine = waitForTurn(sql);
     if (!mine)
         return tl::unexpected(mine.error());

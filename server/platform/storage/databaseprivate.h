@@ -51,12 +51,15 @@ struct Database::Private
     WriterQueue::Turn turn; // of the open transaction
     Deadline deadline = Deadline::max(); // of the present statement; SQLite has no time-out of its own
     bool inTransaction = false;
+    bool isDryRun = false;
     std::chrono::steady_clock::time_point transactionStart;
     bool needsMoreTime = false; // a command repeats a transaction that timed out, which shows that it is slow and not frozen
     bool doomed = false; // a statement of the open transaction failed: PostgreSQL would turn COMMIT into ROLLBACK
     bool committing = false; // the fate of a transaction whose COMMIT was sent is unknown
     std::atomic<qint64> statementCount = 0;
     std::atomic<qint64> statementNanoseconds = 0;
+    const std::shared_ptr<std::atomic<qint64>> awaited = std::make_shared<std::atomic<qint64>>(0);
+    qint64 awaitedCount = 0;
 
     /// Notes why the last statement failed.
     [[nodiscard]] Error failed(SqlFailure failure);

@@ -179,10 +179,17 @@ QString Dialect::isReadOnly() const
 
 QString Dialect::hashOf(const QStringList &columns) const
 {
+    if (m_kind == DatabaseKind::Sqlite)
+        return u"md_hash(%1)"_s.arg(joined(columns));
     if (m_kind == DatabaseKind::Postgres)
         return u"(hashtextextended(ROW(%1)::text, 0) & 1152921504606846975)"_s.arg(joined(columns));
     return u"CAST(CONV(LEFT(SHA2(CONCAT(QUOTE(CAST(%1 AS BINARY))), 256), 15), 16, 10) AS SIGNED)"_s.arg(
         columns.join(" AS BINARY)), QUOTE(CAST("_L1));
+}
+
+QString Dialect::sumOfHashes(const QString &hash)
+{
+    return u"COALESCE(SUM((%1) & 68719476735), 0)"_s.arg(hash);
 }
 
 QString Dialect::name() const

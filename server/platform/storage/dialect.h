@@ -43,8 +43,10 @@ public:
     [[nodiscard]] QString serverFacts() const;
     /// Expression: 1 where the connection's server accepts no writes, as a replica, else 0.
     [[nodiscard]] QString isReadOnly() const;
-    /// Expression: a hash of @p columns as a non-negative integer of 60 bits. Not for SQLite.
+    /// Expression: a hash of @p columns as a non-negative integer of 60 bits.
     [[nodiscard]] QString hashOf(const QStringList &columns) const;
+    /// Aggregate: the sum of the expression @p hash, which is cut to 36 bits so that the sum fits into 64.
+    [[nodiscard]] static QString sumOfHashes(const QString &hash);
     /// "sqlite", "postgres", "mysql".
     [[nodiscard]] QString name() const;
     [[nodiscard]] DatabaseKind kind() const { return m_kind; }

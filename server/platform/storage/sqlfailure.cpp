@@ -233,6 +233,11 @@ bool lacksTable(DatabaseKind kind, const QSqlError &error)
     return kind != DatabaseKind::Sqlite && error.nativeErrorCode() == (kind == DatabaseKind::Postgres ? "42P01"_L1 : "1146"_L1);
 }
 
+bool isDatabaseError(const Error &error)
+{
+    return error.code == ErrorCode::Unavailable || error.detail == toError(SqlFailure::Mistake).detail;
+}
+
 bool isLocked(const Error &error)
 {
     return error.detail == toError(SqlFailure::LockTimeout).detail;

@@ -49,6 +49,8 @@ inline const QString databaseEmptied = QStringLiteral("database.emptied");
 /// Whether a database server says that a table does not exist.
 [[nodiscard]] bool lacksTable(DatabaseKind kind, const QSqlError &error);
 
+/// Whether the database has failed a statement for a reason that need not lie in its values.
+[[nodiscard]] bool isDatabaseError(const Error &error);
 [[nodiscard]] bool isLocked(const Error &error);
 /// Whether a write that failed with @p error leaves the database readable.
 [[nodiscard]] bool isUnwritable(const Error &error);

@@ -41,6 +41,7 @@ struct TableDeclaration
     QStringList unhashed{}; // columns that are large and never change alone, or whose changes do not matter to the copy
     QString rows{}; // SQL after "FROM name t" that selects the rows to copy
     QStringList omittedColumns{}; // not copied; they must be nullable
+    bool isAwaitedInRestore = false; // nobody is paged without its rows, so the nodes wait longer for them
 
     [[nodiscard]] bool hasCopiedRows() const { return copied != Copied::No && copied != Copied::Empty; }
     [[nodiscard]] bool isAlertState() const { return alerting == AlertingUse::Inserts || alerting == AlertingUse::Updates; }

@@ -4,6 +4,8 @@
 #include "platform/storage/drivers/driver.h"
 #include "platform/storage/idletimeout.h"
 
+#include <QScopedValueRollback>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -39,6 +41,8 @@ void Database::Private::leaveTransaction()
 Result<Transaction> Transaction::begin(Database &database)
 {
     Database::Private &state = *database.d;
+    if (state.isDryRun)
+        return Transaction(nullptr);
     if (state.inTransaction)
         return fail(ErrorCode::Internal, u"a transaction is already open on this connection"_s);
     state.committing = false;
@@ -62,12 +66,20 @@ Result<Transaction> Transaction::begin(Database &database)
     }
     state.inTransaction = true;
     state.doomed = false;
-    Transaction transaction(database);
+    Transaction transaction(&database);
     if (state.needsWaitTimeout)
         TRY(state.run(u"SET @md_wait_timeout=@@session.wait_timeout, SESSION wait_timeout=%1"_s.arg(idleTransactionTimeout.count())));
     if (state.needsMoreTime)
         TRY(extendIdleTimeout(database, slowTransactionTimeout));
     return transaction;
+}
+
+Result<void> Database::dryRun(const std::function<Result<void>()> &work)
+{
+    const auto rolledBack = TRY(Transaction::begin(*this));
+    const QScopedValueRollback nesting(d->isDryRun, true);
+    TRY(work());
+    return d->sendDeferred();
 }
 
 Transaction::Transaction(Transaction &&other) noexcept
@@ -97,6 +109,8 @@ void Transaction::publish(const QString &topic, const QString &payload)
 
 Result<void> Transaction::commit()
 {
+    if (!m_database)
+        return {};
     Database::Private &state = *m_database->d;
     if (!m_events.empty()) {
         const auto written = writeEvents(*m_database, m_events, state.options.origin);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 
 namespace mdash {
 
@@ -33,6 +34,8 @@ struct WorkerPool::Shared
     std::deque<Waiting> queue;
     FairQueue<Waiting> viewers;
     int freeForViewers = 0; // threads
+    int threadsForViewers = 0;
+    std::set<Worker *> connected, disconnected; // as each has last found
     Computation::Micros cpuLimitOfViewers = Computation::Micros::max();
     std::vector<Worker *> idle; // the one that became idle last is woken first: its caches are warm
     std::size_t queueLimit = 0;
@@ -43,6 +46,10 @@ struct WorkerPool::Shared
     WaitClock waitClock;
 
     void run(Worker &worker);
+    void noteConnection(Worker &worker, bool isConnected);
+    void standAside(Worker &worker, std::unique_lock<std::mutex> &lock);
+    [[nodiscard]] bool isAside(Worker &worker) const { return !connected.empty() && disconnected.contains(&worker) && !isStopping; }
+    [[nodiscard]] bool hasThreadForViewer() const;
     [[nodiscard]] std::optional<Waiting> takeNext(Worker &worker);
     void runJob(Worker &worker, Waiting next, std::unique_lock<std::mutex> &lock);
     /// An idle worker for which there is a job, or null. The caller must wake it.
@@ -68,14 +75,41 @@ bool WorkerPool::Shared::isFullFor(const std::string &viewer, qint64 now) const
     return viewers.size() + (own ? own->size() : 0) >= 2 * queueLimit;
 }
 
+/// The threads that stand aside are taken from the viewers' share.
+bool WorkerPool::Shared::hasThreadForViewer() const
+{
+    return freeForViewers > (connected.empty() ? 0 : std::min(static_cast<int>(disconnected.size()), threadsForViewers - 1));
+}
+
+void WorkerPool::Shared::noteConnection(Worker &worker, bool isConnected)
+{
+    if (!(isConnected ? connected : disconnected).insert(&worker).second)
+        return;
+    (isConnected ? disconnected : connected).erase(&worker);
+    for (Worker *other : connected.empty() ? disconnected : std::set<Worker *>())
+        other->m_wake.notify_one();
+}
+
+/// It waits first, so that a connection that is free goes to a worker with a job.
+void WorkerPool::Shared::standAside(Worker &worker, std::unique_lock<std::mutex> &lock)
+{
+    if (worker.m_wake.wait_for(lock, std::chrono::milliseconds(250)) == std::cv_status::no_timeout)
+        return;
+    lock.unlock();
+    worker.m_connect();
+    lock.lock();
+}
+
 std::optional<WorkerPool::Shared::Waiting> WorkerPool::Shared::takeNext(Worker &worker)
 {
-    const bool mayServeViewer = freeForViewers > 0 || isStopping;
+    const bool mayServeViewer = hasThreadForViewer() || isStopping;
     if (auto &own = worker.m_own.empty() && mayServeViewer ? worker.m_ownForViewers : worker.m_own; !own.empty()) {
         Waiting next{[job = std::move(own.front().run)](Worker &) { job(); }, 0, std::move(own.front().work)};
         own.pop_front();
         return next;
     }
+    if (isAside(worker))
+        return std::nullopt;
     // Views that have begun on other workers come before new ones.
     const bool takesViewer = mayServeViewer && !viewers.empty() && (queue.empty() || viewers.front().since < queue.front().since);
     const auto hasBegun = [](const Worker *other) { return !other->m_ownForViewers.empty(); };
@@ -90,8 +124,8 @@ std::optional<WorkerPool::Shared::Waiting> WorkerPool::Shared::takeNext(Worker &
 
 Worker *WorkerPool::Shared::takeNeededWorker()
 {
-    auto needed = std::ranges::find_if(idle, [this](const Worker *each) { return freeForViewers > 0 && !each->m_ownForViewers.empty(); });
-    if (needed == idle.end() && !idle.empty() && (!queue.empty() || (freeForViewers > 0 && !viewers.empty())))
+    auto needed = std::ranges::find_if(idle, [this](const Worker *each) { return hasThreadForViewer() && !each->m_ownForViewers.empty(); });
+    if (needed == idle.end() && !idle.empty() && (!queue.empty() || (hasThreadForViewer() && !viewers.empty())))
         needed = idle.end() - 1;
     if (needed == idle.end())
         return nullptr;
@@ -126,6 +160,8 @@ void WorkerPool::Shared::run(Worker &worker)
         return;
     std::unique_lock lock(mutex);
     for (;;) {
+        if (!queue.empty() || !viewers.empty() || !connected.contains(&worker))
+            noteConnection(worker, worker.m_isConnected());
         auto next = takeNext(worker);
         if (Worker *other = takeNeededWorker()) // for a job that this one has left
             other->m_wake.notify_one();
@@ -133,6 +169,8 @@ void WorkerPool::Shared::run(Worker &worker)
             runJob(worker, *std::move(next), lock);
         } else if (isStopping) {
             break;
+        } else if (isAside(worker)) {
+            standAside(worker, lock);
         } else {
             idle.push_back(&worker);
             worker.m_wake.wait(lock);
@@ -148,7 +186,7 @@ WorkerPool::WorkerPool(int threads, std::size_t queueLimit, MakeGraph makeGraph,
     m_shared->waitClock = std::move(waitClock);
     m_shared->queueLimit = queueLimit;
     m_shared->slowQueueLimit = std::min(queueLimit, static_cast<std::size_t>(threads) * 4);
-    m_shared->freeForViewers = threads;
+    m_shared->freeForViewers = m_shared->threadsForViewers = threads;
     m_shared->makeGraph = std::move(makeGraph);
     for (int index = 0; index < threads; ++index)
         m_workers.emplace_back(new Worker(index, m_shared));
@@ -169,7 +207,7 @@ std::chrono::milliseconds WorkerPool::waitTime() const
 void WorkerPool::limitViewers(int threads, std::chrono::microseconds cpuLimit)
 {
     const std::lock_guard lock(m_shared->mutex);
-    m_shared->freeForViewers = threads;
+    m_shared->freeForViewers = m_shared->threadsForViewers = threads;
     m_shared->cpuLimitOfViewers = cpuLimit;
 }
 
@@ -232,6 +270,12 @@ void Worker::post(std::function<void()> job)
         m_shared->removeIdle(*this);
     }
     m_wake.notify_one();
+}
+
+void Worker::setConnection(std::function<bool()> isConnected, std::function<void()> connect)
+{
+    m_isConnected = std::move(isConnected);
+    m_connect = std::move(connect);
 }
 
 Worker::~Worker() = default;

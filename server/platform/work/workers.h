@@ -61,6 +61,9 @@ class Worker
 public:
     /// Runs @p job on this thread, after what it does now. Any thread may call it. Dropped when the pool has stopped.
     void post(std::function<void()> job);
+    /// While it has no connection but another worker has, it takes no new jobs, and keeps calling @p connect. Call on this
+    /// thread, on which both functions run too. @p isConnected must not wait.
+    void setConnection(std::function<bool()> isConnected, std::function<void()> connect);
     [[nodiscard]] int index() const { return m_index; }
     /// The graph that MakeGraph gave; call on the worker's thread.
     template<class T>
@@ -79,6 +82,8 @@ private:
         Work work;
     };
     std::deque<OwnJob> m_own, m_ownForViewers; // guarded by the pool's mutex
+    std::function<bool()> m_isConnected = [] { return true; };
+    std::function<void()> m_connect;
     std::condition_variable m_wake;
     std::thread m_thread;
 };

@@ -34,7 +34,7 @@ void addProgress(AlertRuleStatus &status, const EvaluationProgress &progress)
     for (const AlertQuery &query : rule.data)
         sources.append(QString::fromStdString(query.datasourceUid));
     const EvaluationSchedule schedule = EvaluationSchedule::of(rule);
-    const auto known = progress.of(rule.orgId, schedule.shard, sources);
+    const auto known = progress.of(rule.orgId, rule.uid, schedule.shard, sources);
     status.lastEvaluation = std::max(status.lastEvaluation, schedule.newest(known.evaluatedTo));
     status.isLate = known.isLate(schedule.after(std::max(known.evaluatedTo, rule.updatedAt)), schedule.interval, progress.now());
     if (status.isLate && status.state.health != "error")

@@ -6,6 +6,7 @@
 #include "platform/config/alertingswitches.h"
 #include "platform/net/awsidentity.h"
 #include "platform/storage/schemastore.h"
+#include "platform/storage/sqlfailure.h"
 #include "platform/work/stuckthreads.h"
 
 #include <QLoggingCategory>
@@ -116,7 +117,10 @@ void AlertDeliveryNode::wake()
 
 std::unique_ptr<AlertDeliveryNode::Context> AlertDeliveryNode::connect()
 {
-    auto connection = Database::open(m_node.database);
+    DatabaseOptions options = m_node.database;
+    if (options.kind != DatabaseKind::Sqlite)
+        options.lockTimeout = Notifier::lockTimeout;
+    auto connection = Database::open(options);
     if (!connection)
         return nullptr;
     auto context = std::make_unique<Context>(*std::move(connection), m_keys, m_catalogue, *m_node.settings);
@@ -144,15 +148,17 @@ bool AlertDeliveryNode::poll(std::unique_ptr<Context> &context)
     const bool isReady = m_node.health.state() == NodeState::Ready;
     if (!context && isReady)
         context = connect();
-    m_connecting.report(context || !isReady);
+    m_connecting.report(context || !isReady ? Result<void>() : tl::unexpected(toError(SqlFailure::ConnectionLost)));
     if (!context && !isReady)
         return false;
+    if (context && m_areConfigsStale.exchange(false))
+        context->configsByOrg.clear();
     const auto polled =
         context ? context->notifier->poll(isReady)
                 : fail(ErrorCode::Unavailable, userText("notifications.databaseUnreachable", u"the database cannot be reached"_s));
     if (!polled && !std::exchange(m_wasUnavailable, true))
         qCWarning(lcNotify).noquote() << "notifications are paused until the database is available:" << polled.error().detail;
-    if (!m_node.outage.work->isFailing(WorkMonitor::Work::Flushes) && std::exchange(m_wasUnavailable, false))
+    if (!m_node.outage.work->isWaiting(WorkMonitor::Work::Flushes) && std::exchange(m_wasUnavailable, false))
         qCInfo(lcNotify) << "notifications have resumed";
     return polled.value_or(false);
 }

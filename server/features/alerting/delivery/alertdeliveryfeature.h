@@ -19,6 +19,7 @@ public:
     ~AlertDeliveryNode() override;
     Result<void> start() override;
     void stop() override;
+    void forget() override { m_areConfigsStale = true; }
     /// Polls without delay. Callable from any thread.
     void wake();
     /// For outage mode. Call before start().
@@ -42,6 +43,7 @@ private:
     WorkMonitor::Reporter m_connecting{m_node.outage.work, WorkMonitor::Work::Flushes}; // until there is a Notifier
     Millis m_nextCountAt{0}; // by the boot clock
     bool m_wasUnavailable = false; // the database was unavailable at the last poll
+    std::atomic<bool> m_areConfigsStale{false};
     std::mutex m_mutex;
     std::condition_variable m_changed;
     bool m_isStopping = false, m_isWoken = false; // guarded by m_mutex

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/notificationsender.h"
 #include "features/alerting/delivery/reconciler.h"
+#include "features/alerting/delivery/trialdelivery.h"
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/outbox/pausesstore.h"
@@ -68,6 +69,7 @@ Result<OutboxStore> AttemptRecorder::connect()
         if (!opened)
             return fail(ErrorCode::Unavailable, userText("notifications.databaseUnavailable", u"the database is unavailable"_s));
         m_database = *std::move(opened);
+        m_reporter.watch(*m_database);
     }
     return OutboxStore(*m_database, m_deps.owner);
 }
@@ -175,8 +177,9 @@ DeliveryAttempts AttemptRecorder::record(const DeliveryAttempts &ended)
         static_cast<void>(m_deps.onAttempts(resultsOfAttempts(ended))); // after a failure they stay ambiguous
     m_deps.countInProgress(-static_cast<int>(ended.size()));
     m_unstored.insert(m_unstored.end(), ended.begin(), ended.end());
-    m_reporter.report(m_unstored.empty() || storeOrLog(m_unstored));
-    return m_reporter.isFailing() ? DeliveryAttempts() : std::exchange(m_unstored, {});
+    const auto stored = m_unstored.empty() ? Result<void>() : storeOrLog(m_unstored);
+    m_reporter.report(stored);
+    return stored ? std::exchange(m_unstored, {}) : DeliveryAttempts();
 }
 
 void AttemptRecorder::writeJournal(const DeliveryAttempts &ended)
@@ -206,6 +209,7 @@ Result<void> AttemptRecorder::storeOrLog(const DeliveryAttempts &attempts)
     auto stored = store(attempts);
     if (stored || stored.error().code == ErrorCode::Unavailable)
         return stored;
+    TRY(requireFaultOfItem(*m_database, stored.error()));
     if (attempts.size() > 1) {
         for (const DeliveryAttemptPtr &attempt : attempts)
             TRY(storeOrLog({attempt}));
@@ -263,7 +267,7 @@ Result<void> AttemptRecorder::store(const DeliveryAttempts &attempts)
     const OutboxStore::Owned owned = TRY(outbox.finishAll(finished));
     for (const FinishedAttempt &each : finished) {
         if (each.report.result == DeliveryResult::Delivered && each.report.armedAt && !owned.contains(&each.message))
-            TRY(reconcileLateDelivery(*m_database, each.message));
+            TRY(reconcileLateDelivery(*m_database, each.message, each.report.endedAt));
     }
     for (const DeliveryAttemptPtr &attempt : attempts) {
         if (attempt->skipped == DeliveryAttempt::Skipped::No)

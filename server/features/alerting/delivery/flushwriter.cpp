@@ -63,6 +63,14 @@ NotificationPayload payloadOrFailure(const ClaimedNotification &message, Notific
     return failed;
 }
 
+/// Whether the queued notification of @p entry is the only one of an alert that has ended. It must then not vanish without a sign.
+bool hasUnheardEndedAlert(const FlushInput &input, const NotificationLogEntry &entry)
+{
+    return std::ranges::any_of(input.instances, [&](const AlertInstance &each) {
+        return !each.isFiring() && entry.last->notifiedSet.has(instanceHashOf(each)) && !entry.notified.has(instanceHashOf(each));
+    });
+}
+
 } // namespace
 
 std::string messageKey(const QString &clusterId, const QString &integrationUid, const std::string &groupId, qint64 seq,
@@ -123,7 +131,9 @@ Result<void> FlushWriter::add(const LockedGroup &group, const FlushInput &input,
     for (std::size_t i = 0; i < plan.integrations.size(); ++i) {
         const IntegrationFlush &flush = plan.integrations[i];
         const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
-        const bool mayWrite = TRY(isLeftToPeer(input, flush) ? false : flush.supersedesLast ? supersede(*known->last) : true);
+        const bool mayWrite = TRY(isLeftToPeer(input, flush) ? false
+                                  : flush.supersedesLast ? supersede(*known->last, !flush.message && hasUnheardEndedAlert(input, *known))
+                                                         : true);
         if (!mayWrite)
             nextFlushAt = std::min(nextFlushAt, group.now + flushRetryDelay);
         if (!mayWrite || !flush.notified)
@@ -155,7 +165,7 @@ void FlushWriter::addWithoutRoute(const LockedGroup &group)
 void FlushWriter::addFailure(const LockedGroup &group, const Error &error)
 {
     constexpr Millis firstPause = std::chrono::seconds(5), maxPause = std::chrono::minutes(5);
-    constexpr qint64 maxDoublings = 6;
+    const qint64 maxDoublings = error.code == ErrorCode::Unavailable ? 2 : 6;
     const auto before = JsonDocument::parse(group.lastReason);
     const qint64 failures = before ? before->root()["failures"].integer() : 0;
     const Millis pause = std::min<Millis>(maxPause, firstPause * (1 << std::min(failures, maxDoublings)));
@@ -198,15 +208,15 @@ void FlushWriter::addRemovals(const LockedGroup &group, const FlushInput &input,
     }
 }
 
-Result<bool> FlushWriter::supersede(const LastNotification &last)
+Result<bool> FlushWriter::supersede(const LastNotification &last, bool hasLapsed)
 {
     TRY(selectByKeys(m_database,
                      u"SELECT nkey, fence FROM alert_outbox WHERE %1 AND nkey IN %2 {forupdate} {skiplocked}"_s.arg(isStillQueued), {},
                      std::exchange(m_unlockedQueued, {}), [&](const Row &row) { m_queuedFences[row.utf8(0)] = row.integer(1); }));
     if (const auto locked = m_queuedFences.extract(last.idempotencyKey); !locked || locked.mapped() != last.fence)
         return false;
-    m_superseded.push_back(SqlValue::text(last.idempotencyKey));
-    ++m_flushed.superseded;
+    (hasLapsed ? m_lapsed : m_superseded).push_back(SqlValue::text(last.idempotencyKey));
+    ++(hasLapsed ? m_flushed.unsendable : m_flushed.superseded);
     return true;
 }
 
@@ -333,6 +343,7 @@ Result<FlushedGroups> FlushWriter::write()
     OutboxStore outbox(m_database);
     TRY(outbox.supersede(m_superseded));
     TRY(outbox.cancel(m_cancelled, userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s)));
+    TRY(outbox.cancel(m_lapsed, userText("notifications.lapsed", u"the alert ended before its notification could be delivered"_s)));
     TRY(outbox.insert(m_outboxRows));
     TRY(insertRows(m_database, u"alert_message_rule"_s, m_ruleRows));
     TRY(NotificationLogStore(m_database).writeAll(m_logChanges));

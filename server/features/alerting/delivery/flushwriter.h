@@ -77,7 +77,8 @@ public:
     Result<void> add(const LockedGroup &group, const FlushInput &input, const FlushPlan &plan);
     /// The group waits until evaluation has moved its members.
     void addWithoutRoute(const LockedGroup &group);
-    /// Stores @p error on the group. The delay until it is due again doubles with each consecutive failure, from 5 s to 5 min.
+    /// Stores @p error on the group. The delay until it is due again doubles with each consecutive failure, from 5 s to 5 min, or to
+    /// 20 s after a lock or a timeout.
     void addFailure(const LockedGroup &group, const Error &error);
     /// Call once.
     Result<FlushedGroups> write();
@@ -91,7 +92,7 @@ private:
     void addRemovals(const LockedGroup &group, const FlushInput &input, const FlushPlan &plan);
     [[nodiscard]] bool isLeftToPeer(const FlushInput &input, const IntegrationFlush &flush) const;
     /// Returns false if a sender has claimed the notification in the meantime.
-    Result<bool> supersede(const LastNotification &last);
+    Result<bool> supersede(const LastNotification &last, bool hasLapsed);
     Result<NotificationSubject> subjectOf(const LockedGroup &group, const FlushInput &input, const IntegrationFlush &flush);
     Result<std::string> addNotification(const LockedGroup &group, const FlushInput &input, const IntegrationFlush &flush, qint64 seq);
     void nameRules(const ClaimedNotification &message, const FlushInput &input, const NotificationContent &content);
@@ -102,7 +103,7 @@ private:
     SqlValues m_unlockedQueued; // keys of the groups' queued notifications, until one must be superseded
     std::map<std::string, qint64> m_queuedFences; // from then on, those that are locked
     std::map<const Integration *, QString> m_unsendableReasons;
-    SqlValues m_superseded, m_cancelled;
+    SqlValues m_superseded, m_cancelled, m_lapsed;
     std::vector<ColumnValues> m_groupRows, m_outboxRows, m_ruleRows;
     std::vector<NotificationLogStore::Change> m_logChanges;
     std::vector<SqlValues> m_removedMembers;

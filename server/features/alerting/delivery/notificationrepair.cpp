@@ -338,9 +338,10 @@ Result<bool> NotificationRepair::run()
 
 Result<void> NotificationRepair::mergeIfOvertaken()
 {
-    const qint64 newer = TRY(number(u"SELECT COUNT(*) FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq > ?"
-                                    " AND tells <> ? AND (state IN ('sending', 'sent', 'unknown') OR amb > 0)"_s,
-                                    {m_groupId, m_message.integrationUid, m_message.seq, m_record.notifiedSet.bytes()}));
+    const qint64 newer = TRY(
+        number(u"SELECT COUNT(*) FROM alert_outbox WHERE group_id = ? AND integration_uid = ? AND seq > ?"
+               " AND tells <> ? AND decided_at <= ? AND (state IN ('sending', 'sent', 'unknown') OR amb > 0)"_s,
+               {m_groupId, m_message.integrationUid, m_message.seq, m_record.notifiedSet.bytes(), epochMillisOf(m_report.endedAt + 1s)}));
     if (newer == 0)
         return {};
     TRY(lockGroup());
@@ -358,12 +359,12 @@ Result<bool> repairNotification(Database &database, const JournalledAttempt &att
     return isNeeded ? database.transact([&](Transaction &) { return NotificationRepair(database, attempt, cause).run(); }) : false;
 }
 
-Result<void> reconcileLateDelivery(Database &database, const ClaimedNotification &message)
+Result<void> reconcileLateDelivery(Database &database, const ClaimedNotification &message, TimePoint endedAt)
 {
     auto record = JournalRecord::fromBytes(message.journalRecord);
     if (!record)
         return {};
-    const JournalledAttempt attempt{*std::move(record), {}};
+    const JournalledAttempt attempt{*std::move(record), {.endedAt = endedAt}};
     return database.transact(
         [&](Transaction &) { return NotificationRepair(database, attempt, RepairCause::LostCommits).mergeIfOvertaken(); });
 }

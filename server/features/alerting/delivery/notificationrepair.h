@@ -27,7 +27,8 @@ enum class RepairCause {
 /// notification was missing or had an older result.
 Result<bool> repairNotification(Database &database, const JournalledAttempt &attempt, RepairCause cause);
 
-/// For a notification that was delivered after its claim was lost. If it may have overtaken a newer one, the group is notified again.
-Result<void> reconcileLateDelivery(Database &database, const ClaimedNotification &message);
+/// For a notification that was delivered, but whose claim is lost. If a newer one was created before @p endedAt, it may have overtaken
+/// that, so the group is notified again.
+Result<void> reconcileLateDelivery(Database &database, const ClaimedNotification &message, TimePoint endedAt);
 
 } // namespace mdash

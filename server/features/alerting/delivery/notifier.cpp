@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/journalrecord.h"
+#include "features/alerting/delivery/trialdelivery.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
@@ -41,7 +42,9 @@ Notifier::Notifier(Database &database, NotificationOutlet &sender, NotifierDepen
       m_outbox(database, m_deps.node.owner),
       m_reconciler(database,
                    {.journal = sender.journal(), .owner = m_deps.node.owner, .boot = m_deps.boot, .metrics = m_deps.metrics.reconciliation})
-{}
+{
+    m_reporter.watch(database);
+}
 
 FlushNode Notifier::withSender(FlushNode node)
 {
@@ -80,29 +83,31 @@ bool Notifier::takeSlot(OrgId orgId, const Integration &integration)
 Result<bool> Notifier::poll(bool isReady)
 {
     OutageControl &control = m_deps.control;
+    Result<bool> isMore = false;
     {
         ++control.deliveriesInProgress;
         const auto ended = qScopeGuard([&] { --control.deliveriesInProgress; });
         const NotifyMode mode = control.notifyMode();
         // A node that cannot record attempts must leave the notifications to others.
-        if (isReady && mode != NotifyMode::Paused && !control.work->isSuspended && !control.work->isFailing(WorkMonitor::Work::Attempts)) {
-            auto isMore = run(mode);
-            m_reporter.report(isMore.has_value());
-            return isMore;
-        }
+        if (isReady && mode != NotifyMode::Paused && !control.work->isSuspended && !control.work->isFailing(WorkMonitor::Work::Attempts))
+            isMore = run(mode);
+        else
+            control.work->isCatchingUp = isReady;
     }
-    control.work->isCatchingUp = isReady;
-    if (m_reporter.isFailing())
-        m_reporter.report(probeQueues().has_value());
-    return false;
+    if (!isMore)
+        m_reporter.report(isMore);
+    else if (m_reporter.isWaiting())
+        m_reporter.report(tryPoll());
+    return isMore;
 }
 
-/// The reads of a poll, which show whether a failure has ended.
-Result<void> Notifier::probeQueues()
+/// All statements of a poll, without an effect. A poll itself does not show that a failure has ended, because it may have nothing to do.
+Result<void> Notifier::tryPoll()
 {
     TRY(m_flusher.findDue());
     TRY(m_outbox.findDue(false));
-    return {};
+    TRY(m_reconciler.tryCheckpoint());
+    return tryDelivery(m_database);
 }
 
 /// On a slow database, a poll can last longer than its mode.
@@ -181,6 +186,24 @@ Result<void> Notifier::findGroups()
     return {};
 }
 
+/// A claim also expires if a lock keeps its owner from storing the result. A notification that may have arrived is therefore taken over
+/// only a second after that would have been possible, which lets the owner come first.
+Result<void> Notifier::holdBackTakeovers()
+{
+    const auto mayHaveArrived = [](const PendingNotification &each) { return each.state == NotificationState::Sending; };
+    if (std::ranges::none_of(m_notifications, mayHaveArrived) || m_mode != NotifyMode::Normal) {
+        m_takesOverAt.reset();
+        return {};
+    }
+    if (!m_takesOverAt) {
+        TRY(tryDelivery(m_database));
+        m_takesOverAt = m_pollBy = m_deps.boot.now() + 1s;
+    }
+    if (m_deps.boot.now() < *m_takesOverAt)
+        std::erase_if(m_notifications, mayHaveArrived);
+    return {};
+}
+
 Result<void> Notifier::findNotifications()
 {
     if (m_mode == NotifyMode::Standby)
@@ -195,6 +218,7 @@ Result<void> Notifier::findNotifications()
     m_notifications = TRY(m_outbox.findDue(isSettled || m_mode != NotifyMode::Normal, sendableIn(m_mode)));
     if (!isSettled)
         std::erase_if(m_notifications, [](const PendingNotification &each) { return each.state == NotificationState::Sending; });
+    TRY(holdBackTakeovers());
     if (!m_hasRecovered) {
         const auto abandoned = TRY(m_outbox.findOfPreviousIncarnations(sendableIn(m_mode)));
         m_notifications.insert(m_notifications.begin(), abandoned.begin(), abandoned.end());
@@ -216,23 +240,24 @@ Result<bool> Notifier::flushBatch()
     const std::vector<std::string> batch(m_groups.begin(), end);
     m_groups.erase(m_groups.begin(), end);
     const int flushed = TRY(flushOrSplit(batch));
-    m_unavailableFlushes = 0;
+    m_wasFlushUnavailable = false;
     return !m_groups.empty() || (flushed > 0 && m_hasMoreGroups);
 }
 
-/// Halves a batch that fails, until the group at fault is found and postponed. A statement that always times out looks like an unavailable
-/// database, so that counts as a group's failure from the third time on. Returns the number of groups that are no longer due.
+/// Halves a batch that fails, until the group at fault is found and postponed. A lock or a timeout may have passed, so the first one only
+/// ends the poll. Returns the number of groups that are no longer due.
 Result<int> Notifier::flushOrSplit(std::span<const std::string> groupIds)
 {
-    constexpr int maxUnavailableFlushes = 3;
     m_slots = m_sender.currentSlots();
     for (const PendingNotification &older : m_notifications) // new notifications queue behind them
         m_slots.pause({older.orgId, older.integrationUid}, Millis::max());
     auto flushed = contained(makeLabel({.object = "alert-flush"}), [&] { return m_flusher.flushAll(groupIds); });
     if (flushed)
         return handOver(*std::move(flushed));
-    if (flushed.error().code == ErrorCode::Unavailable && ++m_unavailableFlushes < maxUnavailableFlushes)
+    if (flushed.error().code == ErrorCode::Unavailable && !std::exchange(m_wasFlushUnavailable, true))
         return tl::unexpected(flushed.error());
+    TRY(requireFaultOfItem(m_database, flushed.error()));
+    m_reporter.report(Result<void>());
     if (groupIds.size() == 1)
         return m_flusher.postpone(groupIds.front(), flushed.error()).and_then(std::bind_front(&Notifier::handOver, this));
     const int first = TRY(flushOrSplit(groupIds.first(groupIds.size() / 2)));
@@ -280,12 +305,28 @@ std::vector<PendingNotification> Notifier::takeSendable()
     return sendable;
 }
 
+/// A notification that the database refuses stays in the queue, where it is shown as overdue.
+Result<std::vector<ClaimedNotification>> Notifier::claimOrSplit(const std::vector<PendingNotification> &messages)
+{
+    auto claimed = m_outbox.claimAll(messages);
+    if (claimed || claimed.error().code == ErrorCode::Unavailable)
+        return claimed;
+    TRY(requireFaultOfItem(m_database, claimed.error()));
+    if (messages.size() == 1)
+        return std::vector<ClaimedNotification>();
+    const auto middle = messages.begin() + std::ssize(messages) / 2;
+    auto first = TRY(claimOrSplit({messages.begin(), middle}));
+    auto second = TRY(claimOrSplit({middle, messages.end()}));
+    std::ranges::move(second, std::back_inserter(first));
+    return first;
+}
+
 Result<bool> Notifier::claimBatch()
 {
     const auto sendable = takeSendable();
     if (sendable.empty())
         return false;
-    auto claimed = TRY(m_outbox.claimAll(sendable));
+    auto claimed = TRY(claimOrSplit(sendable));
     for (const PendingNotification &each : sendable) {
         if (each.state != NotificationState::Queued &&
             std::ranges::count(claimed, each.idempotencyKey, &ClaimedNotification::idempotencyKey) > 0)

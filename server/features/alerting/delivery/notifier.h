@@ -22,6 +22,7 @@ class Notifier
 {
 public:
     static constexpr Millis interval{1'000};
+    static constexpr Millis lockTimeout{1'000}; // for its connection, so that a locked row soon makes way for other groups
     static constexpr Millis minHealthyTime{10'000}; // uninterrupted connection time before taking over from other nodes
 
     Notifier(Database &database, NotificationOutlet &sender, NotifierDependencies deps);
@@ -36,7 +37,7 @@ private:
     [[nodiscard]] FlushNode withSender(FlushNode node);
     [[nodiscard]] bool takeSlot(OrgId orgId, const Integration &integration);
     Result<bool> run(NotifyMode mode);
-    Result<void> probeQueues();
+    Result<void> tryPoll();
     [[nodiscard]] bool mayGoOn() const;
     Result<bool> processDue();
     Result<void> findGroups();
@@ -46,6 +47,8 @@ private:
     Result<int> handOver(FlushedGroups flushed);
     [[nodiscard]] std::vector<PendingNotification> takeSendable();
     [[nodiscard]] QString unsendableReason(const Integration &integration);
+    Result<void> holdBackTakeovers();
+    Result<std::vector<ClaimedNotification>> claimOrSplit(const std::vector<PendingNotification> &messages);
     Result<bool> claimBatch();
     Result<void> send(std::vector<ClaimedNotification> messages);
 
@@ -74,7 +77,8 @@ private:
     bool m_isClockSteady = false;
     bool m_areStatesStale = false; // as of the last findGroups()
     bool m_hasRecovered = false; // previous incarnations have no claims left
-    int m_unavailableFlushes = 0; // batches in a row that found the database unavailable
+    bool m_wasFlushUnavailable = false; // the last batch found the database unavailable
+    std::optional<Millis> m_takesOverAt;
 };
 
 } // namespace mdash

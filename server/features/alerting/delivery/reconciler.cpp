@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/reconciler.h"
 
 #include "features/alerting/delivery/alertstaterepair.h"
+#include "features/alerting/delivery/trialdelivery.h"
 #include "features/alerting/outbox/outboxstore.h"
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/nodemembership.h"
@@ -165,6 +166,7 @@ Result<bool> Reconciler::repair(const DeliveryJournal::Entry &entry, const Timel
         return false;
     const auto isRepaired = repairNotification(m_database, {*record, entry.report(), entry.receipt}, RepairCause::LostCommits);
     if (!isRepaired) {
+        TRY(requireFaultOfItem(m_database, isRepaired.error()));
         m_failedRepairs.insert(entry.number);
         qCCritical(lcReconciler).noquote() << "failed to repair a notification from the delivery journal"
                                            << "nkey" << QString::fromStdString(entry.idempotencyKey) << "reason"
@@ -174,6 +176,12 @@ Result<bool> Reconciler::repair(const DeliveryJournal::Entry &entry, const Timel
     if (*isRepaired)
         m_deps.metrics.Increment();
     return isRepaired;
+}
+
+Result<void> Reconciler::tryCheckpoint()
+{
+    TRY(m_database.execute(u"UPDATE alert_checkpoint SET written_at = written_at WHERE node_id = ?"_s, {m_nodeId}));
+    return {};
 }
 
 Result<void> Reconciler::writeCheckpoint(const Timeline &timeline)

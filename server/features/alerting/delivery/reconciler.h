@@ -33,6 +33,8 @@ public:
 
     /// Call before each poll. Returns false while nothing may be flushed or claimed, because other nodes may still apply their journals.
     Result<bool> run();
+    /// Shows whether a checkpoint can be written. Changes nothing.
+    Result<void> tryCheckpoint();
 
 private:
     struct Timeline

@@ -112,7 +112,7 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
     for (const CataloguedRule *each : seen) {
         RuleCounts ruleCounts = counts.value(each->rule.uid);
         const EvaluationSchedule &schedule = each->schedule;
-        const auto known = progress.of(caller.orgId, schedule.shard, each->sources);
+        const auto known = progress.of(caller.orgId, each->rule.uid, schedule.shard, each->sources);
         ruleCounts.isLate =
             each->isEvaluated && !each->rule.isPaused &&
             known.isLate(schedule.after(std::max(known.evaluatedTo, each->rule.updatedAt)), schedule.interval, progress.now());

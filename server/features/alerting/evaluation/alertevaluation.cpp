@@ -9,7 +9,8 @@ namespace {
 
 constexpr Millis scheduleInterval{100};
 constexpr Millis reconnectDelay{500};
-constexpr Millis stateWriteTimeout{10'000}; // a database that hangs blocks evaluation for this long
+constexpr Millis stateWriteTimeout{10'000}; // a statement that hangs occupies a connection for this long
+constexpr Millis stateLockTimeout{300}; // so that a locked row soon makes way for other rules
 constexpr std::size_t maxWaitingJobs = 100'000;
 
 /// It shares the pool, because a response can arrive after evaluation has stopped.
@@ -41,19 +42,27 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
                                                                           options.hasOverloadAlerts},
       m_shards(m_environment.owner, options.mode, m_environment.clock), m_time(m_environment.clock), m_metrics(m_environment.registry),
       m_scheduler({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, options.mode, options.limits, m_environment.clock,
-                  [this](std::function<void(EvaluationContext &)> job) { post(std::move(job)); }),
+                  [this](std::function<void()> job) { post(std::move(job)); }),
       m_coordinator({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, m_environment.clock,
                     [this](std::shared_ptr<TrackedRule> rule) { m_scheduler.schedulePersist(std::move(rule)); }),
       m_workers(std::make_unique<WorkerPool>(options.threads, maxWaitingJobs, [this](Worker &worker) -> std::shared_ptr<void> {
-          auto context = connect(stateWriteTimeout);
           watchThisThread("alert evaluation");
           const std::lock_guard lock(m_mutex);
-          if (context)
-              m_spare.push_back(&worker);
-          return context;
+          m_spare.push_back(&worker);
+          return std::make_shared<std::monostate>();
       }))
 {
     m_computations->start(options.threads, cpuTimeLimit);
+    for (Storing &storing : m_storing) {
+        const auto end = [this, &storing] {
+            if (storing.writer)
+                store(storing);
+            storing.writer.reset();
+            storing.context.reset();
+        };
+        storing.thread = std::make_unique<RepeatingThread>(reconnectDelay, [this, &storing] { store(storing); }, end);
+    }
+    m_shared.unstored.onUrgent = [this] { wakeWriters(); };
     m_keeping = std::make_unique<RepeatingThread>(AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
     m_scheduling = std::make_unique<RepeatingThread>(scheduleInterval, [this] { schedule(); });
 }
@@ -66,57 +75,71 @@ AlertEvaluation::~AlertEvaluation()
     m_scheduler.close();
     m_computations->stop();
     m_workers->stop();
+    for (Storing &storing : m_storing)
+        storing.thread.reset();
     m_keeping.reset();
 }
 
 /// Waits while the database is unavailable. Returns null if evaluation stops.
-std::shared_ptr<EvaluationContext> AlertEvaluation::connect(Millis statementTimeout)
+std::shared_ptr<EvaluationContext> AlertEvaluation::connect(const DatabaseOptions &options, WorkMonitor::Work work)
 {
-    DatabaseOptions options = m_environment.database;
-    options.statementTimeout = statementTimeout;
-    for (WorkMonitor::Reporter states(m_environment.work, WorkMonitor::Work::States);; states.report(false)) {
-        if (auto connection = Database::open(options))
+    for (WorkMonitor::Reporter reporter(m_environment.work, work);;) {
+        auto connection = Database::open(options);
+        if (connection)
             return std::make_shared<EvaluationContext>(m_shared, std::move(*connection));
+        reporter.report(connection);
         if (m_isStopping)
             return nullptr;
         std::this_thread::sleep_for(reconnectDelay);
     }
 }
 
-/// The pool rejects jobs while it is slow, for example when the database hangs. That must not lose results.
-void AlertEvaluation::post(std::function<void(EvaluationContext &)> job)
+/// The pool rejects jobs while it is slow. That must not lose results.
+void AlertEvaluation::post(std::function<void()> job)
 {
     if (Work::current()) // a job may be for other rules than the one that posts it
         return Work().run([&] { post(std::move(job)); });
-    const auto shared = std::make_shared<std::function<void(EvaluationContext &)>>(std::move(job));
-    if (m_workers->post([shared](Worker &worker) { (*shared)(worker.graph<EvaluationContext>()); }))
+    const auto shared = std::make_shared<std::function<void()>>(std::move(job));
+    if (m_workers->post([shared](Worker &) { (*shared)(); }))
         return;
     const std::lock_guard lock(m_mutex);
     if (m_spare.empty())
         return;
-    Worker &worker = *m_spare[m_nextSpare++ % m_spare.size()];
-    worker.post([shared, &worker] { (*shared)(worker.graph<EvaluationContext>()); });
+    m_spare[m_nextSpare++ % m_spare.size()]->post(std::move(*shared));
 }
 
-void AlertEvaluation::checkConnections()
+void AlertEvaluation::store(Storing &storing)
 {
-    if (!m_environment.work->isFailing(WorkMonitor::Work::States)) {
-        if (std::exchange(m_nextCheckAt, std::nullopt))
-            m_keeping->wake();
-        return;
+    if (!storing.context) {
+        DatabaseOptions options = m_environment.database;
+        options.statementTimeout = stateWriteTimeout;
+        if (options.kind != DatabaseKind::Sqlite)
+            options.lockTimeout = stateLockTimeout;
+        storing.context = connect(options, WorkMonitor::Work::States);
+        if (!storing.context)
+            return;
+        storing.writer.emplace(ShardCoordinator::Caches{m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, *storing.context,
+                               m_environment.clock);
     }
-    if (m_nextCheckAt > m_environment.clock.now() || m_checks.use_count() > 1)
-        return;
-    m_nextCheckAt = m_environment.clock.now() + reconnectDelay;
-    const std::lock_guard lock(m_mutex);
-    for (Worker *worker : m_spare)
-        worker->post([worker, inProgress = m_checks] { worker->graph<EvaluationContext>().checkConnection(); });
+    watchThisThread("storing of alert states");
+    while (storing.writer->run())
+        noteThreadProgress();
+}
+
+void AlertEvaluation::wakeWriters()
+{
+    for (const Storing &storing : m_storing)
+        storing.thread->wake();
 }
 
 void AlertEvaluation::schedule()
 {
     watchThisThread("alert scheduling");
-    checkConnections();
+    if (!m_shared.unstored.isEmpty())
+        wakeWriters();
+    const bool areStatesFailing = m_environment.work->isFailing(WorkMonitor::Work::States);
+    if (std::exchange(m_wereStatesFailing, areStatesFailing) && !areStatesFailing)
+        m_keeping->wake();
     const bool mayHold = this->mayHold();
     if (m_heldLast.exchange(mayHold) != mayHold)
         m_keeping->wake();
@@ -127,7 +150,7 @@ void AlertEvaluation::schedule()
 void AlertEvaluation::keep()
 {
     if (!m_coordinatorContext)
-        m_coordinatorContext = connect(m_environment.database.statementTimeout);
+        m_coordinatorContext = connect(m_environment.database, WorkMonitor::Work::Shards);
     if (!m_coordinatorContext)
         return;
     watchThisThread("loading of alert rules");
@@ -145,9 +168,9 @@ void AlertEvaluation::leave()
     m_coordinatorContext.reset();
 }
 
-std::string AlertEvaluation::nameOf(const SourceProgress &source) const
+std::string AlertEvaluation::nameOf(const SourceProgress &source)
 {
-    const auto settings = m_shared.sources.find(OrgId{source.orgId}, source.uid);
+    const auto settings = m_shared.sources.find(OrgId{source.orgId}, {{}, source.uid}).value_or(nullptr);
     return settings ? settings->name : source.uid;
 }
 

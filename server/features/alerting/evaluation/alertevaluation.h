@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertscheduler.h"
+#include "features/alerting/evaluation/statewriter.h"
 #include "platform/cluster/repeatingthread.h"
 #include "platform/work/computepool.h"
 #include "platform/work/workers.h"
@@ -38,8 +39,8 @@ struct EvaluationEnvironment
     std::shared_ptr<WorkMonitor> work;
 };
 
-/// Evaluates alert rules during its lifetime, on threads and connections that serve no requests. Two or more threads evaluate and record,
-/// one schedules, and one tracks rules, policies and shards. The destructor releases the node's shards.
+/// Evaluates alert rules during its lifetime, on threads and connections that serve no requests. Two or more threads evaluate, two
+/// store states, one schedules, and one tracks rules, policies and shards. The destructor releases the node's shards.
 class AlertEvaluation
 {
 public:
@@ -59,15 +60,26 @@ public:
     [[nodiscard]] const RuleRegistry &rules() const { return m_ruleRegistry; }
     [[nodiscard]] EvaluationReport report() const { return m_coordinator.report(); }
     /// The name of a data source that rules query, or else its UID.
-    [[nodiscard]] std::string nameOf(const SourceProgress &source) const;
+    [[nodiscard]] std::string nameOf(const SourceProgress &source);
+    /// Whether DefinitionCheck has found a change outside the nodes since the last call.
+    [[nodiscard]] bool takeForeignChanges() { return m_shared.hasForeignChanges.exchange(false); }
 
 private:
-    void post(std::function<void(EvaluationContext &)> job);
+    /// The first two members belong to the thread.
+    struct Storing
+    {
+        std::shared_ptr<EvaluationContext> context;
+        std::optional<StateWriter> writer;
+        std::unique_ptr<RepeatingThread> thread;
+    };
+
+    void wakeWriters();
+    void post(std::function<void()> job);
     void schedule();
-    void checkConnections();
+    void store(Storing &storing);
     void keep();
     void leave();
-    [[nodiscard]] std::shared_ptr<EvaluationContext> connect(Millis statementTimeout);
+    [[nodiscard]] std::shared_ptr<EvaluationContext> connect(const DatabaseOptions &options, WorkMonitor::Work work);
     [[nodiscard]] bool mayHold() const { return m_options.executes && !m_isStandingBack && m_environment.isReady(); }
 
     const EvaluationOptions m_options;
@@ -82,8 +94,8 @@ private:
     ShardCoordinator m_coordinator;
     std::shared_ptr<EvaluationContext> m_coordinatorContext; // used by the coordinator's thread
     std::atomic<bool> m_isStopping{false}, m_heldLast{false}, m_isStandingBack{false};
-    std::optional<Millis> m_nextCheckAt; // of the connections, while one fails; used by the scheduling thread
-    const std::shared_ptr<int> m_checks = std::make_shared<int>(); // each check in progress holds it
+    bool m_wereStatesFailing = false; // used by the scheduling thread
+    std::array<Storing, 2> m_storing;
     std::mutex m_mutex; // guards m_spare
     std::vector<Worker *> m_spare; // all threads; for jobs that must not be rejected
     std::size_t m_nextSpare = 0;

@@ -7,13 +7,12 @@
 #include "features/alerting/states/storabletext.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
+#include "platform/work/work.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-const QString fenced = u"alerting.fenced"_s;
 
 /// How an instance started and stopped firing in one record.
 struct FiringChange
@@ -49,39 +48,80 @@ Result<void> markMissed(Database &database, const AlertRecord &record, const Fir
     return store.markUnstored(record.orgId, record.ruleUid, unstored, {from, record.tick});
 }
 
+/// Sets the claims of those @p writes that are still Fenced: to @p claim if their rule's row is the one that they replace.
+Result<void> claimRuleRows(Database &database, const AlertRecorder::Writes &writes, std::vector<StateClaim> &claims, StateClaim claim)
+{
+    static constexpr Columns columns({"rule_uid", "version", "epoch", "last_tick", "rule_version", "config_version"});
+    const QString sql = columns.select(u"FROM alert_rule_state WHERE org_id = ? AND rule_uid IN %1"_s) +
+                        (claim == StateClaim::Stored ? " {forupdate} {skiplocked}"_L1 : ""_L1);
+    std::map<OrgId, SqlValues> uids;
+    std::map<std::pair<OrgId, QString>, std::size_t> positions;
+    for (std::size_t i = 0; i < writes.size(); ++i) {
+        const AlertRecord &record = writes[i]->record;
+        if (claims[i] == StateClaim::Fenced && positions.try_emplace({record.orgId, record.ruleUid}, i).second)
+            uids[record.orgId].emplace_back(record.ruleUid);
+    }
+    for (const auto &ofOrg : uids) {
+        TRY(selectByKeys(database, sql, {ofOrg.first}, ofOrg.second, [&](const Row &row) {
+            const std::size_t position = positions.at({ofOrg.first, row.text(columns["rule_uid"])});
+            const StateWrite &write = *writes[position];
+            if (row.integer(columns["version"]) == write.record.version && row.integer(columns["epoch"]) <= write.lease.epoch &&
+                row.integer(columns["last_tick"]) < epochMillisOf(write.record.tick) &&
+                row.integer(columns["rule_version"]) <= write.record.ruleVersion &&
+                row.integer(columns["config_version"]) <= write.configVersion)
+                claims[position] = claim;
+        }));
+    }
+    return {};
+}
+
 } // namespace
 
-Result<bool> AlertRecorder::claim(const ShardLease &lease, const AlertRecord &record, qint64 configVersion)
+/// The leases are read after the rows are locked, so a new owner either sees this transaction or is fenced by it. The first state of a rule
+/// is claimed by its primary key.
+Result<std::vector<StateClaim>> AlertRecorder::claim(const Writes &writes)
 {
-    if (record.version == 0) {
-        const ColumnValues row{
-            {"org_id", record.orgId},  {"rule_uid", record.ruleUid}, {"version", 0},        {"epoch", 0},
-            {"last_tick", 0},          {"rule_version", 0},          {"config_version", 0}, {"health", QString()},
-            {"last_error", QString()}, {"normal", QByteArray("")},
-        };
-        const auto created = m_database.insertIfAbsent(u"alert_rule_state"_s, row.names(), row.values());
-        if (!created || !*created)
-            return created;
+    std::vector<StateClaim> claims;
+    std::set<int> shards;
+    for (const StateWrite *each : writes) {
+        claims.push_back(each->record.version == 0 ? StateClaim::Stored : StateClaim::Fenced);
+        shards.insert(each->lease.shard);
     }
-    const ColumnValues changes{
-        {"version", SqlExpression("version + 1")},
-        {"epoch", lease.epoch},
-        {"last_tick", record.tick},
-        {"rule_version", record.ruleVersion},
-        {"config_version", configVersion},
-        {"health", SqlValue::text(record.health)},
-        {"last_error", SqlValue::text(storableText(record.error))},
-        {"error_reason", SqlValue::text(storableText(record.errorReason.toStdString()))},
-        {"reason_version", record.version + 1},
-        {"normal", packNormal(record.normal)},
-    };
-    return m_database
-        .execute(changes.update(u"alert_rule_state"_s,
-                                u"org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ? AND rule_version <= ? AND "
-                                "config_version <= ? AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s),
-                 changes.values({record.orgId, record.ruleUid, record.version, lease.epoch, epochMillisOf(record.tick), record.ruleVersion,
-                                 configVersion, lease.shard, m_owner, lease.epoch}))
-        .map(anyRow);
+    TRY(claimRuleRows(m_database, writes, claims, StateClaim::Stored));
+    TRY(claimRuleRows(m_database, writes, claims, StateClaim::Locked));
+    std::set<std::pair<qint64, qint64>> leases;
+    TRY(selectByKeys(m_database, u"SELECT shard, epoch FROM alert_shard WHERE owner = ? AND shard IN %1"_s, {m_owner},
+                     SqlValues(shards.begin(), shards.end()), [&](const Row &row) { leases.emplace(row.integer(0), row.integer(1)); }));
+    for (std::size_t i = 0; i < writes.size(); ++i) {
+        if (!leases.contains({writes[i]->lease.shard, writes[i]->lease.epoch}))
+            claims[i] = StateClaim::Fenced;
+    }
+    return claims;
+}
+
+Result<void> AlertRecorder::writeRuleRows(const Writes &writes)
+{
+    std::vector<ColumnValues> added, changed;
+    for (const StateWrite *each : writes) {
+        const AlertRecord &record = each->record;
+        ColumnValues row{
+            {"org_id", record.orgId},
+            {"rule_uid", record.ruleUid},
+            {"version", record.version + 1},
+            {"epoch", each->lease.epoch},
+            {"last_tick", record.tick},
+            {"rule_version", record.ruleVersion},
+            {"config_version", each->configVersion},
+            {"health", SqlValue::text(record.health)},
+            {"last_error", SqlValue::text(storableText(record.error))},
+            {"error_reason", SqlValue::text(storableText(record.errorReason.toStdString()))},
+            {"reason_version", record.version + 1},
+            {"normal", packNormal(record.normal)},
+        };
+        (record.version == 0 ? added : changed).push_back(std::move(row));
+    }
+    TRY(insertRows(m_database, u"alert_rule_state"_s, added));
+    return writeRows(m_database, u"alert_rule_state"_s, {.keyColumns = 2, .updatesExisting = true}, changed);
 }
 
 Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
@@ -149,37 +189,27 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
     return SilencesStore(m_database).updateAcknowledged(record.orgId, record.ruleUid, record.instances, record.isMissingNormal);
 }
 
-Result<bool> AlertRecorder::claimed(const ShardLease &lease, const AlertRecord &record, qint64 configVersion,
-                                    const std::function<Result<void>()> &writeMore)
+Result<std::vector<StateClaim>> AlertRecorder::recordAll(const Writes &writes)
 {
-    const auto done = m_database.transact([&](Transaction &) -> Result<void> {
-        const auto isOwned = TRY(claim(lease, record, configVersion));
-        if (!isOwned)
-            return fail(ErrorCode::Conflict, userText("evaluation.ruleTakenOver", u"another node has taken over the rule"_s), fenced);
-        return writeMore();
+    Writes claimed;
+    auto result = m_database.transact([&](Transaction &) -> Result<std::vector<StateClaim>> {
+        auto claims = TRY(claim(writes));
+        claimed.clear();
+        for (std::size_t i = 0; i < writes.size(); ++i) {
+            if (claims[i] == StateClaim::Stored)
+                claimed.push_back(writes[i]);
+        }
+        TRY(writeRuleRows(claimed));
+        std::erase_if(claimed, [](const StateWrite *each) { return !each->config; });
+        for (const StateWrite *each : claimed)
+            TRY(contained(each->label, [&] { return write(each->record, *each->config); }));
+        return claims;
     });
-    if (!done && done.error().messageId == fenced)
-        return false;
-    return done.map([] { return true; });
-}
-
-Result<bool> AlertRecorder::record(const ShardLease &lease, const AlertRecord &record, const NotificationConfig &config)
-{
-    const auto written = claimed(lease, record, config.version, [&] { return write(record, config); });
-    if (written.value_or(false) && m_listener)
-        m_listener(record);
-    return written;
-}
-
-Result<bool> AlertRecorder::recordHealth(const ShardLease &lease, const AlertRecord &record, qint64 configVersion)
-{
-    return claimed(lease, record, configVersion, [] { return Result<void>(); });
-}
-
-bool AlertRecorder::isWritable(OrgId orgId, const QString &ruleUid)
-{
-    return m_database.execute(u"UPDATE alert_rule_state SET version = version WHERE org_id = ? AND rule_uid = ?"_s, {orgId, ruleUid})
-        .has_value();
+    if (!result && result.error().code == ErrorCode::Conflict && writes.size() == 1 && writes.front()->record.version == 0)
+        return std::vector{StateClaim::Fenced};
+    for (const StateWrite *each : result &&m_listener ? claimed : Writes())
+        m_listener(each->record);
+    return result;
 }
 
 Result<bool> AlertRecorder::adopt(OrgId orgId, const QString &ruleUid, int ruleVersion)

@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
+#include "platform/work/worklabel.h"
 
 namespace mdash {
 
@@ -33,11 +34,27 @@ struct AlertRecord
     [[nodiscard]] TimePoint tickOf(const AlertTransition &one) const { return one.tick == TimePoint() ? tick : one.tick; }
 };
 
+/// A record, and what decides whether this node may store it.
+struct StateWrite
+{
+    ShardLease lease{};
+    AlertRecord record{};
+    NotificationConfigPtr config{}; // null: only the rule's own row is written, with its health
+    qint64 configVersion = 0;
+    WorkLabelPtr label{};
+};
+
+enum class StateClaim {
+    Stored,
+    Fenced, // another node owns the shard, or a newer version of the rule, its state or the policies exists
+    Locked, // another transaction holds the rule's row
+};
+
 /// Writes rule states and wakes the groups that need a flush. One per thread.
 class AlertRecorder
 {
 public:
-    /// Called on the recorder's thread with what record() has committed.
+    /// Called on the recorder's thread with what recordAll() has committed.
     using Listener = std::function<void(const AlertRecord &)>;
 
     /// @p owner is "node id/incarnation", as in alert_shard.
@@ -45,14 +62,12 @@ public:
         : m_database(database), m_owner(std::move(owner)), m_listener(std::move(listener))
     {}
 
-    /// Writes in one transaction. Returns false if another node owns the shard, or if a newer version of the rule, its state or the
-    /// policies exists. In that case nothing is written, and this node's copy of the rule is stale.
-    [[nodiscard]] Result<bool> record(const ShardLease &lease, const AlertRecord &record, const NotificationConfig &config);
-    /// Writes only the rule's own row, with its health and error. @p configVersion is the version in that row. Returns false in the same
-    /// cases as record().
-    [[nodiscard]] Result<bool> recordHealth(const ShardLease &lease, const AlertRecord &record, qint64 configVersion);
-    /// Whether the database accepts a write to the rule's row now. Changes nothing.
-    [[nodiscard]] bool isWritable(OrgId orgId, const QString &ruleUid);
+    using Writes = std::vector<const StateWrite *>;
+
+    /// Stores those of @p writes that it can claim, in one transaction. It does not wait for the row of a rule.
+    [[nodiscard]] Result<std::vector<StateClaim>> recordAll(const Writes &writes);
+    /// Writes only the rules' own rows, in the caller's transaction and without a claim.
+    Result<void> writeRuleRows(const Writes &writes);
     /// Writes only instances, groups and history, in the caller's transaction. The caller must prevent concurrent writes to these
     /// instances.
     Result<void> write(const AlertRecord &record, const NotificationConfig &config);
@@ -61,10 +76,7 @@ public:
     [[nodiscard]] Result<bool> adopt(OrgId orgId, const QString &ruleUid, int ruleVersion);
 
 private:
-    Result<bool> claim(const ShardLease &lease, const AlertRecord &record, qint64 configVersion);
-    /// claim() and @p writeMore in one transaction, which is rolled back if the node is fenced.
-    Result<bool> claimed(const ShardLease &lease, const AlertRecord &record, qint64 configVersion,
-                         const std::function<Result<void>()> &writeMore);
+    Result<std::vector<StateClaim>> claim(const Writes &writes);
     Result<void> writeInstances(const AlertRecord &record);
     Result<void> writeTransitions(const AlertRecord &record);
 

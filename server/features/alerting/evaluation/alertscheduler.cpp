@@ -52,7 +52,7 @@ void AlertScheduler::followRuns()
     lock.unlock(); // a result frees a place in the queue
     for (const auto &run : runs) {
         if (run->follow())
-            m_post([run](EvaluationContext &context) { run->runQueries(context.queries); });
+            m_post([this, run] { run->runQueries(m_caches.shared.queries); });
     }
 }
 
@@ -244,8 +244,10 @@ void AlertScheduler::enqueue(Rules rules)
     if (rules.empty())
         return;
     std::unique_lock lock(m_mutex);
-    for (EvaluationRun::Rule &rule : rules)
-        m_queue.add(std::move(rule));
+    for (EvaluationRun::Rule &rule : rules) {
+        const EvaluationQueue::Cost cost{Millis(rule.tracked->durationMs()), rule.tracked->activity().timeouts};
+        m_queue.add(std::move(rule), cost);
+    }
     lock.unlock();
     scheduleAdmission();
 }
@@ -258,12 +260,13 @@ void AlertScheduler::noteDurations(const EvaluationRun::Rule &rule, Millis took,
     };
     const auto &queries = rule.rule->queries;
     const auto slowest = std::ranges::max_element(queries, {}, durationOf);
-    rule.tracked->setDuration(took, static_cast<std::size_t>(slowest - queries.begin()));
+    const bool hasTimedOut = slowest != queries.end() && durationOf(*slowest) == Millis::max();
+    rule.tracked->setDuration(took, static_cast<std::size_t>(slowest - queries.begin()), hasTimedOut);
     const std::lock_guard lock(m_mutex);
-    m_queue.adapt(*rule.rule, took, slowest != queries.end() && durationOf(*slowest) == Millis::max());
+    m_queue.adapt(*rule.rule, took, hasTimedOut);
 }
 
-void AlertScheduler::leaveQueue(const PreparedRule &rule)
+void AlertScheduler::leaveQueue(const EvaluationRun::Rule &rule)
 {
     std::unique_lock lock(m_mutex);
     const bool isAwaited = m_queue.leave(rule);
@@ -279,7 +282,7 @@ void AlertScheduler::scheduleAdmission()
     m_post(std::bind_front(&AlertScheduler::admit, this));
 }
 
-void AlertScheduler::admit(EvaluationContext &context)
+void AlertScheduler::admit()
 {
     std::unique_lock lock(m_mutex);
     m_isAdmissionScheduled = false;
@@ -288,22 +291,22 @@ void AlertScheduler::admit(EvaluationContext &context)
     std::map<TimePoint, Rules> byTick;
     for (EvaluationRun::Rule &rule : admitted) {
         if (m_mode == EvaluationMode::All)
-            markIfBilled(*rule.rule, context.queries);
+            markIfBilled(*rule.rule);
         if (divertIfOutdated(rule)) {
-            leaveQueue(*rule.rule);
+            leaveQueue(rule);
             continue;
         }
         Rules &ofTick = byTick[takeTurn(rule)];
         ofTick.push_back(std::move(rule));
     }
     for (auto &[tick, rules] : byTick)
-        begin(tick, std::move(rules), context);
+        begin(tick, std::move(rules));
 }
 
-void AlertScheduler::markIfBilled(const PreparedRule &rule, QueryService &queries) const
+void AlertScheduler::markIfBilled(const PreparedRule &rule) const
 {
     rule.isBilled = std::ranges::any_of(rule.queries, [&](const PreparedRule::Query &each) {
-        const auto source = queries.source(rule.rule.orgId, {{}, each.query.datasourceUid}, withoutSession);
+        const auto source = m_caches.shared.queries.source(rule.rule.orgId, {{}, each.query.datasourceUid}, withoutSession);
         return source && sourceTypeOf((*source)->type).has(SourceCapability::Billed);
     });
     if (rule.isBilled && m_caches.shared.peers)
@@ -333,7 +336,7 @@ TimePoint AlertScheduler::takeTurn(const EvaluationRun::Rule &rule)
     return rule.ordered ? rule.ordered->tick.emplace(rule.ordered->tick.value_or(tick)) : tick;
 }
 
-void AlertScheduler::begin(TimePoint tick, Rules rules, EvaluationContext &context)
+void AlertScheduler::begin(TimePoint tick, Rules rules)
 {
     const TimePoint dueAt = rules.front().dueAt;
     const auto run = std::make_shared<EvaluationRun>(
@@ -341,7 +344,7 @@ void AlertScheduler::begin(TimePoint tick, Rules rules, EvaluationContext &conte
         [this, startedAt = m_clock.now()](const EvaluationRun::Rule &rule, TimePoint at, EvaluationRun::Results results) {
             noteDurations(rule, m_clock.now() - startedAt, results);
             scheduleEvaluation(rule, at, std::move(results));
-            leaveQueue(*rule.rule);
+            leaveQueue(rule);
         });
     std::unique_lock lock(m_mutex);
     if (m_isClosed)
@@ -349,7 +352,7 @@ void AlertScheduler::begin(TimePoint tick, Rules rules, EvaluationContext &conte
     m_runs.push_back(run);
     lock.unlock();
     m_caches.metrics.setBehind(std::chrono::duration<double>(m_caches.time.now().value_or(dueAt) - dueAt).count());
-    run->runQueries(context.queries);
+    run->runQueries(m_caches.shared.queries);
 }
 
 void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
@@ -358,7 +361,7 @@ void AlertScheduler::failWaiting(const AlertSource &source, const Error &error)
     const Rules waiting = m_queue.takeWaitingFor(source);
     lock.unlock();
     for (const EvaluationRun::Rule &rule : waiting) {
-        m_post([this, rule, source, error](EvaluationContext &) {
+        m_post([this, rule, source, error] {
             if (divertIfOutdated(rule))
                 return;
             QueryResults results;

@@ -8,12 +8,12 @@
 
 namespace mdash {
 
-/// Starts due evaluations and times out late ones. Use from one thread unless noted otherwise.
+/// Starts due evaluations and times out late ones. It never uses the database. Use from one thread unless noted otherwise.
 class AlertScheduler
 {
 public:
     /// Queues a job for an evaluation thread. Callable from any thread.
-    using Post = std::function<void(std::function<void(EvaluationContext &)>)>;
+    using Post = std::function<void(std::function<void()>)>;
 
     AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock, Post post);
     ~AlertScheduler() { close(); }
@@ -58,24 +58,23 @@ private:
     // Callable from any thread:
     void enqueue(Rules rules);
     void noteDurations(const EvaluationRun::Rule &rule, Millis took, const EvaluationRun::Results &results);
-    void leaveQueue(const PreparedRule &rule);
+    void leaveQueue(const EvaluationRun::Rule &rule);
     void scheduleAdmission();
-    void admit(EvaluationContext &context);
+    void admit();
     /// Handles a rule that was changed, deleted, given up or refused while it waited. Returns false for any other.
     [[nodiscard]] bool divertIfOutdated(const EvaluationRun::Rule &rule);
-    void markIfBilled(const PreparedRule &rule, QueryService &queries) const;
+    void markIfBilled(const PreparedRule &rule) const;
     [[nodiscard]] bool runsOnEveryNode(const TrackedRule &rule) const { return m_mode == EvaluationMode::All && !rule.rule()->isBilled; }
     /// Ends the rule's wait, and returns its evaluation time.
     [[nodiscard]] TimePoint takeTurn(const EvaluationRun::Rule &rule);
-    void begin(TimePoint tick, Rules rules, EvaluationContext &context);
+    void begin(TimePoint tick, Rules rules);
     /// Gives @p error to the rules that wait for an unreachable data source, which would otherwise time out one after the other.
     void failWaiting(const AlertSource &source, const Error &error);
     void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
-    void evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses, EvaluationContext &context);
+    void evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses);
     void evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint tick, QueryResults results);
     /// @p error is that of the query that caused @p outcome to be an error.
-    void handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error,
-                       EvaluationContext &context);
+    void handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);
     /// If it fails, the rule is not evaluated.
     [[nodiscard]] Work workOf(const EvaluationRun::Rule &rule, TimePoint tick);
     /// A metric that an earlier rule of the group could not record makes @p result incomplete too.
@@ -83,10 +82,10 @@ private:
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known. @p error is set if it was sent.
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);
     /// First finds out which series were written at the times @p past, so that those that have ended get a stale marker.
-    void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past, EvaluationContext &context);
+    void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past);
     void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
-    void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
-    void persistResults(TrackedRule &rule, EvaluationContext &context);
+    void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void persistResults(const std::shared_ptr<TrackedRule> &rule);
 
     ShardCoordinator::Caches m_caches;
     const EvaluationMode m_mode;

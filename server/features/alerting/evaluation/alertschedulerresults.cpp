@@ -62,12 +62,11 @@ void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoi
     m_post(std::bind_front(&AlertScheduler::evaluate, this, rule, tick, std::move(responses)));
 }
 
-void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses,
-                              EvaluationContext &context)
+void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses)
 {
     QueryResults results;
     if (const auto copied = Work().withLabel(rule.rule->workLabel).attempt([&] { results = responses.copied(); }); !copied)
-        return finish(rule, notEvaluated(tick, copied.error()), context);
+        return finish(rule, notEvaluated(tick, copied.error()));
     for (const PreparedRule::Query &each : rule.rule->queries) {
         if (!results.at(each.query.refId).error)
             m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
@@ -85,11 +84,11 @@ void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, c
         }
     });
     if (evaluated)
-        handleOutcome(rule, std::move(evaluated->outcome), evaluated->cause, context);
+        handleOutcome(rule, std::move(evaluated->outcome), evaluated->cause);
     else if (evaluated.error().messageId == Computation::tooSlow)
         evaluateInTurns(rule, tick, std::move(results));
     else
-        finish(rule, notEvaluated(tick, evaluated.error()), context);
+        finish(rule, notEvaluated(tick, evaluated.error()));
 }
 
 void AlertScheduler::evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint tick, QueryResults results)
@@ -102,8 +101,7 @@ void AlertScheduler::evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint 
     workOf(rule, tick).run([&] { m_caches.shared.executor(std::move(step)); });
 }
 
-void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error,
-                                   EvaluationContext &context)
+void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error)
 {
     const TimePoint tick = outcome.tick;
     // this server's own database, so not a failure of the rule
@@ -112,9 +110,9 @@ void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome
     else if (error && isConnectivityError(*error))
         diagnose(rule, std::move(outcome), error);
     else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
-        writeSamples(rule, outcome, SeriesWriter(m_caches.shared, context, rule.tracked, rule.rule).ticksWrittenElsewhere(tick), context);
+        writeSamples(rule, outcome, SeriesWriter(m_caches.shared, rule.tracked, rule.rule).ticksWrittenElsewhere(tick));
     else
-        finish(rule, std::move(outcome), context);
+        finish(rule, std::move(outcome));
 }
 
 void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error)
@@ -134,10 +132,9 @@ void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outc
                                         });
 }
 
-void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past,
-                                  EvaluationContext &context)
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past)
 {
-    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    SeriesWriter writer(m_caches.shared, rule.tracked, rule.rule);
     const Work work = workOf(rule, outcome.tick);
     if (!past.empty()) {
         const TimePoint first = past.extract(past.begin()).value();
@@ -153,16 +150,16 @@ void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, const AlertOu
 
 void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
 {
-    m_post([this, rule, outcome = std::move(outcome)](EvaluationContext &context) { finish(rule, outcome, context); });
+    m_post([this, rule, outcome = std::move(outcome)] { finish(rule, outcome); });
 }
 
-void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
+void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
 {
     const bool hasFailed = outcome.error && outcome.error->isError;
     const TimePoint tick = outcome.tick;
     m_caches.metrics.countEvaluation(hasFailed);
     m_caches.shared.unrecorded.protect(*rule.rule, outcome);
-    SeriesWriter writer(m_caches.shared, context, rule.tracked, rule.rule);
+    SeriesWriter writer(m_caches.shared, rule.tracked, rule.rule);
     const bool writesAlerts = !hasFailed && writer.writesAlerts();
     if (writesAlerts) {
         writer.adoptAlerts();
@@ -174,7 +171,7 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
     if (m_caches.shared.peers)
         m_caches.shared.peers->offer(*rule.rule, outcome, rule.ordered != nullptr);
     rule.tracked->add(rule.rule, std::move(outcome));
-    persistResults(*rule.tracked, context);
+    persistResults(rule.tracked);
     if (writesAlerts) {
         const auto done = [onDone = rule.onDone](const auto &) { onDone(); };
         Work(rule.rule->workLabel, done).run([&] { writer.writeAlerts(tick, done); });
@@ -184,48 +181,27 @@ void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcom
 
 void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
 {
-    m_post([this, rule = std::move(rule)](EvaluationContext &context) {
-        SeriesWriter writer(m_caches.shared, context, rule, rule->rule());
+    m_post([this, rule = std::move(rule)] {
+        SeriesWriter writer(m_caches.shared, rule, rule->rule());
         const bool writesAlerts = writer.writesAlerts();
         if (writesAlerts)
             writer.adoptAlerts();
-        persistResults(*rule, context);
+        persistResults(rule);
         if (const auto now = m_caches.time.now(); now && writesAlerts && rule->rule()->rule.isPaused)
             writer.writeAlerts(*now, [](const auto &) {});
     });
 }
 
-void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)
+void AlertScheduler::persistResults(const std::shared_ptr<TrackedRule> &rule)
 {
     EvaluationSharedState &shared = m_caches.shared;
-    const OrgId orgId = rule.rule()->rule.orgId;
-    const bool isAvoided = shared.isDatabaseAvoided;
-    const auto config = isAvoided ? shared.configs.lastKnown(orgId) : shared.configs.find(orgId, context.configs);
-    const bool isUnavailable = !config && config.error().code == ErrorCode::Unavailable;
-    const auto avoidDatabase = [&] {
-        shared.isDatabaseAvoided = true;
-        context.checkConnection();
-    };
-    if (isUnavailable)
-        avoidDatabase();
+    const auto [config, isReadable] = shared.configs.known(rule->rule()->rule.orgId);
+    rule->applyResults(*config);
     const auto now = m_caches.time.now();
-    const ShardLease lease{rule.shard(), m_caches.shards.epochOf(rule.shard())};
-    if (isAvoided || isUnavailable || !now || !rule.isHeld() || lease.epoch == 0) {
-        rule.applyResults(*shared.configs.lastKnown(orgId));
-        return rule.putOff();
-    }
-    const auto persistResult =
-        config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
-    if (persistResult == TrackedRule::PersistResult::RetryLater) {
-        rule.putOff();
-        avoidDatabase();
-    }
-    if (persistResult == TrackedRule::PersistResult::Failed)
-        m_caches.metrics.countRecordFailure();
-    if (persistResult == TrackedRule::PersistResult::Fenced) {
-        m_caches.metrics.countFenced();
-        m_caches.shared.configs.forget(); // the cached policies may be what is stale
-    }
+    if (shared.isDatabaseAvoided || !now || m_caches.shards.epochOf(rule->shard()) == 0)
+        rule->putOff();
+    else if (const auto change = rule->findChange(config->version, isReadable, *now))
+        shared.unstored.add(rule, *change);
 }
 
 } // namespace mdash

@@ -1,52 +1,59 @@
 #include "features/alerting/evaluation/evaluationcontext.h"
 
-namespace mdash {
+#include "base/try.h"
 
-template<class Value, class Read>
-Result<Value> NotificationConfigCache::cached(std::map<OrgId, Value> &values, OrgId orgId, Read read)
-{
-    qint64 forgotten = 0;
-    {
-        const std::lock_guard lock(m_mutex);
-        if (const auto known = values.find(orgId); known != values.end())
-            return known->second;
-        forgotten = m_forgotten;
-    }
-    auto found = read();
-    const std::lock_guard lock(m_mutex);
-    if (found && forgotten == m_forgotten)
-        values.insert_or_assign(orgId, *found);
-    return found;
-}
+namespace mdash {
 
 Result<NotificationConfigPtr> NotificationConfigCache::find(OrgId orgId, NotificationConfigStore &store)
 {
-    return cached(m_configs, orgId, [&] { return store.find(orgId); });
+    std::unique_lock lock(m_mutex);
+    Entry &entry = m_entries[orgId];
+    const qint64 forgotten = m_forgotten;
+    if (entry.configAt == forgotten)
+        return entry.known.config;
+    lock.unlock();
+    auto found = store.find(orgId);
+    lock.lock();
+    if (found && entry.configAt < forgotten)
+        std::tie(entry.known, entry.configAt) = std::pair(Known{*found}, forgotten);
+    else if (!found && found.error().code != ErrorCode::Unavailable)
+        entry.known.isReadable = false;
+    return found;
 }
 
-Result<AlertOrigins> NotificationConfigCache::origins(OrgId orgId, Database &database)
+Result<void> NotificationConfigCache::refresh(NotificationConfigStore &store, Database &database)
 {
-    return cached(m_origins, orgId, [&] { return AlertOriginStore(database).find(orgId); });
+    std::unique_lock lock(m_mutex);
+    for (auto &[orgId, entry] : m_entries) {
+        const qint64 forgotten = m_forgotten;
+        if (entry.originsAt == forgotten)
+            continue;
+        lock.unlock();
+        if (const auto config = find(orgId, store); !config && config.error().code == ErrorCode::Unavailable)
+            return tl::unexpected(config.error());
+        const AlertOrigins origins = TRY(AlertOriginStore(database).find(orgId));
+        lock.lock();
+        std::tie(entry.origins, entry.originsAt) = std::pair(origins, forgotten);
+    }
+    return {};
 }
 
 void NotificationConfigCache::forget()
 {
     const std::lock_guard lock(m_mutex);
-    m_configs.merge(m_outdated);
-    m_outdated.swap(m_configs);
-    m_configs.clear();
-    m_origins.clear();
     ++m_forgotten;
 }
 
-NotificationConfigPtr NotificationConfigCache::lastKnown(OrgId orgId)
+NotificationConfigCache::Known NotificationConfigCache::known(OrgId orgId)
 {
     const std::lock_guard lock(m_mutex);
-    for (const auto *configs : {&m_configs, &m_outdated}) {
-        if (const auto known = configs->find(orgId); known != configs->end())
-            return known->second;
-    }
-    return std::make_shared<const NotificationConfig>();
+    return m_entries[orgId].known;
+}
+
+std::optional<AlertOrigins> NotificationConfigCache::origins(OrgId orgId)
+{
+    const std::lock_guard lock(m_mutex);
+    return m_entries[orgId].origins;
 }
 
 } // namespace mdash

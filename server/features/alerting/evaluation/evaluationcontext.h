@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "features/alerting/evaluation/datasourcemonitor.h"
 #include "features/alerting/evaluation/sourcesettingscache.h"
+#include "features/alerting/evaluation/statequeue.h"
 #include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
@@ -20,23 +21,36 @@ class PeerEvaluation;
 class NotificationConfigCache
 {
 public:
+    /// What was last read. It may be out of date.
+    struct Known
+    {
+        NotificationConfigPtr config = std::make_shared<const NotificationConfig>();
+        bool isReadable = true; // otherwise `config` is older, or empty
+    };
+
     [[nodiscard]] Result<NotificationConfigPtr> find(OrgId orgId, NotificationConfigStore &store);
-    /// The state of shadow mode, which changes together with the configuration.
-    [[nodiscard]] Result<AlertOrigins> origins(OrgId orgId, Database &database);
+    /// Reads the configuration and the origins of each organisation for which they are missing or out of date. Call from one thread.
+    Result<void> refresh(NotificationConfigStore &store, Database &database);
     /// Call when a configuration has changed.
     void forget();
-    /// The last configuration that find() read, which may be out of date, or an empty one.
-    [[nodiscard]] NotificationConfigPtr lastKnown(OrgId orgId);
+
+    // These never use the database:
+    [[nodiscard]] Known known(OrgId orgId);
+    [[nodiscard]] NotificationConfigPtr lastKnown(OrgId orgId) { return known(orgId).config; }
+    /// The state of shadow mode, which changes together with the configuration.
+    [[nodiscard]] std::optional<AlertOrigins> origins(OrgId orgId);
 
 private:
-    template<class Value, class Read>
-    Result<Value> cached(std::map<OrgId, Value> &values, OrgId orgId, Read read);
+    struct Entry
+    {
+        Known known;
+        std::optional<AlertOrigins> origins;
+        qint64 configAt = -1, originsAt = -1; // m_forgotten before they were read
+    };
 
     std::mutex m_mutex; // guards the members below
-    std::map<OrgId, NotificationConfigPtr> m_configs;
-    std::map<OrgId, AlertOrigins> m_origins;
-    qint64 m_forgotten = 0; // invalidation count; keeps an earlier read from being cached
-    std::map<OrgId, NotificationConfigPtr> m_outdated;
+    std::map<OrgId, Entry> m_entries; // none is ever erased
+    qint64 m_forgotten = 0;
 };
 
 /// State shared by the evaluation threads.
@@ -58,7 +72,10 @@ struct EvaluationSharedState
     UnrecordedMetrics unrecorded{};
     SourceSettingsCache sources{};
     NotificationConfigCache configs{};
-    /// From a failure of the database to the coordinator's next successful round, evaluation threads do not wait for the database.
+    QueryService queries{sources, backends, executor}; // for any thread, because its registry is
+    StateQueue unstored{};
+    std::atomic<bool> hasForeignChanges{false}; // see DefinitionCheck
+    /// From a failure of the database to the coordinator's next successful round, no state is written.
     std::atomic<bool> isDatabaseAvoided{false};
 
     [[nodiscard]] bool mayWriteSeries() const
@@ -67,29 +84,23 @@ struct EvaluationSharedState
     }
 };
 
-/// Objects owned by one evaluation thread: its connection and the stores and services that use it.
+/// A connection with the stores and services that use it, for the thread of the coordinator or of a StateWriter.
 struct EvaluationContext
 {
     EvaluationContext(EvaluationSharedState &shared, std::unique_ptr<Database> connection)
         : database(std::move(connection)), dataKeys(*database), secrets(shared.keys, dataKeys), sourcesStore(*database),
-          sources(*database, sourcesStore, secrets, shared.sourceSettings), registry(sources, shared.sources),
-          queries(registry, shared.backends, shared.executor), configs(*database, secrets),
-          recorder(*database, shared.owner, shared.recorded), states(shared.work, WorkMonitor::Work::States)
+          sources(*database, sourcesStore, secrets, shared.sourceSettings), queries(sources, shared.backends, shared.executor),
+          configs(*database, secrets), recorder(*database, shared.owner, shared.recorded)
     {}
-
-    /// Call after a write has failed, and then until it succeeds. It is the connection that counts, because one rule may be at fault.
-    void checkConnection() { states.report(database->ping().has_value()); }
 
     const std::unique_ptr<Database> database;
     DataKeysStore dataKeys;
     SecretBox secrets;
     DataSourcesStore sourcesStore;
     DataSourcesService sources;
-    CachingRegistry registry;
     QueryService queries;
     NotificationConfigStore configs;
     AlertRecorder recorder;
-    WorkMonitor::Reporter states;
 };
 
 } // namespace mdash

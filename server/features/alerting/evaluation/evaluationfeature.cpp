@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "features/alerting/evaluation/evaluators.h"
+#include "features/alerting/evaluation/ownprogress.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/templates/templateprint.h"
@@ -35,7 +36,7 @@ EvaluationOptions evaluationOptions(const Settings &settings)
     return options;
 }
 
-void warnOfOverload(const AlertEvaluation &evaluation, OwnFindings &warnings)
+void warnOfOverload(AlertEvaluation &evaluation, OwnFindings &warnings)
 {
     QStringList names;
     for (const SourceProgress &source : evaluation.report().sources) {
@@ -157,6 +158,9 @@ void EvaluationNode::tick()
     withEvaluation([this](AlertEvaluation &running) {
         m_shards = running.shardsHeld();
         warnOfOverload(running, m_node.warnings);
+        warnOfUnstoredRules(running.report(), m_node.warnings);
+        if (running.takeForeignChanges())
+            m_node.hasStaleCaches = true;
     });
     if (!m_node.outage.isOnCopy())
         m_skippedOnCopy.Increment(static_cast<double>(peers.skippedOnCopy.exchange(0)));

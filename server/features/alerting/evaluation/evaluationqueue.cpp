@@ -2,29 +2,52 @@
 
 namespace mdash {
 
-void EvaluationQueue::add(EvaluationRun::Rule rule)
+double EvaluationQueue::placesForSlow(const Line &line) const
+{
+    const double reserved = line.hasQuickRules && m_limits.places > 1 ? std::max(1, m_limits.places / 8) : 0;
+    return m_limits.places - std::max(line.closed, reserved);
+}
+
+/// A quick rule would not time out even beside eight times as many others. Each of up to two timeouts sets a rule back by the time that the
+/// waiting rules may need, so it still gets its turn.
+void EvaluationQueue::add(EvaluationRun::Rule rule, Cost cost)
 {
     Line &line = m_lines[{rule.rule->rule.orgId, rule.rule->sourceUids()}];
-    const TimePoint since = rule.waitsSince;
-    line.waiting.emplace(since, std::move(rule));
+    rule.isQuick = cost.timeouts == 0 && cost.took >= Millis(0) && cost.took < m_limits.timeout / 8;
+    line.hasQuickRules |= rule.isQuick;
+    const auto rounds = static_cast<qint64>(std::ceil(static_cast<double>(line.slow.size()) / placesForSlow(line)));
+    const TimePoint turn = rule.waitsSince + std::min(cost.timeouts, 2) * rounds * m_limits.timeout;
+    Waiting &waiting = rule.isQuick ? line.quick : line.slow;
+    waiting.emplace(turn, std::move(rule));
+}
+
+void EvaluationQueue::admit(Line &line, Rules &admitted) const
+{
+    std::set<std::string_view> sent;
+    const auto mayStart = [&](const Waiting &waiting, bool hasPlace) {
+        const auto isSent = [&](const PreparedRule::Query &query) { return sent.contains(query.key); };
+        return !waiting.empty() &&
+               ((hasPlace && line.running < m_limits.places) || std::ranges::all_of(waiting.begin()->second.rule->queries, isSent));
+    };
+    for (;;) {
+        const bool mayQuickStart = mayStart(line.quick, true), maySlowStart = mayStart(line.slow, line.runningSlow < placesForSlow(line));
+        if (!mayQuickStart && !maySlowStart)
+            return;
+        const bool isSlow = maySlowStart && (!mayQuickStart || line.slow.begin()->first < line.quick.begin()->first);
+        Waiting &waiting = isSlow ? line.slow : line.quick;
+        admitted.push_back(std::move(waiting.extract(waiting.begin()).mapped()));
+        for (const PreparedRule::Query &query : admitted.back().rule->queries)
+            sent.insert(query.key);
+        ++line.running;
+        line.runningSlow += isSlow ? 1 : 0;
+    }
 }
 
 EvaluationQueue::Rules EvaluationQueue::admit()
 {
     Rules admitted;
-    for (auto &[sources, line] : m_lines) {
-        std::set<std::string_view> sent;
-        const auto isSent = [&](const PreparedRule::Query &query) { return sent.contains(query.key); };
-        for (auto next = line.waiting.begin(); next != line.waiting.end(); next = line.waiting.erase(next)) {
-            const auto &queries = next->second.rule->queries;
-            if (line.running >= m_limits.places - line.closed && !std::ranges::all_of(queries, isSent))
-                break;
-            for (const PreparedRule::Query &query : queries)
-                sent.insert(query.key);
-            ++line.running;
-            admitted.push_back(std::move(next->second));
-        }
-    }
+    for (auto &[sources, line] : m_lines)
+        admit(line, admitted);
     return admitted;
 }
 
@@ -39,10 +62,11 @@ void EvaluationQueue::adapt(const PreparedRule &rule, Millis took, bool hasTimed
     closed = std::clamp(closed, 0.0, m_limits.places * 7.0 / 8);
 }
 
-bool EvaluationQueue::leave(const PreparedRule &rule)
+bool EvaluationQueue::leave(const EvaluationRun::Rule &rule)
 {
-    const auto line = m_lines.find({rule.rule.orgId, rule.sourceUids()});
-    const bool isAwaited = !line->second.waiting.empty();
+    const auto line = m_lines.find({rule.rule->rule.orgId, rule.rule->sourceUids()});
+    const bool isAwaited = !line->second.quick.empty() || !line->second.slow.empty();
+    line->second.runningSlow -= rule.isQuick ? 0 : 1;
     if (--line->second.running == 0 && !isAwaited && line->second.closed == 0)
         m_lines.erase(line);
     return isAwaited;
@@ -54,7 +78,8 @@ EvaluationQueue::Rules EvaluationQueue::takeWaitingFor(const AlertSource &source
     for (auto &[sources, line] : m_lines) {
         if (sources.first != source.first || !sources.second.contains(source.second))
             continue;
-        for (auto &[since, rule] : std::exchange(line.waiting, {}))
+        line.slow.merge(line.quick);
+        for (auto &[since, rule] : std::exchange(line.slow, {}))
             taken.push_back(std::move(rule));
     }
     return taken;

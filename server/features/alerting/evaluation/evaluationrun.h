@@ -25,6 +25,7 @@ public:
         std::function<void()> onDone = [] {}; // call once, when the rules that follow in its group may start
         std::shared_ptr<Ordered> ordered{}; // null if it neither waits for another rule nor is waited for
         TimePoint waitsSince{}; // one interval after its last turn, or that of its group; orders the queue
+        bool isQuick = false; // set by the queue
     };
     struct Limits
     {

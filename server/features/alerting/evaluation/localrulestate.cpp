@@ -140,6 +140,19 @@ bool LocalRuleState::needsWrite(const AlertRuleState &stored, qint64 configVersi
     return hasChanges && m_tick - stored.lastTick >= valueWriteInterval;
 }
 
+bool LocalRuleState::isRegrouped(const AlertRuleState &stored, qint64 configVersion) const
+{
+    return stored.version > 0 && (configVersion > stored.configVersion || m_ruleVersion != stored.ruleVersion);
+}
+
+bool LocalRuleState::changesGroups(const AlertRuleState &stored, qint64 configVersion) const
+{
+    const auto changesFiring = [](const auto &each) {
+        return each.second.hasFired() || std::ranges::any_of(each.second.transitions, &AlertTransition::endsFiring);
+    };
+    return (isRegrouped(stored, configVersion) && hasActiveInstances()) || std::ranges::any_of(m_backlog.entries(), changesFiring);
+}
+
 NormalInstances LocalRuleState::normal() const
 {
     NormalInstances normal;

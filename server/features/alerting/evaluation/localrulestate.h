@@ -35,6 +35,9 @@ public:
 
     /// Whether the difference from @p stored must be written now.
     [[nodiscard]] bool needsWrite(const AlertRuleState &stored, qint64 configVersion) const;
+    /// Whether the policies or the rule have changed since the stored instances were grouped.
+    [[nodiscard]] bool isRegrouped(const AlertRuleState &stored, qint64 configVersion) const;
+    [[nodiscard]] bool changesGroups(const AlertRuleState &stored, qint64 configVersion) const;
     /// Adds the state and its unstored changes to @p record, which is valid until this object changes.
     void fill(AlertRecord &record) const;
     [[nodiscard]] NormalInstances normal() const;

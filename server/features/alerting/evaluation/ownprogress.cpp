@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/ownprogress.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
@@ -18,6 +20,8 @@ public:
         const TrackedRule::Activity activity = tracked.activity();
         const bool isBehind = recordedTo < m_now - noticeable;
         m_isAnyBehind = m_isAnyBehind || isBehind;
+        if (activity.unstored && m_unstored.size() < maxEntries)
+            m_unstored.push_back(*activity.unstored);
         if (!activity.incompleteSource.empty())
             ++entryOf({tracked.rule()->rule.orgId, activity.incompleteSource}).incomplete;
         // A slow query ends by its timeout, and makes no other rule late.
@@ -30,12 +34,11 @@ public:
 
     EvaluationReport take()
     {
-        constexpr std::size_t maxSources = 200;
-        if (m_sources.empty() && !m_isAnyBehind)
+        if (m_sources.empty() && m_unstored.empty() && !m_isAnyBehind)
             return {};
-        EvaluationReport report{epochMillisOf(m_othersTo)};
+        EvaluationReport report{epochMillisOf(m_othersTo), {}, std::move(m_unstored)};
         for (const auto &[key, source] : m_sources) {
-            if (report.sources.size() < maxSources)
+            if (report.sources.size() < maxEntries)
                 report.sources.push_back(source);
             else
                 report.othersEvaluatedTo = std::min(report.othersEvaluatedTo, source.evaluatedTo);
@@ -44,6 +47,8 @@ public:
     }
 
 private:
+    static constexpr std::size_t maxEntries = 200; // of each list
+
     SourceProgress &entryOf(const AlertSource &source)
     {
         return m_sources.try_emplace(source, SourceProgress{source.first.value, source.second, epochMillisOf(m_now)}).first->second;
@@ -66,6 +71,7 @@ private:
     TimePoint m_othersTo;
     bool m_isAnyBehind = false;
     std::map<AlertSource, SourceProgress> m_sources;
+    std::vector<UnstoredRule> m_unstored;
 };
 
 } // namespace
@@ -76,6 +82,23 @@ EvaluationReport evaluationReportOf(const RuleRegistry::Rules &rules, TimePoint 
     for (const auto &rule : rules)
         builder.add(*rule);
     return builder.take();
+}
+
+void warnOfUnstoredRules(const EvaluationReport &report, OwnFindings &warnings)
+{
+    constexpr qsizetype mostNamed = 10;
+    QStringList names;
+    for (const UnstoredRule &rule : report.unstored) {
+        if (names.size() <= mostNamed)
+            names.append(names.size() == mostNamed ? u"…"_s : u"%1 [%2]: %3"_s.arg(rule.title, rule.uid, rule.cause));
+    }
+    warnings.set({.kind = u"alert-states-unstored"_s,
+                  .level = FindingLevel::Red,
+                  .text = userText("cluster.statesUnstored", u"These rules notify nobody, because their states cannot be stored: %1."_s,
+                                   names.join(u"; "_s)),
+                  .advice = userText("cluster.statesUnstoredAdvice",
+                                     u"End the transaction that holds their rows, or read the database's reason in the node's log."_s)},
+                 !names.isEmpty());
 }
 
 } // namespace mdash

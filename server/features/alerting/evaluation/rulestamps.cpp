@@ -5,6 +5,7 @@
 #include "features/alerting/routing/provenance.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/dialect.h"
 
 #include <map>
 
@@ -37,6 +38,11 @@ Result<std::map<StampedFolderKey, QStringList>> readFolderTitleChains(Database &
 }
 
 } // namespace
+
+QString ruleHashSql(const Dialect &dialect)
+{
+    return dialect.hashOf(u"org_id uid folder_uid rule_group interval_s title is_paused version provenance definition"_s.split(u' '));
+}
 
 Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOnlyForPanels)
 {

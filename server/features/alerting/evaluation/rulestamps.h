@@ -28,4 +28,7 @@ struct RuleStamps
 };
 [[nodiscard]] Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOnlyForPanels);
 
+/// SQL expression: a hash of what evaluation uses of a row of alert_rule.
+[[nodiscard]] QString ruleHashSql(const Dialect &dialect);
+
 } // namespace mdash

@@ -11,13 +11,6 @@ namespace {
 
 constexpr Millis alertsWriteTimeout{3'000}; // short, because the alerting rules below in the group may wait for the write
 
-std::string writeTargetOf(const PreparedRule &rule, const std::string &defaultUid)
-{
-    if (rule.settings.recording && !rule.settings.recording->targetUid.empty())
-        return rule.settings.recording->targetUid;
-    return defaultUid.empty() && !rule.queries.empty() ? rule.queries.front().query.datasourceUid : defaultUid;
-}
-
 AlertOutcome alertsSamplesOf(const PreparedRule &rule, const AlertInstances &instances, TimePoint tick)
 {
     AlertOutcome samples{tick, {}, {}};
@@ -65,10 +58,15 @@ void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, cons
 
 } // namespace
 
-SeriesWriter::SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked,
-                           PreparedRulePtr rule)
-    : m_shared(shared), m_context(context), m_tracked(std::move(tracked)), m_rule(std::move(rule)),
-      m_targetUid(writeTargetOf(*m_rule, shared.recordingTarget))
+std::string writeTargetOf(const PreparedRule &rule, const std::string &defaultUid)
+{
+    if (rule.settings.recording && !rule.settings.recording->targetUid.empty())
+        return rule.settings.recording->targetUid;
+    return defaultUid.empty() && !rule.queries.empty() ? rule.queries.front().query.datasourceUid : defaultUid;
+}
+
+SeriesWriter::SeriesWriter(EvaluationSharedState &shared, std::shared_ptr<TrackedRule> tracked, PreparedRulePtr rule)
+    : m_shared(shared), m_tracked(std::move(tracked)), m_rule(std::move(rule)), m_targetUid(writeTargetOf(*m_rule, shared.recordingTarget))
 {}
 
 void SeriesWriter::write(const AlertOutcome &outcome, Done done)
@@ -81,7 +79,7 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
         m_tracked->setWritten(current);
         return done(std::nullopt);
     }
-    const auto target = m_context.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
+    const auto target = m_shared.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
     auto request = target.and_then(
         [&](const auto &source) { return remoteWriteRequest(*source, outcome.series, ended, outcome.tick - m_rule->queryOffset()); });
     ended.resize(std::min(ended.size(), AlertOutcome::maxInstances)); // bounds what failed writes accumulate
@@ -131,7 +129,7 @@ void SeriesWriter::adoptRecorded(TimePoint tick, std::function<void()> done)
     std::vector<DataQuery> queries;
     for (const PreparedRule::Query &one : m_rule->queries)
         queries.emplace_back(queryAt(one.query, tick)).memory = MemoryCharge(budget);
-    thenOn(m_shared.executor, m_context.queries.run(m_rule->rule.orgId, std::move(queries), withoutSession),
+    thenOn(m_shared.executor, m_shared.queries.run(m_rule->rule.orgId, std::move(queries), withoutSession),
            [tracked = m_tracked, rule = m_rule, targetUid = m_targetUid, tick, done = std::move(done)](const QueryResults &results) {
                addToWritten(*tracked, writtenSeriesOf(targetUid, evaluateResults(*rule, tick, results)));
                done();
@@ -144,14 +142,14 @@ bool SeriesWriter::writesAlerts()
     if (m_rule->kind != RuleKind::Prometheus || m_rule->settings.recording || m_rule->queries.empty() || !m_tracked->isHeld() ||
         !m_shared.mayWriteSeries())
         return false;
-    const auto source = m_context.queries.source(m_rule->rule.orgId, {{}, m_rule->queries.front().query.datasourceUid}, withoutSession);
+    const auto source = m_shared.queries.source(m_rule->rule.orgId, {{}, m_rule->queries.front().query.datasourceUid}, withoutSession);
     return source && writesAlertsSeries((*source)->jsonData) && !isInShadowMode();
 }
 
 /// True if that is unknown. A file or an API client can remove the origin of a rule, so any rule without one may belong to a shadow run.
 bool SeriesWriter::isInShadowMode()
 {
-    const auto origins = m_shared.configs.origins(m_rule->rule.orgId, *m_context.database);
+    const auto origins = m_shared.configs.origins(m_rule->rule.orgId);
     const auto origin = m_rule->rule.labels.find(originLabel);
     if (!origins || origins->withholdsAll() || origin == m_rule->rule.labels.end())
         return !origins || origins->isShadowRunning();

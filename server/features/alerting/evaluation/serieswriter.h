@@ -12,7 +12,7 @@ public:
     /// Called once on an evaluation thread, with the error if the write failed.
     using Done = std::function<void(std::optional<AlertOutcome::EvaluationError>)>;
 
-    SeriesWriter(EvaluationSharedState &shared, EvaluationContext &context, std::shared_ptr<TrackedRule> tracked, PreparedRulePtr rule);
+    SeriesWriter(EvaluationSharedState &shared, std::shared_ptr<TrackedRule> tracked, PreparedRulePtr rule);
 
     /// Writes the samples of @p outcome, and a stale marker for each series of the previous write that has ended.
     void write(const AlertOutcome &outcome, Done done);
@@ -33,10 +33,12 @@ private:
     [[nodiscard]] bool isInShadowMode();
 
     EvaluationSharedState &m_shared;
-    EvaluationContext &m_context;
     const std::shared_ptr<TrackedRule> m_tracked;
     const PreparedRulePtr m_rule;
     const std::string m_targetUid;
 };
+
+/// The UID of the data source that gets the series of @p rule.
+[[nodiscard]] std::string writeTargetOf(const PreparedRule &rule, const std::string &defaultUid);
 
 } // namespace mdash

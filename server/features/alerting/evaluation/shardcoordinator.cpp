@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/evaluation/ownprogress.h"
 #include "features/alerting/evaluation/peerevaluation.h"
+#include "features/alerting/evaluation/serieswriter.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/lostcommits.h"
 
@@ -38,8 +39,6 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
     const Millis requested = m_clock.now();
     auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold));
     m_caches.time.set(snapshot.now, requested);
-    if (std::exchange(m_configChange, snapshot.configChange) != snapshot.configChange)
-        m_caches.shared.configs.forget();
     TRY(syncRules(context, snapshot));
     TRY(verifyStates(context, snapshot));
     TRY(m_caches.shards.renewDue(*context.database, recordedTo(snapshot)));
@@ -59,6 +58,9 @@ EvaluationReport ShardCoordinator::report() const
 Result<void> ShardCoordinator::readOnly(EvaluationContext &context)
 {
     const AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(*context.database));
+    if (m_reporter.isWaiting()) // reads do not show that the leases can be written again
+        TRY(context.database->execute(u"UPDATE alert_shard SET epoch = epoch WHERE owner = ? OR lease_until < DBNOW"_s,
+                                      {m_caches.shared.owner}));
     return syncRules(context, snapshot);
 }
 
@@ -83,15 +85,16 @@ void ShardCoordinator::setDisconnected(bool isDisconnected)
 
 Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
 {
+    m_reporter.watch(*context.database);
     reportBacklog();
     if (mayOnlyRead()) {
         setDisconnected(true);
         auto read = readOnly(context);
-        m_reporter.report(read.has_value());
+        m_reporter.report(read);
         return read;
     }
     auto synced = sync(context, mayHold);
-    m_reporter.report(synced.has_value());
+    m_reporter.report(synced);
     const int held = m_caches.shards.heldCount();
     m_caches.metrics.setShards(held, m_caches.shards.highestEpoch());
     setDisconnected(!synced && synced.error().code == ErrorCode::Unavailable);
@@ -107,8 +110,29 @@ Result<void> ShardCoordinator::run(EvaluationContext &context, bool mayHold)
     return resolveDeleted(context, snapshot.now);
 }
 
+Result<void> ShardCoordinator::syncInputs(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
+{
+    const bool haveRulesChanged = TRY(m_definitions.run(*context.database, m_clock.now()));
+    m_hasAllRules &= !haveRulesChanged;
+    if (std::exchange(m_configChange, snapshot.configChange) != snapshot.configChange)
+        m_caches.shared.configs.forget();
+    TRY(m_caches.shared.configs.refresh(context.configs, *context.database));
+    return m_caches.shared.sources.refresh(context.sources);
+}
+
+Result<void> ShardCoordinator::loadInputsOf(EvaluationContext &context, const PreparedRule &rule)
+{
+    EvaluationSharedState &shared = m_caches.shared;
+    if (!shared.configs.origins(rule.rule.orgId))
+        TRY(shared.configs.refresh(context.configs, *context.database));
+    for (const PreparedRule::Query &each : rule.queries)
+        TRY(shared.sources.load(context.sources, rule.rule.orgId, each.query.datasourceUid));
+    return shared.sources.load(context.sources, rule.rule.orgId, writeTargetOf(rule, shared.recordingTarget));
+}
+
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
+    TRY(syncInputs(context, snapshot));
     TRY(m_caches.shared.unrecorded.update(*context.database, snapshot.now, snapshot.rulesChange, [&] { return keepLeases(context); }));
     const bool areOld = m_areRulesStale.exchange(false);
     ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
@@ -119,7 +143,9 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     m_hasAllRules = false; // also if the update fails
     if (areOld)
         m_rulesChange = -1;
-    m_hasAllRules = TRY(m_caches.ruleRegistry.update(*context.database, shards, [&] { return keepLeases(context); }));
+    m_hasAllRules = TRY(m_caches.ruleRegistry.update(
+        *context.database, shards, [&] { return keepLeases(context); },
+        std::bind_front(&ShardCoordinator::loadInputsOf, this, std::ref(context))));
     m_loadedShards = shards;
     if (std::exchange(m_rulesChange, snapshot.rulesChange) != snapshot.rulesChange) {
         m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
@@ -344,8 +370,10 @@ Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, AlertR
         record.routes = ownRoutesIn(routes);
         for (const auto &[hash, one] : update.instances)
             record.instances.push_back(&one);
-        const auto written = TRY(context.recorder.record({shard, m_caches.shards.epochOf(shard)}, record, *config));
-        if (!written)
+        const StateWrite write{
+            {shard, m_caches.shards.epochOf(shard)}, std::move(record), config, config->version, makeLabel({.object = "deleted-rule"})};
+        const auto claims = TRY(context.recorder.recordAll({&write}));
+        if (claims.front() != StateClaim::Stored)
             return {}; // the next poll retries
         ++version;
     }

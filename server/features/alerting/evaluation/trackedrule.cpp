@@ -46,6 +46,7 @@ void TrackedRule::change(PreparedRulePtr rule)
     m_newestResult = m_computedTo.load();
     m_mayDiffer = true;
     m_startedTick = TimePoint();
+    m_activity.timeouts = 0;
 }
 
 std::optional<TimePoint> TrackedRule::dueTick(TimePoint now) const
@@ -97,10 +98,11 @@ TimePoint TrackedRule::admit(TimePoint now)
     return std::max(m_claimedTick, m_startedTick);
 }
 
-void TrackedRule::setDuration(Millis duration, std::size_t slowestQuery)
+void TrackedRule::setDuration(Millis duration, std::size_t slowestQuery, bool hasTimedOut)
 {
     m_durationMs = duration.count();
     const std::lock_guard lock(m_mutex);
+    m_activity.timeouts = hasTimedOut ? m_activity.timeouts + 1 : 0;
     m_slowestQuery = m_activity.isOverloaded ? slowestQuery : SIZE_MAX;
 }
 
@@ -145,7 +147,9 @@ void TrackedRule::add(const PreparedRulePtr &rule, AlertOutcome outcome)
     m_activity = {.isOverloaded =
                       !isUnreachable && m_activity.isOverloaded && m_busyTo > m_claimedTick && (m_activity.isWaiting || waited > Millis(0)),
                   .hasFailedAtPeer = m_activity.hasFailedAtPeer,
-                  .incompleteSource = outcome.error && outcome.error->isIncomplete ? outcome.error->datasourceUid : std::string()};
+                  .incompleteSource = outcome.error && outcome.error->isIncomplete ? outcome.error->datasourceUid : std::string(),
+                  .timeouts = m_activity.timeouts,
+                  .unstored = m_activity.unstored};
     if (rule != m_rule)
         return;
     m_newestResult = outcome.tick;
@@ -185,6 +189,7 @@ void TrackedRule::load(AlertRuleState stored, TimePoint evaluatedTo)
     m_stored = std::move(stored);
     m_storedVersion = m_stored.version;
     m_retry = {};
+    setUnstored(nullptr);
     m_appliedTo = storedTo;
     m_computedTo = m_state->tick();
     m_mayDiffer = false;
@@ -193,8 +198,9 @@ void TrackedRule::load(AlertRuleState stored, TimePoint evaluatedTo)
 void TrackedRule::follow(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
 {
     const PreparedRulePtr known = rule();
-    const std::lock_guard lock(m_persistMutex);
-    load(std::move(state).value_or(AlertRuleState{known->rule.orgId, known->rule.uid}), evaluatedTo);
+    const std::lock_guard lock(m_stateMutex);
+    if (!m_isWriting) // otherwise the next round tries again
+        load(std::move(state).value_or(AlertRuleState{known->rule.orgId, known->rule.uid}), evaluatedTo);
 }
 
 void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
@@ -207,8 +213,8 @@ void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluat
         }
     }
     follow(std::move(state), evaluatedTo);
-    const std::lock_guard lock(m_persistMutex);
-    m_isHeld = m_state != nullptr;
+    const std::lock_guard lock(m_stateMutex);
+    m_isHeld = m_state && !m_mayDiffer && !m_isWriting;
 }
 
 void TrackedRule::release()
@@ -219,8 +225,8 @@ void TrackedRule::release()
 
 void TrackedRule::clear()
 {
-    const std::unique_lock persisting(m_persistMutex, std::try_to_lock);
-    if (!persisting)
+    const std::unique_lock persisting(m_stateMutex, std::try_to_lock);
+    if (!persisting || m_isWriting)
         return;
     m_state.reset();
     const std::lock_guard lock(m_mutex);
@@ -230,13 +236,13 @@ void TrackedRule::clear()
 
 AlertInstances TrackedRule::instances()
 {
-    const std::lock_guard lock(m_persistMutex);
+    const std::lock_guard lock(m_stateMutex);
     return m_isHeld ? m_state->instances() : AlertInstances();
 }
 
 bool TrackedRule::isStillFiring(const std::string &labelsHash)
 {
-    const std::unique_lock lock(m_persistMutex, std::try_to_lock);
+    const std::unique_lock lock(m_stateMutex, std::try_to_lock);
     if (!lock || !m_state || (!m_isHeld && !hasUnrecordedResults()))
         return false;
     const auto found = m_state->instances().find(labelsHash);
@@ -256,14 +262,6 @@ TimePoint TrackedRule::settledTo() const
 {
     const TimePoint displacedTo = m_displacedTo, recorded = recordedTo();
     return displacedTo > recorded && m_isHeld && !hasUnrecordedResults() ? rule()->schedule.after(displacedTo) - Millis(1) : recorded;
-}
-
-/// While a slow rule holds back the progress of the shard, only the rule's own row can tell the next owner that its timers have run.
-bool TrackedRule::hasUnrecordedPendingTime() const
-{
-    const TimePoint shardTo = m_shardEvaluatedTo;
-    return shardTo > TimePoint() && m_state->tick() - shardTo > LocalRuleState::toleratedGap &&
-           std::ranges::any_of(m_state->instances(), [](const auto &each) { return each.second.state == AlertState::Pending; });
 }
 
 std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const
@@ -360,134 +358,17 @@ std::optional<TrackedRule::BufferedResult> TrackedRule::advanceState(const Prepa
 
 void TrackedRule::applyResults(const NotificationConfig &config)
 {
-    const std::unique_lock lock(m_persistMutex, std::try_to_lock); // a write may be waiting for the database
-    if (lock && advanceState(rule(), config) && !m_isHeld)
+    const std::lock_guard lock(m_stateMutex);
+    if (m_isWriting)
+        return putOff();
+    auto last = advanceState(rule(), config);
+    if (!last)
+        return;
+    m_lastResult.clear();
+    if (!m_isHeld)
         m_state->backlog().dropUpTo(m_shardEvaluatedTo);
-}
-
-/// Returns false if the node is fenced.
-Result<bool> TrackedRule::write(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder,
-                                const NotificationConfig &config)
-{
-    const bool isRegrouped = config.version > m_stored.configVersion || m_state->ruleVersion() != m_stored.ruleVersion;
-    AlertRecord record{.orgId = prepared.rule.orgId,
-                       .ruleUid = prepared.rule.uid,
-                       .version = m_stored.version,
-                       .isRegrouped = m_stored.version > 0 && isRegrouped,
-                       .routes = prepared.settings.routes,
-                       .isMissingNormal = prepared.settings.missingEvaluations == 1};
-    m_state->fill(record);
-    const auto written = recorder.record(lease, record, config);
-    if (!written || !*written)
-        return written;
-    m_state->markStored();
-    m_retry = {};
-    m_stored = {.orgId = record.orgId,
-                .ruleUid = record.ruleUid,
-                .version = record.version + 1,
-                .epoch = lease.epoch,
-                .lastTick = record.tick,
-                .ruleVersion = record.ruleVersion,
-                .configVersion = config.version,
-                .health = std::move(record.health),
-                .lastError = std::move(record.error),
-                .errorReason = std::move(record.errorReason)};
-    m_storedVersion = m_stored.version;
-    return true;
-}
-
-TrackedRule::PersistResult TrackedRule::ended(const Result<bool> &written)
-{
-    if (!written)
-        return PersistResult::RetryLater;
-    if (!*written) {
-        release();
-        return PersistResult::Fenced;
-    }
-    m_appliedTo = m_state->tick();
-    return PersistResult::Done;
-}
-
-/// A statement that always times out also looks like an unavailable database, so that counts as the rule's failure if other writes succeed.
-bool TrackedRule::isOwnFailure(const AlertRule &rule, AlertRecorder &recorder, const Error &error)
-{
-    constexpr int maxRejections = 3;
-    if (error.code != ErrorCode::Unavailable)
-        return true;
-    if (std::exchange(m_retry.rejectedTick, m_state->tick()) != m_state->tick())
-        m_retry.rejections = recorder.isWritable(rule.orgId, rule.uid) ? m_retry.rejections + 1 : 0;
-    return m_retry.rejections >= maxRejections;
-}
-
-TrackedRule::PersistResult TrackedRule::backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder,
-                                                const Error &error)
-{
-    constexpr int maxDoublings = 5;
-    const AlertRule &rule = prepared.rule;
-    const TimePoint tick = m_state->tick();
-    const std::string text = userText("evaluation.stateNotStored", u"Failed to store the rule's state: %1"_s, error.detail).toStdString();
-    const AlertRecord record{rule.orgId, rule.uid, m_stored.ruleVersion, tick, m_stored.version, "error", text, m_state->normal()};
-    const auto written = recorder.recordHealth(lease, record, m_stored.configVersion);
-    if (written ? !*written : written.error().code == ErrorCode::Unavailable)
-        return ended(written);
-    if (written) {
-        m_storedVersion = ++m_stored.version;
-        m_stored.lastTick = tick;
-        m_stored.health = record.health;
-        m_stored.lastError = text;
-        m_stored.errorReason.clear();
-    }
-    const Millis pause = std::min(maxBackoff, prepared.schedule.interval * (1 << std::min(m_retry.failures++, maxDoublings)));
-    m_retry.at = tick + pause;
-    m_retry.ruleVersion = rule.version;
-    m_retry.isPermanent = error.code != ErrorCode::Unavailable;
-    m_appliedTo = tick;
-    qCCritical(lcEvaluation).noquote() << "failed to store alert rule state"
-                                       << "org" << rule.orgId.value << "rule" << rule.uid << "retry_seconds" << pause.count() / 1'000
-                                       << "reason" << error.detail;
-    return PersistResult::Failed;
-}
-
-bool TrackedRule::startAttempt(const AlertRule &rule, const ShardLease &lease)
-{
-    if (!m_isHeld || lease.epoch == 0 || m_state->tick() <= m_appliedTo.load())
-        return false;
-    if (m_retry.isPermanent) // an alert that cannot be stored must not fail the rule after it has ended
-        m_state->backlog().dropEnded();
-    if (m_state->tick() >= m_retry.at || rule.version != m_retry.ruleVersion)
-        return true;
-    m_appliedTo = m_state->tick(); // the other rules of the shard must not wait for this one
-    return false;
-}
-
-TrackedRule::PersistResult TrackedRule::reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error)
-{
-    const std::lock_guard lock(m_persistMutex);
-    const PreparedRulePtr known = rule();
-    advanceState(known, {});
-    return startAttempt(known->rule, lease) ? backOff(*known, lease, recorder, error) : PersistResult::Done;
-}
-
-TrackedRule::PersistResult TrackedRule::persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
-                                                       TimePoint now)
-{
-    const std::lock_guard lock(m_persistMutex);
-    const PreparedRulePtr known = rule();
-    auto last = advanceState(known, config);
-    if (known->rule.isPaused && m_isHeld && m_state->hasActiveInstances()) {
-        const TimePoint tick = std::max(now, m_state->tick() + Millis(1));
-        m_state->advance(tick, known->rule.version, [&](AlertInstances before) { return resolveAll(std::move(before), tick, "Paused"); });
-        m_newestResult = tick;
-    }
-    if (!startAttempt(known->rule, lease))
-        return PersistResult::Done;
-    const bool needsWrite = m_retry.failures > 0 || m_state->needsWrite(m_stored, config.version) || hasUnrecordedPendingTime();
-    const Result<bool> written = needsWrite ? contained(known->workLabel, [&] { return write(*known, lease, recorder, config); }) : true;
-    if (!written && isOwnFailure(known->rule, recorder, written.error()))
-        return backOff(*known, lease, recorder, written.error());
-    if (const std::lock_guard results(m_mutex); !written.value_or(true) && last && known == m_rule)
-        m_results.push_front(std::move(*last)); // needed again if the stored state replaces this node's
-    return ended(written);
+    else if (m_state->needsWrite(m_stored, config.version))
+        m_lastResult.push_back(*std::move(last));
 }
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/localrulestate.h"
+#include "features/alerting/states/evaluationreport.h"
 
 #include <atomic>
 #include <list>
@@ -55,6 +56,8 @@ public:
         bool isOverloaded = false; // its current or last evaluation has waited for a whole interval
         bool hasFailedAtPeer = false;
         std::string incompleteSource{}; // the data source of its last result, if that was incomplete
+        int timeouts = 0; // of its latest evaluations, in a row
+        std::shared_ptr<const UnstoredRule> unstored{}; // while its writes back off
     };
     [[nodiscard]] Activity activity() const;
     void add(const PreparedRulePtr &rule, AlertOutcome outcome);
@@ -63,19 +66,19 @@ public:
     [[nodiscard]] bool adopt(int ruleVersion, AlertOutcome outcome);
     /// How long the latest evaluation waited for its data, in ms. Negative before the first evaluation.
     [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
-    void setDuration(Millis duration, std::size_t slowestQuery);
+    void setDuration(Millis duration, std::size_t slowestQuery, bool hasTimedOut);
     /// Its only data source, or the slowest one if that evaluation was overloaded. Otherwise empty.
     [[nodiscard]] std::string slowestSource() const;
 
     /// The shard's owner has recorded up to @p evaluatedTo.
     void setShardEvaluatedTo(TimePoint evaluatedTo) { m_shardEvaluatedTo = evaluatedTo; }
-    /// Applies results in memory only. Call instead of persistResults() if this node does not or cannot record.
+    /// Applies the buffered results in memory. During a write, they stay buffered.
     void applyResults(const NotificationConfig &config);
     /// Whether the stored state is a better starting point for this node's results than what it has. Then call follow().
     [[nodiscard]] bool needsStoredState() const { return !m_isHeld && m_mayDiffer && m_computedTo.load() <= m_shardEvaluatedTo.load(); }
     /// As acquire(), for a rule that another node records.
     void follow(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
-    /// Whether this node's own evaluations show that the instance still fires. Never waits for the database.
+    /// Whether this node's own evaluations show that the instance still fires. Never waits.
     [[nodiscard]] bool isStillFiring(const std::string &labelsHash);
     /// Frees the results and the state of a rule that this node no longer evaluates.
     void clear();
@@ -94,17 +97,21 @@ public:
     [[nodiscard]] bool takePutOff() { return m_isPutOff.exchange(false); }
     [[nodiscard]] bool hasUnrecordedResults() const { return m_newestResult.load() > m_appliedTo.load(); }
 
-    enum class PersistResult {
-        Done, // nothing is left to record
-        Fenced, // this node's state was stale; acquire() it again
-        RetryLater, // the database is unavailable
-        Failed, // the state cannot be stored: the rule shows that error, and its changes wait for the next attempt
+    enum class Change {
+        OwnRows, // no other rule has them
+        Groups, // also the groups of its alerts
+        Retry, // the last write has failed because of this rule
     };
-    /// Applies the buffered results in order and records all unstored changes in one transaction.
-    [[nodiscard]] PersistResult persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
-                                               TimePoint now);
-    /// Call instead of persistResults() if its inputs cannot be read because of the permanent error @p error.
-    [[nodiscard]] PersistResult reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error);
+    /// Call after applyResults(). Says what must be written, if anything. Also ends the alerts of a paused rule.
+    [[nodiscard]] std::optional<Change> findChange(qint64 configVersion, bool isConfigReadable, TimePoint now);
+    /// All unstored changes. They refer to the state, which stays as it is until endWrite() or abandonWrite().
+    [[nodiscard]] std::optional<StateWrite> beginWrite(const ShardLease &lease, NotificationConfigPtr config);
+    /// Call if @p write has failed although the database works. If the rule must now back off, returns the write that shows the error.
+    [[nodiscard]] std::optional<StateWrite> blame(const StateWrite &write, const Error &error, Millis bootTime);
+    /// After Fenced, this node's state was stale; acquire() it again.
+    void endWrite(const StateWrite &write, StateClaim claim);
+    /// The changes wait for the next attempt.
+    void abandonWrite();
     /// The time of the newest result that this node has, its own or not.
     [[nodiscard]] TimePoint newestResult() const { return std::max(m_newestResult.load(), m_computedTo.load()); }
     /// All results up to this time have been recorded.
@@ -128,9 +135,8 @@ private:
     };
     struct Retry
     {
-        int rejections = 0; // consecutive evaluations that got "unavailable" although the database accepted another write
-        TimePoint rejectedTick{};
-        int failures = 0; // consecutive failures
+        std::optional<Millis> failingSince{}; // by the boot clock
+        int failures = 0; // that it has backed off from, in a row
         TimePoint at{}; // nothing is written for earlier ticks, unless the rule changes
         int ruleVersion = 0; // that failed
         bool isPermanent = false; // the database has refused the data
@@ -149,13 +155,8 @@ private:
     std::optional<BufferedResult> advanceState(const PreparedRulePtr &rule, const NotificationConfig &config);
     [[nodiscard]] Millis gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const;
     void load(AlertRuleState stored, TimePoint evaluatedTo);
-    /// Whether the state has advanced since the last attempt to record it, and no backoff applies.
-    [[nodiscard]] bool startAttempt(const AlertRule &rule, const ShardLease &lease);
-    Result<bool> write(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config);
     [[nodiscard]] bool hasUnrecordedPendingTime() const;
-    PersistResult ended(const Result<bool> &written);
-    [[nodiscard]] bool isOwnFailure(const AlertRule &rule, AlertRecorder &recorder, const Error &error);
-    PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error);
+    void setUnstored(std::shared_ptr<const UnstoredRule> unstored);
 
     const int m_shard;
     BacklogBudget &m_budget;
@@ -170,11 +171,13 @@ private:
     std::list<BufferedResult> m_results; // not applied yet, oldest first
     std::shared_ptr<const WrittenSeries> m_written;
 
-    std::mutex m_persistMutex; // guards the members of this block; held during database calls
+    std::mutex m_stateMutex; // guards the members of this block; held while results are applied, but never during a database call
     std::unique_ptr<LocalRuleState> m_state;
     AlertRuleState m_stored; // without its instances
     Retry m_retry;
     std::unique_ptr<Pause> m_pause;
+    std::list<BufferedResult> m_lastResult; // at most one, while it is unstored; needed again if the stored state replaces this node's
+    bool m_isWriting = false;
 
     std::atomic<bool> m_isHeld{false}, m_isPutOff{false};
     std::atomic<bool> m_mayDiffer{true}; // m_state is missing, or was computed from other results than the stored state

@@ -23,7 +23,8 @@ const DeclaredTables notificationConfigTables{{.name = u"alert_config"_s,
                                                .alerting = AlertingUse::Definitions,
                                                .unhashed = {u"config"_s},
                                                .rows = u"JOIN (SELECT org_id, MAX(version) AS latest FROM alert_config GROUP BY org_id) l"
-                                                       " ON l.org_id = t.org_id AND l.latest = t.version"_s}};
+                                                       " ON l.org_id = t.org_id AND l.latest = t.version"_s,
+                                               .isAwaitedInRestore = true}};
 
 namespace {
 

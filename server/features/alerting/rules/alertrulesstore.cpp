@@ -22,7 +22,8 @@ const DeclaredTables alertRuleTables{{.name = u"alert_rule"_s,
                                       .copied = Copied::AfterEvents,
                                       .alerting = AlertingUse::Definitions,
                                       .audited = {{"alert-rule"_L1, "uid"_L1, "title"_L1}},
-                                      .unhashed = {u"definition"_s}}};
+                                      .unhashed = {u"definition"_s},
+                                      .isAwaitedInRestore = true}};
 
 namespace {
 

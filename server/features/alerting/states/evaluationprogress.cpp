@@ -21,7 +21,7 @@ Result<EvaluationProgress> EvaluationProgress::read(Database &database)
     return progress;
 }
 
-EvaluationProgress::OfRule EvaluationProgress::of(OrgId orgId, int shard, const QStringList &sourceUids) const
+EvaluationProgress::OfRule EvaluationProgress::of(OrgId orgId, const QString &ruleUid, int shard, const QStringList &sourceUids) const
 {
     const auto &[evaluatedTo, report] = m_shards.at(static_cast<std::size_t>(shard));
     qint64 reported = report.othersEvaluatedTo;
@@ -33,17 +33,21 @@ EvaluationProgress::OfRule EvaluationProgress::of(OrgId orgId, int shard, const 
             isOverloaded = isOverloaded || source.overloaded > 0;
         }
     }
-    return {std::max(evaluatedTo, fromEpochMillis(reported)), isOverloaded};
+    const auto unstored =
+        std::ranges::find_if(report.unstored, [&](const auto &each) { return each.orgId == orgId.value && each.uid == ruleUid; });
+    return {std::max(evaluatedTo, fromEpochMillis(reported)), isOverloaded, unstored == report.unstored.end() ? nullptr : &*unstored};
 }
 
 bool EvaluationProgress::OfRule::isLate(TimePoint dueAt, Millis interval, TimePoint now) const
 {
     constexpr Millis tolerance = std::chrono::minutes(1); // covers a takeover
-    return now - dueAt >= (isOverloaded ? std::min(interval, tolerance) : tolerance);
+    return unstored || now - dueAt >= (isOverloaded ? std::min(interval, tolerance) : tolerance);
 }
 
 UserText EvaluationProgress::OfRule::explanation() const
 {
+    if (unstored)
+        return unstored->explanation();
     if (isOverloaded)
         return userText("evaluation.lateByOverload", u"The rule is late, because its data source cannot keep up. %1"_s, overloadAdvice());
     return userText("evaluation.late", u"The rule has no recent result. Check that a node evaluates rules and reaches the data source."_s);

@@ -17,13 +17,14 @@ public:
     {
         TimePoint evaluatedTo;
         bool isOverloaded = false; // one of its data sources
+        const UnstoredRule *unstored = nullptr; // valid as long as the progress
 
         /// Whether a rule whose next result was due at @p dueAt is late at @p now.
         [[nodiscard]] bool isLate(TimePoint dueAt, Millis interval, TimePoint now) const;
         /// The cause of that, and the remedy.
         [[nodiscard]] UserText explanation() const;
     };
-    [[nodiscard]] OfRule of(OrgId orgId, int shard, const QStringList &sourceUids) const;
+    [[nodiscard]] OfRule of(OrgId orgId, const QString &ruleUid, int shard, const QStringList &sourceUids) const;
     [[nodiscard]] TimePoint now() const { return m_now; }
 
 private:

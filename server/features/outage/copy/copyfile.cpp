@@ -100,6 +100,15 @@ Result<std::optional<CopyHeader>> readCopyHeader(Database &copy)
     return readResponse<CopyHeader>(text.value_or(std::string()));
 }
 
+QString clusterOfCopyIn(const QString &dataDirectory)
+{
+    const QString path = OutageFiles(dataDirectory).copy;
+    if (!QFile::exists(path))
+        return {};
+    const auto header = Database::open(localFileOptions(path)).and_then([](const auto &copy) { return readCopyHeader(*copy); });
+    return header && *header ? (*header)->cluster.clusterId : QString();
+}
+
 Result<std::optional<CopyHeader>> verifyCopy(const QString &path)
 {
     if (!QFile::exists(path))

@@ -41,6 +41,7 @@ struct OutageFiles
     const QString workingDirectory = directory + QStringLiteral("/working"), workingCopy = workingDirectory + QStringLiteral("/copy.db");
     const QString readsEnded = directory + QStringLiteral("/reads-ended"); // exists after "admin end-outage-reads"
     const QString databaseSeen = directory + QStringLiteral("/database-seen"); // its time shows that an older copy lacks changes
+    const QString databaseEmptied = directory + QStringLiteral("/database-emptied"); // exists from then until the node joins again
     const QString readsAuthorised = workingDirectory + QStringLiteral("/reads-authorised"); // holds the operator's name
 };
 
@@ -59,6 +60,8 @@ inline const QString fileDamaged = QStringLiteral("outage.fileDamaged");
 /// Call before the copy is updated from the cluster @p clusterId. Sets it aside if it is damaged or of another cluster, and returns true
 /// then. Removes one of that cluster which this program cannot continue.
 [[nodiscard]] Result<bool> makeWayForCopy(const OutageFiles &files, const QString &clusterId);
+/// The cluster whose copy is in @p dataDirectory. Empty if there is none that can be read.
+[[nodiscard]] QString clusterOfCopyIn(const QString &dataDirectory);
 [[nodiscard]] Result<std::optional<CopyHeader>> readCopyHeader(Database &copy);
 Result<void> writeCopyHeader(Database &copy, const CopyHeader &header);
 

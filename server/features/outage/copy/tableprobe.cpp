@@ -1,12 +1,15 @@
 #include "features/outage/copy/tableprobe.h"
 
 #include "base/try.h"
+#include "features/alerting/delivery/trialdelivery.h"
 #include "features/operations/dbmigration/tablerows.h"
+#include "platform/cluster/workmonitor.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/sqlfailure.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QRandomGenerator>
+#include <QThread>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -66,7 +69,11 @@ Result<void> requireUnlockedRows(Database &database, const QString &table)
     const auto rolledBack = TRY(Transaction::begin(database));
     const qint64 rows = TRY(count(2 * enough, {}));
     const qint64 needed = rows < 2 ? 0 : (rows + 1) / 2;
-    const qint64 unlocked = TRY(count(needed, u"{forupdate} {skiplocked}"_s));
+    qint64 unlocked = 0;
+    for (int tries = 0; tries < 5 && unlocked < needed; ++tries) { // a node's own batch holds many rows for a moment
+        QThread::msleep(tries > 0 ? 100 : 0);
+        unlocked = TRY(count(needed, u"{forupdate} {skiplocked}"_s));
+    }
     return unlocked == needed ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
 }
 
@@ -104,7 +111,8 @@ Result<TableProblem> probeAlertingTables(Database &database, bool triesLargeRows
             return problemOf(tried.error(),
                              userText("outage.tableUnusable", u"the table %1 cannot be used: %2"_s, table.name, tried.error().detail));
     }
-    return TableProblem();
+    const auto tried = tryDelivery(database);
+    return tried ? TableProblem() : problemOf(tried.error(), causeOfFailedWork(tried.error()));
 }
 
 } // namespace mdash

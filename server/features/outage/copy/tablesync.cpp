@@ -15,7 +15,6 @@ namespace {
 constexpr int hashBits = 60, rangeShift = 48;
 constexpr std::size_t rangeCount = 1 << (hashBits - rangeShift);
 constexpr qint64 smallTableRows = 500; // up to here, all hashes are read
-const QString hashSumSql = u"COALESCE(SUM((%1) & 68719476735), 0)"_s; // 36 bits, so that the sum fits into 64
 
 } // namespace
 
@@ -49,7 +48,7 @@ Result<void> TableSync::prepare(Database &copy, const TableDeclaration &table)
 QString TableSync::totalSql(std::size_t tag) const
 {
     // Not from m_hashes: MariaDB rejects the second execution of a prepared total over a merged subquery.
-    const QString sum = hashSumSql.arg(m_selected.columns.back().name);
+    const QString sum = Dialect::sumOfHashes(m_selected.columns.back().name);
     return u"SELECT %1, COUNT(*), %2 FROM %3 t %4"_s.arg(QString::number(tag), sum, m_table.name, m_table.rows);
 }
 
@@ -57,8 +56,8 @@ Result<std::vector<qint64>> TableSync::changedRanges(Database &source)
 {
     std::vector<qint64> sums(rangeCount), changed;
     TRY(source.forEach(
-        u"SELECT copy_hash >> %1, %2 FROM %3 GROUP BY 1"_s.arg(QString::number(rangeShift), hashSumSql.arg(u"copy_hash"_s), m_hashes), {},
-        [&](const Row &row) { sums.at(static_cast<std::size_t>(row.integer(0))) = row.integer(1); }));
+        u"SELECT copy_hash >> %1, %2 FROM %3 GROUP BY 1"_s.arg(QString::number(rangeShift), Dialect::sumOfHashes(u"copy_hash"_s), m_hashes),
+        {}, [&](const Row &row) { sums.at(static_cast<std::size_t>(row.integer(0))) = row.integer(1); }));
     for (std::size_t range = 0; range < rangeCount; ++range) {
         if (m_rangeSums.empty() || m_rangeSums[range] != sums[range])
             changed.push_back(static_cast<qint64>(range));

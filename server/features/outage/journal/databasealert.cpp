@@ -36,7 +36,7 @@ Result<void> DatabaseAlert::write(const AlertInstance &alert)
     return m_database.transact([&](Transaction &) -> Result<void> {
         TRY(m_database.forEach(u"SELECT 1 FROM schema_state {forupdate}"_s, {}, [](const Row &) {}));
         const auto stored = TRY(AlertStatesStore(m_database).instance(alert.orgId, alert.ruleUid, alert.labelsHash));
-        const bool isWritten = stored && (alert.isFiring() ? stored->isFiring() : stored->since >= alert.startsAt);
+        const bool isWritten = stored && (alert.isFiring() ? stored->isFiring() : !stored->isFiring() && stored->since >= alert.startsAt);
         if (isWritten)
             return {};
         if (alert.isFiring())
@@ -60,6 +60,20 @@ Result<void> DatabaseAlert::fire(TimePoint unavailableSince, TimePoint now)
                   .startsAt = now,
                   .since = now,
                   .lastTick = now});
+}
+
+Result<void> DatabaseAlert::end(TimePoint now)
+{
+    const SqlValues rule{QString(databaseRuleUid)};
+    const auto firing = TRY(
+        m_database.selectOne(u"SELECT %1 FROM alert_instance i WHERE rule_uid = ? AND state = 'Alerting'"_s.arg(instanceColumns(u"i"_s)),
+                             rule, [](const Row &row) { return readInstance(row); }));
+    if (firing)
+        TRY(resolve(*firing, now));
+    TRY(m_database.execute(u"UPDATE alert_group SET next_flush_at = DBNOW, slot_at = 0 WHERE next_flush_at > DBNOW"
+                           " AND group_id IN (SELECT group_id FROM alert_group_member WHERE rule_uid = ?)"_s,
+                           rule));
+    return {};
 }
 
 Result<bool> DatabaseAlert::isStillOpen()

@@ -15,6 +15,8 @@ public:
     Result<void> fire(TimePoint unavailableSince, TimePoint now);
     /// On the working copy. Whether its receivers may not know yet that an earlier outage has ended.
     [[nodiscard]] Result<bool> isStillOpen();
+    /// On the working copy, before the node leaves its cluster. Resolves it without waiting for the group's interval.
+    Result<void> end(TimePoint now);
     /// In the database, which has never seen @p firing. Does nothing if another node was faster.
     Result<void> resolve(const AlertInstance &firing, TimePoint now);
 

@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "features/alerting/delivery/trialdelivery.h"
 #include "features/identity/sessions/sessionsstore.h"
 #include "features/identity/sessions/signedoutuser.h"
 #include "features/outage/journal/deliveryentry.h"
@@ -153,6 +154,7 @@ Result<OutageEntries> JournalImport::apply(const OutageEntries &entries)
         if (!applied && applied.error().code == ErrorCode::Unavailable)
             return tl::unexpected(applied.error());
         if (!applied) {
+            TRY(requireFaultOfItem(m_database, applied.error()));
             qCritical().noquote() << "failed to apply an entry of the outage journal" << "kind" << first->kind << "key" << first->key
                                   << "reason" << applied.error().detail;
             rejected.push_back(*first);

@@ -8,17 +8,23 @@ namespace mdash {
 void DatabaseWatch::probeTables(const Hints &hints)
 {
     DatabaseGate &gate = *m_context.host.gate;
+    const std::shared_ptr<WorkMonitor> &work = m_context.control.work;
     const bool mayBeFull = hints.isFullElsewhere || m_tables.isDiskFull || gate.writes.state() == WriteMonitor::State::Full;
     const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.tableProblems != m_probedProblems ||
-                           m_context.control.work->isFailing() || m_workerFailures > 0 || hints.isWritingBack;
+                           work->isFailing() || work->hasSkippedLockedRows || m_workerFailures > 0 || hints.isWritingBack;
     if (!m_probe.isPending()) {
         if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
             return;
         m_probedProblems = gate.tableProblems;
+        work->hasSkippedLockedRows = false;
         m_probeAt = now();
     }
-    const auto probed = m_probe.poll(m_context.workers, [mayBeFull, &clock = m_context.boot](OutageWork &work) {
-        return probeAlertingTables(work.database, mayBeFull, clock);
+    const auto probed = m_probe.poll(m_context.workers, [mayBeFull, work, &clock = m_context.boot](OutageWork &worker) {
+        WorkMonitor::Reporter reporter(work, WorkMonitor::Work::Probe);
+        reporter.watch(worker.database);
+        const auto problem = probeAlertingTables(worker.database, mayBeFull, clock);
+        const auto hanging = work->failure(WorkMonitor::Work::Probe);
+        return !problem && hanging ? TableProblem{hanging->cause} : problem;
     });
     if (!probed)
         return;
@@ -48,8 +54,8 @@ UserText DatabaseWatch::findObstacle(const Hints &hints) const
         return m_tables.text;
     if (m_isSlow && hints.hasCopy)
         return userText("outage.databaseSlow", u"a round trip takes %1 ms or more"_s, timers::slowRoundTrip.count());
-    if (m_context.control.work->isFailing() && now() - m_lostAt >= timers::reconnection)
-        return userText("outage.workFails", u"its statements or connections fail; see the node's log"_s);
+    if (const auto failure = m_context.control.work->failure(); failure && now() - m_lostAt >= timers::reconnection)
+        return failure->cause;
     if (hints.cannotWriteBack && hints.hasCopy)
         return userText("outage.writeBackFails", u"the journal of the outage cannot be stored; see the node's log"_s);
     return hints.isYielding ? userText("outage.noEvaluator", u"no node that evaluates rules has the database"_s) : UserText();
@@ -74,7 +80,7 @@ void DatabaseWatch::warn()
         m_context.host.sendHeartbeat();
 }
 
-/// Requests fail on the threads that have no connection, even while alerting has all of its own.
+/// The workers that have a connection take all requests meanwhile.
 void DatabaseWatch::warnOfRefusals()
 {
     DatabaseGate &gate = *m_context.host.gate;
@@ -85,7 +91,7 @@ void DatabaseWatch::warnOfRefusals()
     m_context.warnings.set(
         {.kind = u"database-refuses-connections"_s,
          .level = FindingLevel::Red,
-         .text = userText("outage.connectionsRefused", u"The database refuses new connections, so some requests fail."_s),
+         .text = userText("outage.connectionsRefused", u"The database refuses new connections, so requests can be slow or fail."_s),
          .advice = userText("outage.connectionsRefusedAdvice",
                             u"Check the connection limits and the password of the database user. The node's log has the reason."_s)},
         now() < m_refusesUntil);
@@ -93,6 +99,8 @@ void DatabaseWatch::warnOfRefusals()
 
 void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
 {
+    WorkMonitor &work = *m_context.control.work;
+    work.observe(std::min(now() - std::exchange(m_updatedAt, now()), timers::outageRound + timers::peerTimeout));
     m_access = status.access;
     m_isSlow = status.roundTrip >= timers::slowRoundTrip;
     if (isServing())
@@ -114,11 +122,12 @@ void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
         m_lostAt = now();
     if (isFailing()) {
         m_failedAt = now();
-        m_failingSince = m_failingSince.value_or(now());
+        const auto failure = isBlocked() ? work.failure() : std::nullopt;
+        m_failingSince = m_failingSince.value_or(now() - (failure ? failure->age : Millis(0)));
     }
     m_blockedSince = isBlocked() ? std::optional(m_blockedSince.value_or(now())) : std::nullopt;
     // A database that fails again before the notifications have caught up would otherwise delay them without end.
-    if (workingFor() >= (m_context.control.work->isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
+    if (workingFor() >= (work.isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
         m_failingSince.reset();
     warnOfRefusals();
     warn();

@@ -24,6 +24,8 @@ public:
     void update(const DatabaseStatus &status, const Hints &hints);
     /// Call while another node does the alerting. An outage of the cluster begins only when that ends.
     void restartFailure() { m_failingSince = now(); }
+    /// Call if another node is blocked when this one joins. Until its first probe, it then does not claim to do the alerting.
+    void expectObstacle() { m_obstacle = m_tables.text = userText("outage.blockedElsewhere", QStringLiteral("another node reports that")); }
 
     // While the node runs, it is one of these three:
     [[nodiscard]] bool isLost() const { return m_access == DatabaseAccess::Unreadable || m_access == DatabaseAccess::Unwritable; }
@@ -73,6 +75,7 @@ private:
     bool m_lacksWorkers = false; // with a connection, so that requests fail
     std::optional<Millis> m_failingSince, m_blockedSince;
     Millis m_startedAt = now(), m_lostAt = longAgo, m_failedAt = longAgo, m_unreadableAt = longAgo; // when it was last so
+    Millis m_updatedAt = now();
     Millis m_refusesUntil{0}; // the end of the warning about refused connections
     Millis m_probeAt{0}; // when the next probe is due, or the pending one began
     std::atomic<bool> m_isDiskFull{false}, m_reportsBlocked{false};

@@ -1,11 +1,7 @@
 #include "features/outage/mode/outagecoordinator.h"
 
-#include "base/try.h"
-#include "features/outage/copy/admission.h"
 #include "features/outage/mode/timemark.h"
 #include "features/outage/peers/outagedecision.h"
-#include "platform/storage/schemastore.h"
-#include "platform/storage/sqlfailure.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -45,34 +41,6 @@ std::shared_ptr<const CopyHeader> OutageCoordinator::usableCopy() const
 {
     auto header = m_context.copy();
     return header && header->isUsable(m_state.now(), m_context.settings.pagingLimit) ? header : nullptr;
-}
-
-Result<void> OutageCoordinator::requireJoinable(Database &database)
-{
-    constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
-    if (const auto header = usableCopy())
-        return mdash::requireJoinable(database, *header);
-    if (m_context.host.loadBalancerUrl.isEmpty())
-        return {};
-    const bool isWaiting = m_context.boot.now() < m_mayInitialiseAt.load(); // also for the end of a restore
-    const bool mayJoin = TRY(isWaiting ? requireWholeCluster(database).has_value() : SchemaStore(database).exists());
-    if (mayJoin)
-        return {};
-    const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
-        return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
-    };
-    const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
-    const auto nodes = m_context.openNetwork()->statusOf(targets, {});
-    // A survivor may not have noticed the loss yet. And until its next check, the load balancer may send all to the new node itself.
-    if (m_mayInitialiseAt.load() == Millis(0) && std::ranges::any_of(nodes, [](const auto &node) { return node.has_value(); }))
-        m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase;
-    if (std::ranges::any_of(nodes, isInOutage))
-        m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
-    const Millis remaining = m_mayInitialiseAt.load() - m_context.boot.now();
-    Error waiting = toError(SqlFailure::Emptied);
-    if (remaining <= timers::stableDatabase) // as on a first start, which needs no command
-        waiting.detail = userText("outage.askingForSurvivors", u"The database is empty. Asking root_url whether a cluster has lost it"_s);
-    return remaining > Millis(0) ? Result<void>(tl::unexpected(std::move(waiting))) : Result<void>();
 }
 
 void OutageCoordinator::observe(const StatusBoard::Callers &callers)
@@ -139,10 +107,11 @@ void OutageCoordinator::join()
     // A node that has only just entered does not know yet whether there is an outage.
     const auto isSettled = [](const ListedNode &node) { return node.isAlerting && (!node.outage || node.outage->copiedAt > 0); };
     const bool isFirst = !facts.nodes.empty() && std::ranges::none_of(facts.nodes, isSettled);
-    const auto mayUseCopy = [](const ListedNode &node) {
-        return node.isWritingBack() || (node.hasDatabase && node.outage && node.outage->isBlocked);
-    };
-    if (isFirst || std::ranges::any_of(facts.nodes, mayUseCopy) || m_state.journals.exists(self.clusterId))
+    const bool isAnyBlocked =
+        std::ranges::any_of(facts.nodes, [](const auto &node) { return node.hasDatabase && node.outage && node.outage->isBlocked; });
+    if (isAnyBlocked)
+        m_state.database.expectObstacle();
+    if (isFirst || isAnyBlocked || std::ranges::any_of(facts.nodes, &ListedNode::isWritingBack) || m_state.journals.exists(self.clusterId))
         beginIncident();
     m_ungreeted = std::move(facts.nodes);
     const std::lock_guard lock(m_mutex);

@@ -25,8 +25,7 @@ public:
     [[nodiscard]] QString readableCluster() const;
     /// Null unless the node could enter outage mode with it.
     [[nodiscard]] std::shared_ptr<const CopyHeader> usableCopy() const;
-    /// Fails as Unavailable if the node must neither initialise nor join @p database, because its cluster may live on in copies.
-    [[nodiscard]] Result<void> requireJoinable(Database &database);
+    [[nodiscard]] Admission &admission() { return m_state.admission; }
 
 private:
     void observe(const StatusBoard::Callers &callers);
@@ -47,7 +46,6 @@ private:
     std::vector<ListedNode> m_ungreeted;
     Millis m_greetsAt{0};
     qint64 m_returnedAt = 0, m_notedSeenAt = 0; // epoch ms
-    std::atomic<Millis> m_mayInitialiseAt{Millis(0)};
     mutable std::mutex m_mutex; // guards m_joinedCluster
     QString m_joinedCluster;
 };

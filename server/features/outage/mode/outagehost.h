@@ -87,6 +87,7 @@ struct OutageContext
     /// Null unless there is a complete copy that this node made of the configured database. Any thread.
     std::function<std::shared_ptr<const CopyHeader>()> copy;
     std::function<std::unique_ptr<PeerNetwork>()> openNetwork; // any thread
+    Secret secretKey{};
     OutageFiles files{settings.dataDirectory};
 };
 

@@ -119,7 +119,7 @@ OutageIncident::Poll OutageIncident::pollPeers(const StatusBoard::Callers &calle
     Poll poll{m_context.boot.now()};
     m_peers.poll(m_self);
     for (const PeerStatus &peer : m_peers.statuses()) {
-        m_state.followClockOf(peer);
+        m_state.followClockOf(peer, m_mode != nullptr);
         m_self.databaseSeenAt = std::max(m_self.databaseSeenAt, peer.databaseSeenAt);
         m_self.alertedAt = std::max(m_self.alertedAt, peer.alertedAt > 0 ? peer.alertedAt : peer.databaseSeenAt);
     }
@@ -206,7 +206,7 @@ void OutageIncident::steerOwnFeatures(const Poll &poll)
     if (poll.isOutage)
         control.mayMissPostedAlerts = true;
     control.work->isSuspended = m_database.isBlocked() && (poll.isOutage || poll.isCutOff);
-    m_context.host.gate->freezesAlerting = m_database.isBlocked() && !poll.isCutOff && (poll.isOutage || mayUseCopy());
+    m_context.host.gate->freezesAlerting = m_database.isBlocked() && !poll.isCutOff && poll.isOutage;
 }
 
 /// A node that does not evaluate goes back further for a peer with an older copy, because that peer will be the sender.
@@ -322,8 +322,10 @@ void OutageIncident::run(const StatusBoard::Callers &callers)
     const CopyAccess leftToDatabase = writeBack();
     const bool maySend = !givesWayTo(callers) && !poll.isCutOff;
     if (m_mode)
-        m_mode->update({m_peers, poll.beganAt, hasPeerJournals, maySend, m_database.isServing(), leftToDatabase, m_state.hasJoined},
+        m_mode->update({m_peers, poll.beganAt, hasPeerJournals, maySend, m_database.isServing(), leftToDatabase, m_state.hasJoined,
+                        m_state.admission.isLeaving()},
                        m_self);
+    m_state.admission.hasOpenAlert = m_mode && m_mode->hasOpenAlert();
     if (m_phase >= OutagePhase::StoringStates && !m_isYielding && !m_pausedAt)
         m_phase = OutagePhase::Normal;
     else if (m_phase >= OutagePhase::AwaitingSender && !m_isYielding)

@@ -85,20 +85,23 @@ bool OutageMode::takeEntry(const OutageEntry &entry)
     return false;
 }
 
-void OutageMode::checkAlerting(bool isOutageOver, PeerStatus &self)
+void OutageMode::checkAlerting(const Round &round, PeerStatus &self)
 {
     constexpr qint64 lastResort = 1'000'000;
-    const auto check = [isOutageOver, since = fromEpochMillis(m_report.since), time = now()](OutageWork &work) -> Result<qint64> {
+    const auto check = [isOutageOver = round.leftToDatabase.postedAlerts, isLeaving = round.isLeaving,
+                        since = fromEpochMillis(m_report.since), time = now()](OutageWork &work) {
+        DatabaseAlert &alert = work.import.databaseAlert;
         if (!isOutageOver) // a full disk must not keep the node from sending
-            static_cast<void>(fireDatabaseAlertIfDue(work.import.databaseAlert, since, time));
-        return countOwnFaults(work);
+            static_cast<void>(isLeaving ? alert.end(time) : fireDatabaseAlertIfDue(alert, since, time));
+        return countOwnFaults(work).map([&](qint64 faults) { return std::pair(faults, alert.isStillOpen().value_or(false)); });
     };
-    const auto faults = m_check.poll(m_server->workers(), check);
-    if (!faults || !*faults)
+    const auto checked = m_check.poll(m_server->workers(), check);
+    if (!checked || !*checked)
         return;
+    std::tie(self.faults, m_hasOpenAlert) = **checked;
     m_isChecked = true;
     const bool isDraining = m_context.health.state() == NodeState::Draining;
-    self.faults = **faults + (isDraining ? lastResort : 0) + (m_context.settings.evaluates && m_canStore ? 0 : 2 * lastResort);
+    self.faults += (isDraining ? lastResort : 0) + (m_context.settings.evaluates && m_canStore ? 0 : 2 * lastResort);
 }
 
 void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
@@ -210,7 +213,7 @@ void OutageMode::update(const Round &round, PeerStatus &self)
     const bool isCurrent = round.hasPeerJournals && applied.value_or(false);
     m_hasCaughtUp = m_hasCaughtUp || isCurrent;
     m_canStore = applied && !m_context.files.isDiskFull();
-    checkAlerting(round.leftToDatabase.postedAlerts, self);
+    checkAlerting(round, self);
     self.isCandidate = m_context.settings.hasAlerting && round.maySend && applied && m_hasCaughtUp && m_isChecked && !isExpired() &&
                        !m_context.health.isEnding();
     self.copiedAt = self.isCandidate ? epochMillisOf(completeUntil()) : 0;

@@ -27,6 +27,7 @@ public:
         bool isDatabaseServing = false;
         CopyAccess leftToDatabase{};
         bool hasOwnFeatures = false; // they start with the database
+        bool isLeaving = false; // see Admission
     };
     /// Updates the fields of @p self that concern the sender.
     void update(const Round &round, PeerStatus &self);
@@ -38,6 +39,8 @@ public:
     [[nodiscard]] const OutageReport &report() const { return m_report; }
     /// Whether a majority or an operator has confirmed the outage at some time.
     [[nodiscard]] bool wasConfirmed() const { return m_wasConfirmed; }
+    /// Whether a receiver may hold DatabaseUnavailable as firing.
+    [[nodiscard]] bool hasOpenAlert() const { return m_hasOpenAlert; }
     /// It is too old, or cannot follow the local copy of a new release.
     [[nodiscard]] bool isExpired() const { return m_isOfOtherRelease || age() >= m_context.settings.pagingLimit; }
 
@@ -51,7 +54,7 @@ private:
     [[nodiscard]] TimePoint completeUntil() const;
     [[nodiscard]] QStringList runningNodes() const;
     [[nodiscard]] bool takeEntry(const OutageEntry &entry);
-    void checkAlerting(bool isOutageOver, PeerStatus &self);
+    void checkAlerting(const Round &round, PeerStatus &self);
     void shareEvaluation(const Round &round, PeerStatus &self);
     void setAccess(const Round &round, const PeerStatus &self, bool hasMajority);
     void recordEvent(const QString &kind);
@@ -65,10 +68,10 @@ private:
     qint64 m_lastRevocation = 0; // its event; an older copy would undo it
     JournalCursor m_cursor{m_context, std::bind_front(&OutageMode::takeEntry, this)};
     JournalFeed m_acknowledgements;
-    WorkerCall<qint64> m_check;
+    WorkerCall<std::pair<qint64, bool>> m_check;
     ReadAuthorisation m_authorisation{m_context};
     OutageReport m_report;
-    bool m_ownFeaturesNeedResults = false;
+    bool m_ownFeaturesNeedResults = false, m_hasOpenAlert = false;
     bool m_hasCaughtUp = false, m_canStore = true, m_isChecked = false, m_hasSent = false, m_wasConfirmed = false,
          m_isOfOtherRelease = false;
 };

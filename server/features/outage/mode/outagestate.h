@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/outage/mode/admission.h"
 #include "features/outage/mode/databasewatch.h"
 #include "features/outage/mode/journalkeeper.h"
 #include "features/outage/peers/statusboard.h"
@@ -29,7 +30,7 @@ struct OutageState
         self.notifiesNormally =
             database.isWorking() && !context.control.work->isFailing() && settings.hasAlerting && state == NodeState::Ready;
         self.isFinishing = (database.isFailing() || context.control.work->isFailing()) && !self.clusterId.isEmpty();
-        self.databaseTime = database.isServingSteadily() && isLeadMeasured ? epochMillisOf(now()) : 0;
+        self.databaseTime = (database.isServingSteadily() || database.isLost()) && isLeadMeasured ? epochMillisOf(now()) : 0;
         if (database.isServingSteadily())
             self.databaseSeenAt = epochMillisOf(now());
         if (database.isWorkingSteadily())
@@ -37,10 +38,13 @@ struct OutageState
     }
 
     /// Without this, what the node sends from its copy would seem older than what @p peer has sent since the database's clock jumped.
-    void followClockOf(const PeerStatus &peer)
+    /// A node that has started in the outage has only its machine's clock, so it follows any peer that has measured the database's.
+    void followClockOf(const PeerStatus &peer, bool isOnCopy)
     {
         const Millis jump = fromEpochMillis(peer.databaseTime) - now();
-        if (!database.isLost() || !peer.hasDatabase || jump < timers::smallestClockJump)
+        const bool hasOnlyOwnClock = !isLeadMeasured && !isLeadFromPeer && !isOnCopy && std::chrono::abs(jump) >= timers::smallestClockJump;
+        if (peer.databaseTime == 0 || peer.isOverdue || !database.isLost() ||
+            !(hasOnlyOwnClock || (peer.hasDatabase && jump >= timers::smallestClockJump)))
             return;
         lead = lead.load() + jump;
         isLeadFromPeer = true;
@@ -50,6 +54,7 @@ struct OutageState
     StatusBoard &board;
     DatabaseWatch database{context};
     JournalKeeper journals{context};
+    Admission admission{context};
     PeerStatus self{.id = context.host.nodeId, .name = context.settings.nodeName, .url = context.host.url};
     std::shared_ptr<const CopyHeader> header; // as of this round
     bool hasJoined = false;

@@ -36,7 +36,7 @@ struct PeerStatus
     bool lacksEvaluation = false; // by its settings, or because it drains
     qint64 alertedAt = 0; // when a node last could use the database for alerting
     std::optional<std::vector<SourceReach>> sources{}; // while it evaluates on its copy; those that some node has failed to reach
-    qint64 databaseTime = 0; // 0 unless it has the database, and has measured that clock
+    qint64 databaseTime = 0; // 0 unless it has measured that clock
     QString shards{}; // those whose results it passes on, as a hexadecimal bit mask; empty if it does not share the evaluation
     std::vector<CrashRecord> crashes{}; // only in responses
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response

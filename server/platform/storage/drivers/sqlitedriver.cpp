@@ -55,6 +55,7 @@ SetUpResult setUpSqlite(QSqlDatabase &connection, const DatabaseOptions &)
             return tl::unexpected(advised(done.error()));
     }
     teachLower(connection);
+    addHashFunction(connection);
     keepToFile(connection);
     return {};
 }

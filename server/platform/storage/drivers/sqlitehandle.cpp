@@ -6,6 +6,7 @@
 #include <QSqlDriver>
 #include <QSqlQuery>
 
+#include <span>
 #include <sqlite3.h>
 
 #include <cstring>
@@ -57,10 +58,25 @@ void shiftedJulianDay(sqlite3_context *context, int /*count*/, sqlite3_value ** 
     sqlite3_result_double(context, unixEpoch + days.count());
 }
 
+void hashValues(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    std::size_t hash = 0;
+    for (sqlite3_value *value : std::span(values, static_cast<std::size_t>(count))) {
+        const auto *bytes = static_cast<const char *>(sqlite3_value_blob(value));
+        hash = qHashMulti(hash, std::hash<std::string_view>()({bytes, static_cast<std::size_t>(sqlite3_value_bytes(value))}));
+    }
+    sqlite3_result_int64(context, static_cast<qint64>(hash >> 4));
+}
+
 bool isOurLibrary(QSqlDatabase &connection)
 {
+    static std::atomic<bool> isConfirmed = false;
+    if (isConfirmed)
+        return true;
     QSqlQuery query(connection);
-    return query.exec(u"SELECT sqlite_source_id()"_s) && query.next() && query.value(0).toString() == QLatin1StringView(sqlite3_sourceid());
+    if (query.exec(u"SELECT sqlite_source_id()"_s) && query.next() && query.value(0).toString() == QLatin1StringView(sqlite3_sourceid()))
+        isConfirmed = true;
+    return isConfirmed;
 }
 
 } // namespace
@@ -78,6 +94,13 @@ void teachLower(QSqlDatabase &connection)
     if (sqlite3 *sqlite = sqliteHandleOf(connection))
         sqlite3_create_function_v2(sqlite, "lower", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS, nullptr, lower,
                                    nullptr, nullptr, nullptr);
+}
+
+void addHashFunction(QSqlDatabase &connection)
+{
+    if (sqlite3 *sqlite = sqliteHandleOf(connection))
+        sqlite3_create_function_v2(sqlite, "md_hash", -1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, nullptr, hashValues, nullptr, nullptr,
+                                   nullptr);
 }
 
 bool isInTransaction(QSqlDatabase &connection)

@@ -16,6 +16,9 @@ using Deadline = std::chrono::steady_clock::time_point;
 /// Makes SQLite's LOWER() know all letters of Unicode on @p connection, where it knows those of ASCII only.
 void teachLower(QSqlDatabase &connection);
 
+/// Adds the function that Dialect::hashOf() needs.
+void addHashFunction(QSqlDatabase &connection);
+
 /// False once SQLite has rolled back by itself, as it does when the disk is full.
 [[nodiscard]] bool isInTransaction(QSqlDatabase &connection);
 

@@ -1,8 +1,7 @@
-#include "features/outage/copy/admission.h"
+#include "features/outage/copy/wholecluster.h"
 
 #include "base/try.h"
 #include "features/operations/dbmigration/restore.h"
-#include "platform/cluster/outagehistory.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -42,16 +41,6 @@ Result<void> requirePrimaryKeys(Database &database)
                 databaseEmptied);
 }
 
-Result<void> requireWantedCluster(Database &database, const CopyHeader &header)
-{
-    const bool hasSchema = TRY(SchemaStore(database).exists());
-    const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
-    if (state.clusterId.isEmpty())
-        return tl::unexpected(toError(SqlFailure::Emptied));
-    const bool isWanted = TRY(state.clusterId == header.cluster.clusterId ? true : hasNewStartSince(database, header.copiedAt()));
-    return isWanted ? requireWholeCluster(database) : tl::unexpected(toError(SqlFailure::Emptied));
-}
-
 } // namespace
 
 Result<void> requireWholeCluster(Database &database)
@@ -61,17 +50,6 @@ Result<void> requireWholeCluster(Database &database)
         TRY(requireTables(database));
     const bool isRestoring = TRY(hasSchema ? hasUnfinishedRestore(database) : true);
     return isRestoring ? tl::unexpected(toError(SqlFailure::Emptied)) : requirePrimaryKeys(database);
-}
-
-Result<void> requireJoinable(Database &database, const CopyHeader &header)
-{
-    const auto joinable = requireWantedCluster(database, header);
-    if (joinable)
-        return {};
-    Error error =
-        joinable.error().messageId != databaseEmptied && database.hasMissedTable() ? toError(SqlFailure::Emptied) : joinable.error();
-    error.code = ErrorCode::Unavailable; // whatever it is, a node with a copy waits
-    return tl::unexpected(error);
 }
 
 } // namespace mdash

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "features/outage/copy/copyfile.h"
+#include "platform/cluster/bootclock.h"
+
+namespace mdash {
+
+/// Tells when a restore with the database's own tools has ended. Those can load rows after all tables and keys, in any order, and leave no
+/// record. Not thread-safe.
+class RestoreWatch
+{
+public:
+    RestoreWatch(const OutageFiles &files, const BootClock &clock) : m_files(files), m_clock(clock) {}
+
+    /// Call repeatedly. Fails as Unavailable while rows may still arrive, unless another node uses the database already.
+    [[nodiscard]] Result<void> requireEnd(Database &database);
+    /// An empty table without which nobody is paged, and which has rows in the copy. Empty if there is none.
+    [[nodiscard]] Result<QString> findAwaitedTable(Database &database) const;
+
+private:
+    Result<void> read(Database &database);
+
+    const OutageFiles &m_files;
+    const BootClock &m_clock;
+    std::vector<qint64> m_counts;
+    qint64 m_lastHeartbeat = 0;
+    bool m_isInUse = false;
+    QString m_awaitedTable;
+    std::optional<Millis> m_readAt;
+    Millis m_changedAt{0};
+};
+
+} // namespace mdash

@@ -1,0 +1,111 @@
+#include "features/outage/mode/admission.h"
+
+#include "base/try.h"
+#include "features/outage/copy/wholecluster.h"
+#include "features/outage/mode/timemark.h"
+#include "platform/cluster/newstart.h"
+#include "platform/cluster/outagetimers.h"
+#include "platform/storage/schemastore.h"
+#include "platform/storage/sqlfailure.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+void Admission::noteEmptied()
+{
+    if (!std::exchange(m_hasSeenEmpty, true))
+        writeTimeMark(m_context.files.databaseEmptied, m_context.clock.now());
+}
+
+/// A node that starts in the middle of a restore has not seen the database empty. But rules cannot have been deleted without an event.
+Result<void> Admission::requireAllRows(Database &database, const CopyHeader &header)
+{
+    if (!m_hasSeenEmpty && !m_hasAdmitted) {
+        const QString awaited = TRY(m_restore.findAwaitedTable(database));
+        if (!awaited.isEmpty() && readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent)
+            noteEmptied();
+    }
+    return m_hasSeenEmpty ? m_restore.requireEnd(database) : Result<void>();
+}
+
+Result<void> Admission::requireResolvedAlert()
+{
+    const Millis now = m_context.boot.now();
+    if (!isLeaving())
+        m_leavesAt = now + timers::maxFinishingTime;
+    m_leavesUntil = now + timers::maxFinishingTime;
+    if (!hasOpenAlert || now >= m_leavesAt)
+        return {};
+    return fail(ErrorCode::Unavailable,
+                userText("outage.resolvingAlert", u"Resolving DatabaseUnavailable before joining the new cluster"_s), databaseEmptied);
+}
+
+Result<void> Admission::requireWithCopy(Database &database, const CopyHeader &header)
+{
+    const bool hasSchema = TRY(SchemaStore(database).exists());
+    const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
+    const bool isOwn = state.clusterId == header.cluster.clusterId;
+    if (isOwn || state.clusterId.isEmpty()) {
+        const auto whole = requireWholeCluster(database);
+        if (!whole && whole.error().messageId == databaseEmptied)
+            noteEmptied();
+        TRY(whole);
+    }
+    const bool isChosen = TRY(hasNewStartFor(database, header.cluster.clusterId, m_context.secretKey, header.copiedAt()));
+    if (isOwn)
+        return isChosen ? Result<void>() : requireAllRows(database, header);
+    if (!isChosen)
+        return tl::unexpected(toError(SqlFailure::Emptied));
+    TRY(requireWholeCluster(database));
+    return requireResolvedAlert();
+}
+
+/// Without a copy, only another node can tell that this is not a first installation. After that, the node lets the others join first.
+Result<void> Admission::requireNoSurvivor(Database &database)
+{
+    constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
+    if (m_context.host.loadBalancerUrl.isEmpty())
+        return {};
+    const auto isInUse = [&] {
+        return requireWholeCluster(database) &&
+               std::ranges::any_of(readClusterFacts(database, {}).value_or(ClusterFacts()).nodes, &ListedNode::hasDatabase);
+    };
+    const bool mayJoin = TRY(m_context.boot.now() < m_mayInitialiseAt ? isInUse() : SchemaStore(database).exists());
+    if (mayJoin)
+        return {};
+    const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
+        return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
+    };
+    const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
+    const auto nodes = m_context.openNetwork()->statusOf(targets, {});
+    // A survivor may not have noticed the loss yet. And until its next check, the load balancer may send all to the new node itself.
+    if (m_mayInitialiseAt == Millis(0) && std::ranges::any_of(nodes, [](const auto &node) { return node.has_value(); }))
+        m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase;
+    if (std::ranges::any_of(nodes, isInOutage))
+        m_mayInitialiseAt = m_context.boot.now() + timers::maxPeerWait; // outlasts a restart of that node
+    const Millis remaining = m_mayInitialiseAt - m_context.boot.now();
+    Error waiting = toError(SqlFailure::Emptied);
+    if (remaining <= timers::stableDatabase) // as on a first start, which needs no command
+        waiting.detail = userText("outage.askingForSurvivors", u"The database is empty. Asking root_url whether a cluster has lost it"_s);
+    return remaining > Millis(0) ? Result<void>(tl::unexpected(std::move(waiting))) : Result<void>();
+}
+
+/// Also a copy that is too old for paging proves that there was a cluster.
+Result<void> Admission::requireJoinable(Database &database)
+{
+    const auto header = m_context.copy();
+    const bool hasCopy = header && !header->isMigrating;
+    const auto joinable = hasCopy ? requireWithCopy(database, *header) : requireNoSurvivor(database);
+    m_hasAdmitted |= joinable.has_value();
+    if (joinable && std::exchange(m_hasSeenEmpty, false))
+        QFile::remove(m_context.files.databaseEmptied);
+    if (joinable || !hasCopy)
+        return joinable;
+    Error error =
+        joinable.error().messageId != databaseEmptied && database.hasMissedTable() ? toError(SqlFailure::Emptied) : joinable.error();
+    error.code = ErrorCode::Unavailable; // whatever it is, a node with a copy waits
+    return tl::unexpected(error);
+}
+
+} // namespace mdash
