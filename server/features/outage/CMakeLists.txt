@@ -7,6 +7,6 @@ mdash_add_library(mdash_outage
             peers/outagedecision.cpp peers/peercipher.cpp peers/peerclient.cpp peers/peers.cpp peers/statusboard.cpp
             mode/databasewatch.cpp mode/journalcursor.cpp mode/journalfeed.cpp mode/journalkeeper.cpp mode/outagecoordinator.cpp
             mode/outageincident.cpp mode/outagemode.cpp mode/readauthorisation.cpp
-            mode/admission.cpp mode/storeddeliveries.cpp
+            mode/admission.cpp mode/copyrole.cpp mode/outageround.cpp mode/storeddeliveries.cpp
             outagefeature.cpp outageroutes.cpp outageservice.cpp
     LINKS mdash_routes)

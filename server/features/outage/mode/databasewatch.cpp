@@ -13,7 +13,7 @@ void DatabaseWatch::probeTables(const Hints &hints)
     const bool isSuspect = mayBeFull || hints.isBlockedElsewhere || !m_tables.text.isEmpty() || gate.tableProblems != m_probedProblems ||
                            work->isFailing() || work->hasSkippedLockedRows || m_workerFailures > 0 || hints.isWritingBack;
     if (!m_probe.isPending()) {
-        if (!isSuspect || now() < m_probeAt || (m_isSlow && m_tables.text.isEmpty()))
+        if (!isSuspect || now() < m_probeAt || (m_verdict.isSlow && m_tables.text.isEmpty()))
             return;
         m_probedProblems = gate.tableProblems;
         work->hasSkippedLockedRows = false;
@@ -52,9 +52,9 @@ UserText DatabaseWatch::findObstacle(const Hints &hints) const
 {
     if (!m_tables.text.isEmpty())
         return m_tables.text;
-    if (m_isSlow && hints.hasCopy)
+    if (m_verdict.isSlow && hints.hasCopy)
         return userText("outage.databaseSlow", u"a round trip takes %1 ms or more"_s, timers::slowRoundTrip.count());
-    if (const auto failure = m_context.control.work->failure(); failure && now() - m_lostAt >= timers::reconnection)
+    if (const auto failure = m_context.control.work->failure(); failure && now() - m_verdict.lostAt >= timers::reconnection)
         return failure->cause;
     if (hints.cannotWriteBack && hints.hasCopy)
         return userText("outage.writeBackFails", u"the journal of the outage cannot be stored; see the node's log"_s);
@@ -63,7 +63,7 @@ UserText DatabaseWatch::findObstacle(const Hints &hints) const
 
 void DatabaseWatch::warn()
 {
-    const bool isLasting = m_blockedSince && now() - *m_blockedSince >= 2 * timers::outageRound;
+    const bool isLasting = m_verdict.staysBlocked();
     m_context.warnings.set(
         {.kind = u"alerting-blocked"_s,
          .level = FindingLevel::Red,
@@ -76,7 +76,7 @@ void DatabaseWatch::warn()
         return;
     if (isLasting)
         qWarning().noquote() << "alerting cannot use the database:" << m_obstacle;
-    if (isServing())
+    if (m_verdict.isServing())
         m_context.host.sendHeartbeat();
 }
 
@@ -97,40 +97,60 @@ void DatabaseWatch::warnOfRefusals()
         now() < m_refusesUntil);
 }
 
+void DatabaseWatch::noteTimes()
+{
+    const WorkMonitor &work = *m_context.control.work;
+    DatabaseVerdict &verdict = m_verdict;
+    verdict.now = now();
+    if (verdict.access == DatabaseAccess::Starting)
+        verdict.startedAt = verdict.now;
+    if (verdict.access == DatabaseAccess::Unreadable)
+        verdict.unreadableAt = verdict.now;
+    if (verdict.isLost())
+        verdict.lostAt = verdict.now;
+    if (verdict.isFailing()) {
+        verdict.failedAt = verdict.now;
+        const auto failure = verdict.isBlocked() ? work.failure() : std::nullopt;
+        verdict.failingSince = verdict.failingSince.value_or(verdict.now - (failure ? failure->age : Millis(0)));
+    }
+    verdict.blockedSince = verdict.isBlocked() ? std::optional(verdict.blockedSince.value_or(verdict.now)) : std::nullopt;
+    // A database that fails again before the notifications have caught up would otherwise delay them without end.
+    if (verdict.workingFor() >= (work.isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
+        verdict.failingSince.reset();
+}
+
 void DatabaseWatch::update(const DatabaseStatus &status, const Hints &hints)
 {
-    WorkMonitor &work = *m_context.control.work;
-    work.observe(std::min(now() - std::exchange(m_updatedAt, now()), timers::outageRound + timers::peerTimeout));
-    m_access = status.access;
-    m_isSlow = status.roundTrip >= timers::slowRoundTrip;
-    if (isServing())
+    m_context.control.work->observe(std::min(now() - std::exchange(m_updatedAt, now()), timers::outageRound + timers::peerTimeout));
+    DatabaseAccess &access = m_verdict.access = status.access;
+    m_verdict.isSlow = status.roundTrip >= timers::slowRoundTrip;
+    if (m_verdict.isServing())
         probeTables(hints);
-    else if (m_access == DatabaseAccess::Unreadable && !m_lacksWorkers)
+    else if (access == DatabaseAccess::Unreadable && !m_lacksWorkers)
         m_workerFailures = 0;
     // A heartbeat that is overdue for lack of a connection does not mean that requests can still read.
-    if (isServing() ? m_lacksWorkers : m_access == DatabaseAccess::Unwritable && now() < m_refusesUntil)
-        m_access = DatabaseAccess::Unreadable;
-    if (isServing() && m_tables.isDiskFull)
-        m_access = DatabaseAccess::Unwritable;
+    if (m_verdict.isServing() ? m_lacksWorkers : access == DatabaseAccess::Unwritable && now() < m_refusesUntil)
+        access = DatabaseAccess::Unreadable;
+    if (m_verdict.isServing() && m_tables.isDiskFull)
+        access = DatabaseAccess::Unwritable;
     m_obstacle = findObstacle(hints);
-
-    if (m_access == DatabaseAccess::Starting)
-        m_startedAt = now();
-    if (m_access == DatabaseAccess::Unreadable)
-        m_unreadableAt = now();
-    if (isLost())
-        m_lostAt = now();
-    if (isFailing()) {
-        m_failedAt = now();
-        const auto failure = isBlocked() ? work.failure() : std::nullopt;
-        m_failingSince = m_failingSince.value_or(now() - (failure ? failure->age : Millis(0)));
-    }
-    m_blockedSince = isBlocked() ? std::optional(m_blockedSince.value_or(now())) : std::nullopt;
-    // A database that fails again before the notifications have caught up would otherwise delay them without end.
-    if (workingFor() >= (work.isCatchingUp ? timers::maxPeerWait : timers::stableDatabase))
-        m_failingSince.reset();
+    m_verdict.hasObstacle = !m_obstacle.isEmpty();
+    noteTimes();
     warnOfRefusals();
     warn();
+}
+
+void DatabaseWatch::expectObstacle()
+{
+    m_tables.text = userText("outage.blockedElsewhere", u"another node reports that"_s);
+    m_verdict.hasObstacle = true;
+}
+
+DatabaseVerdict DatabaseWatch::verdict() const
+{
+    DatabaseVerdict verdict = m_verdict;
+    verdict.now = now();
+    return verdict;
 }
 
 } // namespace mdash

@@ -1,11 +1,14 @@
 #pragma once
 
+#include "features/outage/mode/admission.h"
+#include "features/outage/mode/databasewatch.h"
 #include "features/outage/mode/outageincident.h"
 
 namespace mdash {
 
 /// Takes the node into outage mode and back. Its ordinary notifications are paused from its start, and whenever a peer may be in outage
-/// mode, until the database has all journals. It has no thread or clock of its own. Use from one thread, unless noted.
+/// mode, until the database has all journals. It observes the node, and does what decideRound() says. It has no thread or clock of its
+/// own. Use from one thread, unless noted.
 class OutageCoordinator
 {
 public:
@@ -15,7 +18,7 @@ public:
     void run();
     /// Ends outage mode. The working copy and the journal stay for the next start.
     void stop() { m_incident.reset(); }
-    [[nodiscard]] OutagePhase phase() const;
+    [[nodiscard]] OutagePhase phase() const { return m_round.phase; }
 
     // Any thread:
     [[nodiscard]] const OutageContext &context() const { return m_context; }
@@ -25,27 +28,36 @@ public:
     [[nodiscard]] QString readableCluster() const;
     /// Null unless the node could enter outage mode with it.
     [[nodiscard]] std::shared_ptr<const CopyHeader> usableCopy() const;
-    [[nodiscard]] Admission &admission() { return m_state.admission; }
+    [[nodiscard]] Admission &admission() { return m_admission; }
 
 private:
-    void observe(const StatusBoard::Callers &callers);
+    void observeNode();
+    void observeDatabase();
     void join();
-    [[nodiscard]] bool needsIncident(const StatusBoard::Callers &callers) const;
-    void beginIncident();
+    void decide();
+    void act();
+    void runIncident();
     void runNormally();
     void greet(const std::vector<ListedNode> &nodes);
     void noteOutdatedCopy();
     void removeJournalIfDue();
 
     const OutageContext m_context;
-    OutageState m_state;
+    StatusBoard &m_board;
+    OutageClock m_clock{m_context.clock, m_context.boot};
+    DatabaseWatch m_database{m_context};
+    JournalKeeper m_journals{m_context};
+    Admission m_admission{m_context};
+    NodeObservations m_node;
+    OutageRound m_round; // only decide() assigns it
     std::unique_ptr<OutageIncident> m_incident;
     WorkerCall<std::pair<ClusterFacts, QString>> m_joining; // with the node's id
     StatusBoard::Callers m_callers; // until the database works, and the copy is new enough to list them
-    TimePoint m_calledAt{};
+    TimePoint m_calledAt{}, m_changedClusterAt{};
     std::vector<ListedNode> m_ungreeted;
     Millis m_greetsAt{0};
     qint64 m_returnedAt = 0, m_notedSeenAt = 0; // epoch ms
+    std::atomic<bool> m_isWritingBack{false}; // of m_round, for the heartbeat
     mutable std::mutex m_mutex; // guards m_joinedCluster
     QString m_joinedCluster;
 };

@@ -1,72 +1,67 @@
 #pragma once
 
+#include "features/outage/mode/journalkeeper.h"
+#include "features/outage/mode/outageclock.h"
 #include "features/outage/mode/outagemode.h"
-#include "features/outage/mode/outagephase.h"
-#include "features/outage/mode/outagestate.h"
+#include "features/outage/peers/peers.h"
 
 namespace mdash {
 
-/// The phases from the first poll of the peers until notifications use the database again. Use from the coordinator's thread.
+/// Carries out the steps of a round, from the first poll of the peers until notifications use the database again, and notes what they find.
+/// It decides nothing. Destroying it stops the features on the working copy, and leaves their files. Use from the coordinator's thread.
 class OutageIncident
 {
 public:
-    explicit OutageIncident(OutageState &state);
+    /// The coordinator's parts. They outlive the incident.
+    struct Parts
+    {
+        const OutageContext &context;
+        const NodeObservations &node;
+        const OutageRound &round;
+        StatusBoard &board;
+        JournalKeeper &journals;
+        OutageClock &clock;
+        TimePoint changedClusterAt; // its earlier deliveries were for another cluster
+    };
+    explicit OutageIncident(Parts parts);
 
-    void addPeers(const StatusBoard::Callers &callers);
-    /// One round. The incident is over once phase() is Normal. @p callers have polled this node since the last round.
-    void run(const StatusBoard::Callers &callers);
-    [[nodiscard]] OutagePhase phase() const { return m_phase; }
-    [[nodiscard]] bool isYielding() const { return m_isYielding; }
-    /// Stops the features on the working copy, and leaves its files.
-    void stopCopy();
+    [[nodiscard]] const IncidentObservations &observe();
+    /// Call after each decision.
+    void steerCopy();
+    [[nodiscard]] bool hasOpenAlert() const { return m_mode && m_mode->hasOpenAlert(); }
+
+    // The steps, in their order:
+    void readDatabase();
+    void pollPeers(const StatusBoard::Callers &alsoKnown);
+    void prepareCopy();
+    void exchangeJournals();
+    void updateCopy(bool isLeavingCluster);
+    void finishRound();
 
 private:
     struct Reading
     {
         std::vector<ListedNode> nodes;
-        bool areStatesCurrent = false;
-    };
-    struct Poll
-    {
-        Millis beganAt{0};
-        bool isCutOff = false; // this node's database fails, but another node does the alerting
-        bool isOutage = false; // some node may notify from its copy
+        std::optional<Millis> statesCurrentAt;
     };
 
-    void readDatabase();
-    void publish();
-    [[nodiscard]] bool mustYieldTo(const StatusBoard::Callers &callers);
-    [[nodiscard]] Poll pollPeers(const StatusBoard::Callers &callers);
-    [[nodiscard]] bool givesWayTo(const StatusBoard::Callers &callers);
-    [[nodiscard]] bool mayUseCopy() const;
-    [[nodiscard]] bool isOutageModeDue() const;
     void enterOutageMode();
-    void leaveOutageMode();
-    void pauseOwnNotifications(bool isNeeded);
-    void steerOwnFeatures(const Poll &poll);
     void journalEarlierWork(bool isOpen, TimePoint since);
     void journalDatabaseChanges(TimePoint since);
-    [[nodiscard]] bool exchangeJournals(const Poll &poll);
-    [[nodiscard]] CopyAccess writeBack();
-    [[nodiscard]] OutagePhase returnToDatabase(bool hasPeerJournals);
+    void writeBackChanges();
 
-    OutageState &m_state;
-    const OutageContext &m_context = m_state.context;
-    DatabaseWatch &m_database = m_state.database;
-    PeerStatus &m_self = m_state.self;
+    const Parts m_parts;
+    const OutageContext &m_context = m_parts.context;
+    const NodeObservations &m_node = m_parts.node;
+    const OutageRound &m_round = m_parts.round;
+    JournalKeeper &m_journals = m_parts.journals;
+    IncidentObservations m_seen;
     Peers m_peers;
-    OutagePhase m_phase = OutagePhase::Waiting;
-    std::unique_ptr<OutageMode> m_mode; // null in Waiting; may be set in any later phase
+    std::unique_ptr<OutageMode> m_mode;
     std::vector<JournalFeed> m_feeds; // of what the database accepts while the notifications come from copies
     WorkerCall<Reading> m_reading;
-    std::vector<ListedNode> m_listed; // by the database
-    CopyAccess m_leftToDatabase; // since it has what the journal had for them
-    bool m_areStatesCurrent = false; // in the database
-    bool m_isYielding = false;
+    Millis m_listedAt{0};
     std::optional<TimePoint> m_journalledSince; // the deliveries that this node began with the database
-    // By the boot clock:
-    std::optional<Millis> m_pausedAt; // of the ordinary notifications; they stay paused until the incident is over
-    Millis m_givesWayUntil{0}, m_yieldsUntil{0}, m_listedAt{0}, m_startsAt{0}; // the last: the next attempt to enter outage mode
 };
 
 } // namespace mdash

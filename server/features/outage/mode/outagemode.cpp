@@ -4,7 +4,6 @@
 #include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/journalimport.h"
 #include "features/outage/journal/outageentries.h"
-#include "features/outage/peers/outagedecision.h"
 
 #include <QFile>
 
@@ -36,19 +35,19 @@ Result<void> fireDatabaseAlertIfDue(DatabaseAlert &alert, TimePoint since, TimeP
 } // namespace
 
 Result<std::unique_ptr<OutageMode>> OutageMode::start(const OutageContext &context, OutageJournal &journal, const CopyHeader &current,
-                                                      const QString &nodeId, Millis lead)
+                                                      const PeerStatus &self, Millis lead)
 {
     const auto shared = std::make_shared<std::atomic<Millis>>(lead);
     const auto now = [&boot = context.boot, shared] { return TimePoint(shared->load() + boot.now()); };
     WorkingCopy copy = TRY(WorkingCopy::open(context.files, current, now));
-    auto server = TRY(context.host.startCopyServer(copy.database, nodeId, copy.header.copiedAt()));
-    return std::unique_ptr<OutageMode>(new OutageMode(context, journal, std::move(copy.header), std::move(server), shared));
+    auto server = TRY(context.host.startCopyServer(copy.database, self.id, copy.header.copiedAt()));
+    return std::unique_ptr<OutageMode>(new OutageMode(context, journal, std::move(copy.header), std::move(server), shared, self.alertedAt));
 }
 
 OutageMode::OutageMode(const OutageContext &context, OutageJournal &journal, CopyHeader header, std::unique_ptr<CopyServer> server,
-                       Lead lead)
+                       Lead lead, qint64 since)
     : m_context(context), m_journal(journal), m_header(std::move(header)), m_server(std::move(server)), m_lead(std::move(lead)),
-      m_acknowledgements(entriesOfAcknowledgements, fromEpochMillis(m_header.cluster.time))
+      m_acknowledgements(entriesOfAcknowledgements, fromEpochMillis(m_header.cluster.time)), m_seen{.since = since}
 {
     m_context.control.isReplacedByCopy = true;
     qWarning() << "entering outage mode" << "copy_age_seconds" << age() / 1s;
@@ -85,33 +84,26 @@ bool OutageMode::takeEntry(const OutageEntry &entry)
     return false;
 }
 
-void OutageMode::checkAlerting(const Round &round, PeerStatus &self)
+void OutageMode::checkAlerting(bool isOutageOver, bool isLeavingCluster)
 {
-    constexpr qint64 lastResort = 1'000'000;
-    const auto check = [isOutageOver = round.leftToDatabase.postedAlerts, isLeaving = round.isLeaving,
-                        since = fromEpochMillis(m_report.since), time = now()](OutageWork &work) {
+    const auto check = [isOutageOver, isLeavingCluster, since = fromEpochMillis(m_seen.since), time = now()](OutageWork &work) {
         DatabaseAlert &alert = work.import.databaseAlert;
         if (!isOutageOver) // a full disk must not keep the node from sending
-            static_cast<void>(isLeaving ? alert.end(time) : fireDatabaseAlertIfDue(alert, since, time));
+            static_cast<void>(isLeavingCluster ? alert.end(time) : fireDatabaseAlertIfDue(alert, since, time));
         return countOwnFaults(work).map([&](qint64 faults) { return std::pair(faults, alert.isStillOpen().value_or(false)); });
     };
-    const auto checked = m_check.poll(m_server->workers(), check);
-    if (!checked || !*checked)
-        return;
-    std::tie(self.faults, m_hasOpenAlert) = **checked;
-    m_isChecked = true;
-    const bool isDraining = m_context.health.state() == NodeState::Draining;
-    self.faults += (isDraining ? lastResort : 0) + (m_context.settings.evaluates && m_canStore ? 0 : 2 * lastResort);
+    if (const auto checked = m_check.poll(m_server->workers(), check); checked && *checked)
+        std::tie(m_seen.faults, m_hasOpenAlert) = **checked;
 }
 
-void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
+void OutageMode::shareEvaluation(const NodeObservations &node, const PeerPoll &poll)
 {
     if (!m_context.settings.evaluates)
         return;
     PeerEvaluation &evaluation = m_server->evaluation();
     std::map<QString, PeerEvaluation::Reach> reaches;
     std::map<QString, ShardSet> shards;
-    for (const PeerStatus &peer : round.peers.statuses()) {
+    for (const PeerStatus &peer : poll.peers) {
         if (!peer.sources)
             continue;
         if (!peer.shards.isEmpty() && !peer.isOverdue)
@@ -121,49 +113,19 @@ void OutageMode::shareEvaluation(const Round &round, PeerStatus &self)
             reach[{OrgId{each.orgId}, each.uid}] = fromEpochMillis(each.failingSince);
     }
     evaluation.setPeers(std::move(reaches));
-    const bool shares = (evaluation.sharesShards || evaluation.hasBilledRules) && m_canStore;
-    const ShardSet own = evaluation.shareShards(self.id, shares ? shards : decltype(shards)());
-    self.shards = shares ? QString::number(own.to_ullong(), 16) : QString();
+    const bool shares = (evaluation.sharesShards || evaluation.hasBilledRules) && m_seen.canStore;
+    const ShardSet own = evaluation.shareShards(node.nodeId, shares ? shards : decltype(shards)());
+    m_seen.shards = shares ? QString::number(own.to_ullong(), 16) : QString();
     m_context.evaluation.skippedOnCopy += evaluation.skippedOnCopy.exchange(0);
     auto leftToPeers = evaluation.reachedOnlyByPeers();
-    m_ownFeaturesNeedResults = round.hasOwnFeatures && !leftToPeers.empty();
+    m_ownFeaturesNeedResults = node.hasJoined && !leftToPeers.empty();
     m_context.evaluation.leaveToPeers(std::move(leftToPeers));
-    self.sources.emplace();
+    m_seen.sources.emplace();
     for (const auto &[source, failingSince] : evaluation.ownReach())
-        self.sources->push_back({source.first.value, source.second, epochMillisOf(failingSince)});
+        m_seen.sources->push_back({source.first.value, source.second, epochMillisOf(failingSince)});
     OutageEntries results;
     std::ranges::transform(evaluation.takeOffered(), std::back_inserter(results), entryOfResult);
     static_cast<void>(m_journal.add(results)); // the next evaluation replaces them
-}
-
-void OutageMode::setAccess(const Round &round, const PeerStatus &self, bool hasMajority)
-{
-    const OutageSettings &settings = m_context.settings;
-    if (round.isDatabaseServing || round.peers.any(&PeerStatus::hasDatabase))
-        m_authorisation.end();
-    else
-        m_authorisation.update(m_journal, m_server->workers());
-    const bool isConfirmed = hasMajority || m_authorisation.isGiven();
-    m_wasConfirmed = m_wasConfirmed || isConfirmed;
-    const bool isRecent = fromEpochMillis(self.databaseSeenAt) - m_header.copiedAt() <= timers::maxCopyLag;
-    const bool canFollowPeers = m_canStore || round.peers.statuses().empty(); // their sign-outs and silences
-    const bool admitsUsers = canFollowPeers && isConfirmed && m_hasCaughtUp && isRecent && age() < settings.readLimit &&
-                             !QFile::exists(m_context.files.readsEnded);
-    const auto takesPosts = [](const PeerStatus &peer) { return peer.hasDatabase && !peer.isBlocked; };
-    const bool knowsRevocations = !round.isDatabaseServing || age() <= timers::maxCopyLag;
-    const CopyAccess &left = round.leftToDatabase;
-    const CopyAccess access{.reads = admitsUsers && settings.servesStale && !left.reads,
-                            .silences = admitsUsers && m_canStore && !left.silences,
-                            .postedAlerts =
-                                m_hasCaughtUp && m_canStore && !left.postedAlerts && knowsRevocations && !round.peers.any(takesPosts),
-                            .alertStates = m_hasCaughtUp && m_canStore && round.isDatabaseServing && !left.postedAlerts,
-                            .confirmedUntil = round.polledAt + timers::stuckRound};
-    m_server->setAccess(access);
-    m_server->control().mayMissPostedAlerts = !hasMajority || !access.postedAlerts;
-    m_report.reads = access.reads || left.reads;
-    m_report.silences = access.silences || left.silences;
-    m_report.alertingOnly = round.isDatabaseServing && left.silences;
-    m_report.authorised = m_authorisation.isGiven();
 }
 
 void OutageMode::refresh(const CopyHeader &current)
@@ -188,57 +150,55 @@ void OutageMode::followClock(Millis lead)
 }
 
 /// refresh() leaves the alert states alone. If they are from long before the outage, they lack notifications that no journal has.
-TimePoint OutageMode::completeUntil() const
+void OutageMode::describeCopy()
 {
-    const bool lacksNotifications = Millis(m_report.since - m_header.cluster.time) > timers::maxCopyLag;
-    return lacksNotifications ? fromEpochMillis(m_header.cluster.time) : m_header.copiedAt();
-}
-
-QStringList OutageMode::runningNodes() const
-{
-    QStringList ids;
+    const bool lacksNotifications = Millis(m_seen.since - m_header.cluster.time) > timers::maxCopyLag;
+    m_seen.copiedAt = m_header.copiedAt();
+    m_seen.completeUntil = lacksNotifications ? fromEpochMillis(m_header.cluster.time) : m_header.copiedAt();
+    m_seen.age = age();
+    m_seen.isExpired = m_isOfOtherRelease || age() >= m_context.settings.pagingLimit;
+    m_seen.runningNodes.clear();
     for (const ListedNode &node : m_header.cluster.nodes) {
         if (node.isRunning || node.id == m_header.nodeId)
-            ids.append(node.id);
+            m_seen.runningNodes.append(node.id);
     }
-    return ids;
 }
 
-void OutageMode::update(const Round &round, PeerStatus &self)
+CopyObservations OutageMode::update(const NodeObservations &node, const IncidentObservations &seen, bool isLeavingCluster)
 {
-    if (m_report.since == 0)
-        m_report.since = self.alertedAt;
-    shareEvaluation(round, self);
+    shareEvaluation(node, *seen.poll);
     const auto applied = m_cursor.advance(m_journal, m_server->workers(), 2 * timers::outageRound);
-    const bool isCurrent = round.hasPeerJournals && applied.value_or(false);
-    m_hasCaughtUp = m_hasCaughtUp || isCurrent;
-    m_canStore = applied && !m_context.files.isDiskFull();
-    checkAlerting(round, self);
-    self.isCandidate = m_context.settings.hasAlerting && round.maySend && applied && m_hasCaughtUp && m_isChecked && !isExpired() &&
-                       !m_context.health.isEnding();
-    self.copiedAt = self.isCandidate ? epochMillisOf(completeUntil()) : 0;
+    m_seen.followsJournal = applied.has_value();
+    m_seen.isCurrent = *seen.hasPeerJournals && applied.value_or(false);
+    m_seen.hasBeenCurrent |= m_seen.isCurrent;
+    m_seen.canStore = applied && !m_context.files.isDiskFull();
+    checkAlerting(seen.leftToDatabase.postedAlerts, isLeavingCluster);
+    if (node.database.isServing() || seen.poll->any(&PeerStatus::hasDatabase))
+        m_authorisation.end();
+    else
+        m_authorisation.update(m_journal, m_server->workers());
+    m_seen.isAuthorised = m_authorisation.isGiven();
+    m_seen.areReadsEnded = QFile::exists(m_context.files.readsEnded);
+    describeCopy();
+    return m_seen;
+}
 
-    OutageControl &control = m_server->control();
-    const OutageDecision decision = decideOutage({.self = self,
-                                                  .peers = round.peers.statuses(),
-                                                  .runningNodes = runningNodes(),
-                                                  .reachesLoadBalancer = round.peers.reachesLoadBalancer(),
-                                                  .isSending = self.isSender && control.deliveriesInProgress > 0,
-                                                  .isCurrent = isCurrent});
-    control.setNotifyMode(decision.mode, round.polledAt + timers::sendPermit);
-    self.isSender = decision.wantsToSend || (self.isSender && control.deliveriesInProgress > 0); // read after the mode is set
+void OutageMode::steer(const CopyRole &role)
+{
+    m_server->control().mayMissPostedAlerts = role.mayMissPostedAlerts;
+    m_server->control().setNotifyMode(role.notifyMode, role.notifiesUntil);
+    m_server->setAccess(role.access);
+}
 
-    if (decision.mode != NotifyMode::Standby) // a standby may lack a data source that the sender reaches
+void OutageMode::journalOwnWork(const CopyRole &role, bool isSender)
+{
+    if (role.notifyMode != NotifyMode::Standby) // a standby may lack a data source that the sender reaches
         m_acknowledgements.update(m_server->workers(), m_journal, now());
-    setAccess(round, self, decision.hasMajority);
-    m_report.sends = m_canStore && (decision.mode == NotifyMode::Sender || decision.mode == NotifyMode::Isolated);
-    m_report.isolated = decision.isIsolated;
-    m_report.sender = m_canStore || decision.sender != self.name ? decision.sender : QString();
-    if (m_report.sends && !m_hasSent) {
+    if (role.report.sends && !m_hasSent) {
         qWarning() << "this node sends the notifications in outage mode";
         recordEvent(u"outage-sender"_s);
     }
-    m_hasSent = m_report.sends || (m_hasSent && self.isSender);
+    m_hasSent = role.report.sends || (m_hasSent && isSender);
 }
 
 } // namespace mdash

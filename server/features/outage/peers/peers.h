@@ -25,11 +25,6 @@ public:
 
     [[nodiscard]] const std::vector<PeerStatus> &statuses() const { return m_statuses; }
     [[nodiscard]] bool reachesLoadBalancer() const { return m_reachesLoadBalancer; }
-    template<class Predicate>
-    [[nodiscard]] bool any(Predicate predicate) const
-    {
-        return std::ranges::any_of(m_statuses, predicate);
-    }
 
 private:
     struct Responder

@@ -1,0 +1,95 @@
+#pragma once
+
+#include "features/outage/mode/databaseverdict.h"
+#include "features/outage/peers/statusboard.h"
+
+// All that decideRound() may know. A member of type optional is empty until its step of the round has run.
+
+namespace mdash {
+
+/// Written by OutageCoordinator.
+struct NodeObservations
+{
+    OutageSettings settings;
+    QString nodeId{}, url{};
+    QString clusterId{}; // that of its copy until it has joined; empty if it has neither
+    bool hasJoined = false;
+    TimePoint databaseSeenAt{}; // as an earlier run has noted it
+
+    // As of this round:
+    std::shared_ptr<const CopyHeader> header{};
+    StatusBoard::Callers callers{};
+    bool mayHaveJoinedOutage = false;
+    std::optional<bool> hasConfirmed{}; // see StatusBoard::takeConfirmation()
+
+    // As of this decision:
+    DatabaseVerdict database{};
+    TimePoint time{}; // by the database's clock
+    bool isTimeMeasured = false;
+    NodeState state = NodeState::Starting;
+    bool isEnding = false;
+    bool isWorkFailing = false, isPaused = false, isDelivering = false; // of its own set of features
+
+    [[nodiscard]] bool hasUsableCopy() const
+    {
+        return header && header->cluster.clusterId == clusterId && header->isUsable(time, settings.pagingLimit);
+    }
+    [[nodiscard]] bool usesDatabase() const { return hasJoined && database.isServing(); }
+};
+
+struct PeerPoll
+{
+    PeerStatus announced{}; // this node's status, as the peers could see it before the poll
+    Millis beganAt{0}, endedAt{0};
+    std::vector<PeerStatus> peers{};
+    bool reachesLoadBalancer = false;
+
+    template<class Predicate>
+    [[nodiscard]] bool any(Predicate predicate) const
+    {
+        return std::ranges::any_of(peers, predicate);
+    }
+};
+
+/// Written by OutageMode.
+struct CopyObservations
+{
+    qint64 since = 0; // see OutageReport
+    TimePoint copiedAt{}, completeUntil{}; // the second is earlier if it lacks notifications
+    Millis age{0};
+    QStringList runningNodes{}; // their ids
+    bool isExpired = false; // it is too old, or cannot follow the local copy of a new release
+    bool followsJournal = false, canStore = true;
+    bool isCurrent = false, hasBeenCurrent = false; // it has all entries of the peers' journals
+    bool isAuthorised = false, areReadsEnded = false; // by an operator
+    std::optional<qint64> faults{}; // this and the next two go into the PeerStatus
+    std::optional<std::vector<SourceReach>> sources{};
+    QString shards{};
+};
+
+/// Written by OutageIncident. Times are by the boot clock.
+struct IncidentObservations
+{
+    std::vector<ListedNode> listed{}; // by the database
+    std::optional<Millis> statesCurrentAt{}; // when the database last had all that the nodes had evaluated
+    std::optional<Millis> startFailedAt{}; // of outage mode
+    bool hasJustUsedCopy = false; // before the node's start
+    bool hasJournalledDeliveries = false; // that the node began with the database
+    CopyAccess leftToDatabase{}; // the requests for which the database has all of the journal
+
+    // As of this decision:
+    bool isOnCopy = false, isCopyDelivering = false;
+
+    // The steps of this round, in their order:
+    std::optional<PeerPoll> poll{};
+    std::optional<bool> hasPeerJournals{};
+    std::optional<CopyObservations> copy{}; // only while it is on its copy
+    std::optional<bool> isWrittenBack{}; // only if the decision has asked for that
+
+    [[nodiscard]] bool areStatesCurrent(const DatabaseVerdict &database) const
+    {
+        return database.workingFor() > timers::stateRecovery || statesCurrentAt >= database.now - database.workingFor();
+    }
+};
+
+} // namespace mdash
