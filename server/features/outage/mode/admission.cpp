@@ -72,13 +72,17 @@ Result<void> Admission::requireNoSurvivor(Database &database)
                std::ranges::any_of(readClusterFacts(database, {}).value_or(ClusterFacts()).nodes, &ListedNode::hasDatabase);
     };
     const bool mayJoin = TRY(m_context.boot.now() < m_mayInitialiseAt ? isInUse() : SchemaStore(database).exists());
-    if (mayJoin)
+    if (mayJoin && m_hasAdmitted && !m_hasSeenEmpty)
         return {};
     const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
         return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
     };
     const std::vector<ListedNode> targets(requests, PeerNetwork::loadBalancerAt(m_context.host.loadBalancerUrl));
     const auto nodes = m_context.openNetwork()->statusOf(targets, {});
+    if (mayJoin && (std::ranges::none_of(nodes, isInOutage) || isInUse()))
+        return {};
+    if (mayJoin) // the survivors may be waiting for a restore, and would follow this node
+        return requireWholeCluster(database).and_then([&] { return m_restore.requireEnd(database); });
     // A survivor may not have noticed the loss yet. And until its next check, the load balancer may send all to the new node itself.
     if (m_mayInitialiseAt == Millis(0) && std::ranges::any_of(nodes, [](const auto &node) { return node.has_value(); }))
         m_mayInitialiseAt = m_context.boot.now() + timers::stableDatabase;
@@ -102,6 +106,9 @@ Result<void> Admission::requireJoinable(Database &database)
         QFile::remove(m_context.files.databaseEmptied);
     if (joinable || !hasCopy)
         return joinable;
+    if (joinable.error().detail == toError(SqlFailure::Emptied).detail && !std::exchange(m_hasExplained, true))
+        qWarning().noquote() << "this node has a copy of its cluster, so it neither initialises nor joins another. To retire that cluster,"
+                             << "run migrate on this node, or stop the node and delete" << m_context.files.directory;
     Error error =
         joinable.error().messageId != databaseEmptied && database.hasMissedTable() ? toError(SqlFailure::Emptied) : joinable.error();
     error.code = ErrorCode::Unavailable; // whatever it is, a node with a copy waits

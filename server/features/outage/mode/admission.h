@@ -32,7 +32,7 @@ private:
 
     const OutageContext &m_context;
     RestoreWatch m_restore{m_context.files, m_context.boot};
-    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false;
+    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
     // By the boot clock:
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
     std::atomic<Millis> m_leavesUntil{Millis(0)};
