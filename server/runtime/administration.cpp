@@ -54,13 +54,11 @@ Result<void> migrateNow(const NodeOptions &options, const QString &by)
     migration.report = [&out](const MigrationProgress &progress) {
         out << u"step %1 of %2 %3"_s.arg(progress.step).arg(progress.steps).arg(progress.waitingFor).trimmed() << '\n' << Qt::flush;
     };
-    const bool hadSchema = TRY(SchemaStore(**database).exists());
     TRY(migrate(**database, migration));
     if (options.database.kind == DatabaseKind::Sqlite)
         return {};
-    return recordNewStart(**database,
-                          {hadSchema ? NewStart::Command::Migrate : NewStart::Command::Initialise, by, clusterOfCopyIn(options.dataPath),
-                           existingSecretKey(options.security.secretKey, options.dataPath).value_or(Secret())});
+    return recordNewStart(**database, {NewStart::Command::Migrate, by, clusterOfCopyIn(options.dataPath),
+                                       existingSecretKey(options.security.secretKey, options.dataPath).value_or(Secret())});
 }
 
 Result<QStringList> pendingSteps(const NodeOptions &options)
