@@ -207,7 +207,9 @@ Result<std::vector<StateClaim>> AlertRecorder::recordAll(const Writes &writes)
     });
     if (!result && result.error().code == ErrorCode::Conflict && writes.size() == 1 && writes.front()->record.version == 0)
         return std::vector{StateClaim::Fenced};
-    for (const StateWrite *each : result &&m_listener ? claimed : Writes())
+    if (!result || !m_listener)
+        return result;
+    for (const StateWrite *each : claimed)
         m_listener(each->record);
     return result;
 }

@@ -57,7 +57,7 @@ void StateWriter::blame(const Pending &pending, const Error &error)
 
 void StateWriter::handleFailure(std::span<Pending> batch, const Error &error)
 {
-    if (isDatabaseError(error) && !worksForOthers(batch.front().write.record.ruleUid))
+    if (isDatabaseError(error) && !worksForOthers(batch.size() == 1 ? batch.front().write.record.ruleUid : QString()))
         return store(batch); // which now puts them off
     if (batch.size() == 1)
         return blame(batch.front(), error);

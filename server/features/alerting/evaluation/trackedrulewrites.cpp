@@ -45,6 +45,8 @@ std::optional<TrackedRule::Change> TrackedRule::findChange(qint64 configVersion,
     const bool backsOff = now < m_retry.at && known->rule.version == m_retry.ruleVersion;
     if (isRetry && !backsOff && m_state->tick() > m_stored.lastTick)
         return Change::Retry;
+    if (isRetry) // the next evaluation may be hours away
+        putOff();
     if (m_state->tick() <= m_appliedTo.load())
         return std::nullopt;
     if (!backsOff && (!isConfigReadable || m_state->needsWrite(m_stored, configVersion) || hasUnrecordedPendingTime()))
@@ -88,15 +90,16 @@ std::optional<StateWrite> TrackedRule::blame(const StateWrite &write, const Erro
     const Millis longest = m_retry.isPermanent ? maxBackoff : 3 * WorkMonitor::patience;
     const Millis pause = std::min(longest, known->schedule.interval * (1 << std::min(m_retry.failures++, maxDoublings)));
     const AlertRecord &failed = write.record;
-    m_retry.at = failed.tick + pause;
+    m_retry.at = std::max(failed.tick, known->rule.version == m_retry.ruleVersion ? m_retry.at : TimePoint()) + pause;
     m_retry.ruleVersion = known->rule.version;
     const UserText cause = causeOfFailedWork(error);
     const UnstoredRule unstored{failed.orgId.value, failed.ruleUid, known->rule.title, cause};
     setUnstored(std::make_shared<const UnstoredRule>(unstored));
     qCCritical(lcEvaluation).noquote() << "failed to store alert rule state" << "org" << failed.orgId.value << "rule" << failed.ruleUid
                                        << "retry_seconds" << pause.count() / 1'000 << "reason" << cause;
+    const TimePoint tick = std::max(m_stored.lastTick + Millis(1), failed.tick - Millis(1'000)); // a retry needs a later one
     return StateWrite{.lease = write.lease,
-                      .record = {failed.orgId, failed.ruleUid, m_stored.ruleVersion, failed.tick, failed.version, "error",
+                      .record = {failed.orgId, failed.ruleUid, m_stored.ruleVersion, tick, failed.version, "error",
                                  unstored.explanation().toStdString(), failed.normal},
                       .configVersion = m_stored.configVersion};
 }
@@ -112,7 +115,9 @@ void TrackedRule::endWrite(const StateWrite &write, StateClaim claim)
         return release();
     }
     m_lastResult.clear();
-    m_appliedTo = record.tick;
+    m_appliedTo = m_state->tick();
+    if (!write.config)
+        putOff();
     if (claim == StateClaim::Locked)
         return;
     m_stored = {.orgId = record.orgId,

@@ -16,7 +16,7 @@ NotificationConfigPtr trialConfigOf(OrgId orgId, const std::string &name)
     config->root.uid = name;
     config->root.receiver = QString::fromStdString(name);
     config->root.groupWait = {};
-    config->contactPoints = {{config->root.receiver, {{.uid = config->root.receiver, .type = "webhook"}}}};
+    config->contactPoints = {{config->root.receiver, {{.uid = config->root.receiver}}}};
     return config;
 }
 

@@ -7,5 +7,6 @@ mdash_add_test(tst_alertrecorder LINKS mdash_services mdash_test_database TIMEOU
 mdash_add_test(tst_alertshards LINKS mdash_services mdash_test_database TIMEOUT 300)
 mdash_add_test(tst_shardcoordinator LINKS mdash_services mdash_test_database TIMEOUT 300)
 mdash_add_test(tst_databaseoutage LINKS mdash_services mdash_test_database TIMEOUT 300)
+mdash_add_test(tst_statewriter LINKS mdash_services mdash_test_database TIMEOUT 300)
 mdash_add_test(tst_overload LINKS mdash_services mdash_test_database TIMEOUT 300)
 mdash_add_test(tst_rulerefusals LINKS mdash_services mdash_test_database TIMEOUT 300)

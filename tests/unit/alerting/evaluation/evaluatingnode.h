@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertscheduler.h"
+#include "features/alerting/evaluation/statewriter.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
@@ -36,8 +37,18 @@ struct EvaluatingNode
     {
         clock.advance(duration);
         scheduler.run();
+        store();
     }
-    void keep() { QVERIFY(coordinator.run(context, true)); }
+    void keep()
+    {
+        QVERIFY(coordinator.run(context, true));
+        store();
+    }
+    void store()
+    {
+        while (writer.run()) {
+        }
+    }
 
     const EvaluationRun::Limits limits;
     TestBootClock clock;
@@ -51,8 +62,8 @@ struct EvaluatingNode
     DatabaseTime time{clock};
     prometheus::Registry registry;
     EvaluationMetrics metrics{registry};
-    AlertScheduler scheduler{
-        {shared, ruleRegistry, shards, time, metrics}, shards.mode(), limits, clock, [this](const auto &job) { job(context); }};
+    StateWriter writer{{shared, ruleRegistry, shards, time, metrics}, context, clock};
+    AlertScheduler scheduler{{shared, ruleRegistry, shards, time, metrics}, shards.mode(), limits, clock, [](const auto &job) { job(); }};
     ShardCoordinator coordinator{{shared, ruleRegistry, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) {
                                      scheduler.schedulePersist(std::move(rule));
                                  }};

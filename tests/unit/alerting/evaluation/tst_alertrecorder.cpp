@@ -3,6 +3,7 @@
 #include "features/alerting/evaluation/trackedrule.h"
 #include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "persist.h"
 #include "support/testdatabase.h"
 
 using namespace mdash;
@@ -26,7 +27,6 @@ class tst_alertrecorder : public QObject
         return database.selectOne(sql, {}, [](const Row &row) { return row.integer(0); })->value_or(-1);
     }
     [[nodiscard]] PreparedRulePtr prepared() const { return std::make_shared<const PreparedRule>(m_rule); }
-    [[nodiscard]] ShardLease leaseOf(qint64 epoch) const { return {EvaluationSchedule::of(m_rule).shard, epoch}; }
 
     /// A rule that this node owns, with its stored state.
     std::unique_ptr<TrackedRule> held(Database &database, TimePoint evaluatedTo = {}) const
@@ -35,13 +35,12 @@ class tst_alertrecorder : public QObject
         tracked->acquire(*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid), evaluatedTo);
         return tracked;
     }
-    TrackedRule::PersistResult persistResults(TrackedRule &tracked, Database &database, const QString &owner, qint64 epoch,
-                                              std::vector<AlertOutcome> outcomes)
+    Persisted persistResults(TrackedRule &tracked, Database &database, const QString &owner, qint64 epoch,
+                             std::vector<AlertOutcome> outcomes, TimePoint now = fromEpochMillis(1'000'000))
     {
         for (AlertOutcome &outcome : outcomes)
             tracked.add(tracked.rule(), std::move(outcome));
-        AlertRecorder recorder(database, owner);
-        return tracked.persistResults(leaseOf(epoch), recorder, m_config, fromEpochMillis(1'000'000));
+        return persist(tracked, {database, owner}, epoch, m_config, now);
     }
 
 private Q_SLOTS:
@@ -65,19 +64,20 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         const auto at = [&](qint64 second) {
-            return persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(second * 1'000), {"a"})});
+            const TimePoint now(second * 1s);
+            return persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), now, {"a"})}, now);
         };
         const auto state = [&] { return **AlertStatesStore(database).find(m_rule.orgId, m_rule.uid); };
         const std::string route = std::exchange(m_config.root.uid, std::string("\0", 1)); // no database accepts this value
-        QCOMPARE(at(10), TrackedRule::PersistResult::Failed);
+        QCOMPARE(at(10), Persisted::Failed);
         QCOMPARE(state().health, "error");
         QVERIFY(state().lastError.starts_with("Failed to store the rule's state: "));
-        QCOMPARE(at(20), TrackedRule::PersistResult::Failed);
+        QCOMPARE(at(20), Persisted::Failed);
         m_config.root.uid = route;
-        QCOMPARE(at(30), TrackedRule::PersistResult::Done); // no attempt is made
+        QCOMPARE(at(30), Persisted::Done); // no attempt is made
         QCOMPARE(state().health, "error");
         QVERIFY(tracked->recordedTo() >= tracked->rule()->schedule.newest(fromEpochMillis(30'000))); // the shard still advances
-        QCOMPARE(at(40), TrackedRule::PersistResult::Done);
+        QCOMPARE(at(40), Persisted::Done);
         QCOMPARE(state().health, "ok");
         QCOMPARE(state().instances.at(0).state, AlertState::Alerting);
     }
@@ -91,13 +91,13 @@ private Q_SLOTS:
         const auto tracked = held(database);
         const TimePoint recovery = fromEpochMillis(20'000);
         for (const AlertOutcome &outcome : {notEvaluated(recovery - 10s, Error{}), AlertOutcome{recovery}})
-            QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {outcome}), TrackedRule::PersistResult::Done);
+            QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {outcome}), Persisted::Done);
         UnrecordedMetrics restarted;
         for (const Millis later : {1s, 9s})
             QVERIFY(restarted.update(database, recovery + later, 1, [] { return Result<void>(); }));
         const auto read = [&](const std::string &expression, Millis later) {
             AlertRule reader = loadRule();
-            reader.data[0].model = R"({"expr":")" + expression + R"("})";
+            reader.data[0].model = "{\"expr\":\"" + expression + "\"}"; // moc misreads raw strings
             AlertOutcome outcome{.tick = recovery + later, .notices = u"other"_s};
             restarted.protect(PreparedRule(reader), outcome);
             return outcome;
@@ -115,7 +115,7 @@ private Q_SLOTS:
         const auto tracked = held(database);
         const auto state = [&] { return **AlertStatesStore(database).find(m_rule.orgId, m_rule.uid); };
         const AlertOutcome::EvaluationError error{true, "A", "prom", QString::fromUtf8("bad\0", 4), false, u"connection refused"_s};
-        QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {{fromEpochMillis(10'000), {}, error}}), TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {{fromEpochMillis(10'000), {}, error}}), Persisted::Done);
         QCOMPARE(state().lastError, "bad\uFFFD");
         QCOMPARE(state().errorReason, u"connection refused"_s);
         QVERIFY(database->execute(u"UPDATE alert_rule_state SET version = version + 1, last_error = 'other'"_s)); // as release 2 writes it
@@ -128,7 +128,7 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a", "b"}, {"c"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
 
         const auto state = AlertStatesStore(database).find(m_rule.orgId, m_rule.uid);
         QVERIFY(state && *state);
@@ -151,11 +151,11 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a"}, {"b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         const qint64 before = database->statementCount();
         for (const qint64 tick : {20'000, 30'000, 40'000, 50'000, 60'000, 70'000, 80'000, 90'000})
             QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(tick), {"a"}, {"b"})}),
-                     TrackedRule::PersistResult::Done);
+                     Persisted::Done);
         QCOMPARE(database->statementCount(), before);
         QCOMPARE(tracked->recordedTo(), tracked->rule()->schedule.newest(fromEpochMillis(90'000)) + Millis(9'999));
     }
@@ -168,7 +168,7 @@ private Q_SLOTS:
         for (qint64 tick = 10'000; tick <= 130'000; tick += 10'000) {
             AlertOutcome outcome = found(*tracked->rule(), fromEpochMillis(tick), {"a"});
             outcome.series[0].values[0].value = static_cast<double>(tick);
-            QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {outcome}), TrackedRule::PersistResult::Done);
+            QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {outcome}), Persisted::Done);
         }
         QCOMPARE(number(database, u"SELECT version FROM alert_rule_state"_s), 3);
         QCOMPARE((*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid))->instances[0].value,
@@ -180,21 +180,18 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         release(database, u"a/1"_s, 1);
         const auto old = held(database);
-        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(10'000), {"a"})}),
-                 TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(10'000), {"a"})}), Persisted::Done);
 
         release(database, u"b/1"_s, 2); // a was frozen meanwhile
         const auto next = held(database);
         QCOMPARE(persistResults(*next, database, u"b/1"_s, 2, {found(*next->rule(), fromEpochMillis(20'000), {"a"}, {"b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
 
-        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(30'000), {}, {"a"})}),
-                 TrackedRule::PersistResult::Fenced);
+        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(30'000), {}, {"a"})}), Persisted::Fenced);
         QVERIFY(!old->isHeld());
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_transition"_s), 1);
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_instance WHERE state = 'Alerting'"_s), 1);
-        QCOMPARE(persistResults(*next, database, u"b/1"_s, 2, {found(*next->rule(), fromEpochMillis(30'000), {}, {"a"})}),
-                 TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(*next, database, u"b/1"_s, 2, {found(*next->rule(), fromEpochMillis(30'000), {}, {"a"})}), Persisted::Done);
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_instance WHERE state = 'Normal'"_s), 1);
     }
 
@@ -204,8 +201,7 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         m_rule.pendingFor = 20s;
         const auto old = held(database);
-        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(10'000), {"a"})}),
-                 TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(*old, database, u"a/1"_s, 1, {found(*old->rule(), fromEpochMillis(10'000), {"a"})}), Persisted::Done);
 
         TrackedRule standby(prepared());
         for (const qint64 tick : {10'000, 20'000, 30'000})
@@ -213,7 +209,7 @@ private Q_SLOTS:
         standby.add(standby.rule(), found(*standby.rule(), fromEpochMillis(40'000), {}, {"a"}));
         release(database, u"b/1"_s, 2);
         standby.acquire(*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid), fromEpochMillis(12'000));
-        QCOMPARE(persistResults(standby, database, u"b/1"_s, 2, {}), TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(standby, database, u"b/1"_s, 2, {}), Persisted::Done);
         const auto history = database->select(u"SELECT tick, to_state FROM alert_transition ORDER BY tick"_s, {},
                                               [](const Row &row) { return u"%1 %2"_s.arg(row.integer(0)).arg(row.text(1)); });
         QCOMPARE(*history, (std::vector{u"10000 Pending"_s, u"30000 Alerting"_s, u"40000 Normal"_s}));
@@ -226,10 +222,10 @@ private Q_SLOTS:
         m_config.version = 7;
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         m_config.version = 6;
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(20'000), {}, {"a"})}),
-                 TrackedRule::PersistResult::Fenced);
+                 Persisted::Fenced);
     }
 
     void newPolicies_moveMembersToTheirNewGroups()
@@ -238,12 +234,12 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a", "b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_group"_s), 1);
         m_config.version = 2;
         m_config.root.groupBy = {"host"};
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(20'000), {"a", "b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_group"_s), 3);
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_group_member"_s), 2);
         QCOMPARE(number(database, u"SELECT COUNT(DISTINCT group_id) FROM alert_group_member"_s), 2);
@@ -256,13 +252,13 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(20'000), {"a", "b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QCOMPARE(number(database, u"SELECT next_flush_at FROM alert_group"_s), 40'000);
         QVERIFY(database->execute(u"UPDATE alert_group SET next_flush_at = ?"_s, {epochMillisOf(AlertGrouping::idle)}));
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(50'000), {"a"}, {"b"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QCOMPARE(number(database, u"SELECT next_flush_at FROM alert_group"_s), 80'000);
         QCOMPARE(number(database, u"SELECT grid_from FROM alert_group"_s), 80'000);
     }
@@ -273,11 +269,11 @@ private Q_SLOTS:
         release(database, u"a/1"_s, 1);
         const auto tracked = held(database);
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), {"a"})}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         m_rule.isPaused = true;
         m_rule.version = 2;
         tracked->change(prepared());
-        QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {}), TrackedRule::PersistResult::Done);
+        QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {}), Persisted::Done);
         const auto state = AlertStatesStore(database).find(m_rule.orgId, m_rule.uid);
         QCOMPARE((*state)->instances[0].reason, "Paused");
         QCOMPARE((*state)->instances[0].state, AlertState::Normal);
@@ -294,7 +290,7 @@ private Q_SLOTS:
         const auto tracked = held(database);
         const qint64 before = database->statementCount();
         QCOMPARE(persistResults(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), fromEpochMillis(10'000), hosts)}),
-                 TrackedRule::PersistResult::Done);
+                 Persisted::Done);
         QVERIFY2(database->statementCount() - before <= 16, qPrintable(QString::number(database->statementCount() - before)));
         QCOMPARE(number(database, u"SELECT COUNT(*) FROM alert_instance"_s), 250);
     }

@@ -4,6 +4,7 @@
 #include "features/alerting/evaluation/trackedrule.h"
 #include "features/alerting/integrations/forwardingmemory.h"
 #include "features/alerting/states/outagerecovery.h"
+#include "persist.h"
 #include "support/testdatabase.h"
 
 #include <random>
@@ -64,11 +65,7 @@ struct OutageScenario
             evaluate(node, first + static_cast<int>(i), firing, quiet);
         }
     }
-    void store(TrackedRule &node)
-    {
-        AlertRecorder recorder(database, u"a/1"_s);
-        QCOMPARE(node.persistResults({node.shard(), 1}, recorder, *config, origin), TrackedRule::PersistResult::Done);
-    }
+    void store(TrackedRule &node) { QCOMPARE(persist(node, {database, u"a/1"_s}, 1, *config, origin), Persisted::Done); }
     /// Flushes all groups and ends their notifications in @p state.
     void flush(const QString &state = u"sent"_s)
     {
