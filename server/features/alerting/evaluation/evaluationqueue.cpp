@@ -4,7 +4,7 @@ namespace mdash {
 
 double EvaluationQueue::placesForSlow(const Line &line) const
 {
-    const double reserved = line.hasQuickRules && m_limits.places > 1 ? std::max(1, m_limits.places / 8) : 0;
+    const double reserved = line.hasQuickRules && line.hasSlowRules && m_limits.places > 1 ? std::max(1, m_limits.places / 8) : 0;
     return m_limits.places - std::max(line.closed, reserved);
 }
 
@@ -15,8 +15,11 @@ void EvaluationQueue::add(EvaluationRun::Rule rule, Cost cost)
     Line &line = m_lines[{rule.rule->rule.orgId, rule.rule->sourceUids()}];
     rule.isQuick = cost.timeouts == 0 && cost.took >= Millis(0) && cost.took < m_limits.timeout / 8;
     line.hasQuickRules |= rule.isQuick;
+    line.hasSlowRules |= !rule.isQuick && cost.took >= Millis(0);
     const auto rounds = static_cast<qint64>(std::ceil(static_cast<double>(line.slow.size()) / placesForSlow(line)));
     const TimePoint turn = rule.waitsSince + std::min(cost.timeouts, 2) * rounds * m_limits.timeout;
+    if (cost.took < Millis(0))
+        line.lastFirstTurn = std::max(turn, line.lastFirstTurn.value_or(turn));
     Waiting &waiting = rule.isQuick ? line.quick : line.slow;
     waiting.emplace(turn, std::move(rule));
 }
@@ -53,13 +56,17 @@ EvaluationQueue::Rules EvaluationQueue::admit()
 
 void EvaluationQueue::adapt(const PreparedRule &rule, Millis took, bool hasTimedOut)
 {
-    double &closed = m_lines.at({rule.rule.orgId, rule.sourceUids()}).closed;
+    Line &line = m_lines.at({rule.rule.orgId, rule.sourceUids()});
+    double &closed = line.closed;
+    const double mostClosed = m_limits.places * 7.0 / 8;
+    line.futileTimeouts = hasTimedOut && closed == mostClosed ? line.futileTimeouts + 1 : 0;
     const double onePerRound = 1 / (m_limits.places - closed);
     if (hasTimedOut)
         closed += 0.5;
     else
         closed -= took < m_limits.timeout / 4 ? 1 : took < m_limits.timeout * 3 / 4 ? onePerRound : onePerRound / 16;
-    closed = std::clamp(closed, 0.0, m_limits.places * 7.0 / 8);
+    const bool awaitsFirstTurn = !line.slow.empty() && line.slow.begin()->first <= line.lastFirstTurn;
+    closed = awaitsFirstTurn && line.futileTimeouts >= m_limits.places - mostClosed ? 0 : std::clamp(closed, 0.0, mostClosed);
 }
 
 bool EvaluationQueue::leave(const EvaluationRun::Rule &rule)

@@ -24,7 +24,8 @@ public:
     /// Each of the returned rules keeps a place until leave(). One that only repeats the queries of those before it needs no free place.
     [[nodiscard]] Rules admit();
     /// Call before leave() if the rule has sent its queries. A data source that shares its time among too many queries finishes none of
-    /// them. So each round of timeouts halves the places of slow rules, down to an eighth, and responses bring them back.
+    /// them. So each round of timeouts halves the places of slow rules, down to an eighth, and responses bring them back. If even
+    /// that does not help, they come back for the rules that have never run, which may be quick.
     void adapt(const PreparedRule &rule, Millis took, bool hasTimedOut);
     /// Returns true if a rule waits for the place.
     bool leave(const EvaluationRun::Rule &rule);
@@ -38,8 +39,10 @@ private:
     {
         Waiting quick, slow; // a rule counts as slow until it has been quick
         int running = 0, runningSlow = 0;
-        bool hasQuickRules = false;
+        bool hasQuickRules = false, hasSlowRules = false; // among those whose cost is known
         double closed = 0; // places
+        int futileTimeouts = 0; // in a row, with the fewest places
+        std::optional<TimePoint> lastFirstTurn; // of a rule that has never run
     };
 
     [[nodiscard]] double placesForSlow(const Line &line) const;

@@ -93,6 +93,7 @@ struct OverloadedNode : EvaluatingNode
         for (; duration > 0ms; duration -= 500ms) {
             pass(500ms);
             backend->respondUntil(clock.now());
+            store();
         }
     }
 
@@ -127,7 +128,7 @@ private Q_SLOTS:
         AlertRule rule = loadRule();
         for (int number = 0; number < 200; ++number) {
             rule.data[0].from += 1s;
-            queue.add({nullptr, std::make_shared<const PreparedRule>(rule)});
+            queue.add({nullptr, std::make_shared<const PreparedRule>(rule)}, {.took = 20s});
         }
         QList<std::size_t> rounds;
         for (const Millis took : {30s, 30s, 30s, 30s, 1s, 1s, 1s, 1s, 1s}) {
@@ -135,10 +136,66 @@ private Q_SLOTS:
             rounds.append(admitted.size());
             for (const EvaluationRun::Rule &each : admitted) {
                 queue.adapt(*each.rule, took, took == 30s);
-                queue.leave(*each.rule);
+                queue.leave(each);
             }
         }
         QCOMPARE(rounds, (QList<std::size_t>{32, 16, 8, 4, 4, 8, 16, 32, 32}));
+    }
+
+    void rulesThatHaveNeverRun_getAllPlacesAgainIfFewerDoNotHelp()
+    {
+        EvaluationQueue queue({});
+        AlertRule rule = loadRule();
+        for (int number = 0; number < 100; ++number) {
+            rule.data[0].from += 1s;
+            queue.add({nullptr, std::make_shared<const PreparedRule>(rule)}, {});
+        }
+        for (const std::size_t expected : {32u, 16u, 8u, 4u, 32u}) {
+            const auto admitted = queue.admit();
+            QCOMPARE(admitted.size(), expected);
+            for (const EvaluationRun::Rule &each : admitted) {
+                queue.adapt(*each.rule, 30s, true);
+                queue.leave(each);
+            }
+        }
+    }
+
+    void quickRule_keepsItsIntervalBesideAHundredThatTimeOut()
+    {
+        constexpr Millis interval = 10s, timeout = EvaluationRun::Limits().timeout;
+        EvaluationQueue queue({});
+        std::map<PreparedRulePtr, EvaluationQueue::Cost> costs;
+        std::multimap<Millis, PreparedRulePtr> due;
+        AlertRule rule = loadRule();
+        PreparedRulePtr quick;
+        for (int number = 0; number <= 100; ++number) {
+            rule.data[0].from += 1s;
+            due.emplace(0s, quick = std::make_shared<const PreparedRule>(rule));
+        }
+        costs[quick].took = 0s;
+        std::multimap<Millis, EvaluationRun::Rule> running; // by their ends
+        std::map<PreparedRulePtr, int> turns;
+        for (Millis now = 0s; now < 1h; now += 1s) {
+            while (!running.empty() && running.begin()->first <= now) {
+                const EvaluationRun::Rule ended = running.extract(running.begin()).mapped();
+                EvaluationQueue::Cost &cost = costs[ended.rule];
+                cost = ended.rule == quick ? EvaluationQueue::Cost{1s} : EvaluationQueue::Cost{timeout, cost.timeouts + 1};
+                queue.adapt(*ended.rule, cost.took, cost.timeouts > 0);
+                queue.leave(ended);
+                due.emplace((now / interval + 1) * interval, ended.rule);
+            }
+            while (!due.empty() && due.begin()->first <= now) {
+                const PreparedRulePtr next = due.extract(due.begin()).mapped();
+                queue.add({.rule = next, .waitsSince = TimePoint(now)}, costs[next]);
+            }
+            for (const EvaluationRun::Rule &each : queue.admit()) {
+                running.emplace(now + (each.rule == quick ? 1s : timeout), each);
+                turns[each.rule] += now >= timeout ? 1 : 0; // before that, nobody knows which rules time out
+            }
+        }
+        QCOMPARE(turns[quick], (1h - timeout) / interval);
+        QCOMPARE(turns.size(), 101u);
+        QVERIFY(std::ranges::all_of(turns, [](const auto &each) { return each.second >= 3; }));
     }
 
     void skippedEvaluations_doNotCountASeriesAsMissing()
