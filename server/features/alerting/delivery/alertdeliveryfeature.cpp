@@ -21,7 +21,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcNotify)
 namespace mdash {
 namespace {
 
-constexpr Millis idleGroupsRetention = 24h, undeliveredCountInterval = 10s;
+constexpr Millis idleGroupsRetention = 24h, undeliveredCountInterval = 10s, configsLifetime = 1min;
 
 } // namespace
 
@@ -48,6 +48,7 @@ struct AlertDeliveryNode::Context
     NotificationConfigStore configs;
     ImageAccess images;
     std::map<OrgId, NotificationConfigPtr> configsByOrg;
+    Millis configsStaleAt{0}; // by the boot clock; a restore can give a version other contents
     std::unique_ptr<Notifier> notifier;
 };
 
@@ -151,8 +152,10 @@ bool AlertDeliveryNode::poll(std::unique_ptr<Context> &context)
     m_connecting.report(context || !isReady ? Result<void>() : tl::unexpected(toError(SqlFailure::ConnectionLost)));
     if (!context && !isReady)
         return false;
-    if (context && m_areConfigsStale.exchange(false))
+    if (context && (m_areConfigsStale.exchange(false) || m_node.boot.now() >= context->configsStaleAt)) {
         context->configsByOrg.clear();
+        context->configsStaleAt = m_node.boot.now() + configsLifetime;
+    }
     const auto polled =
         context ? context->notifier->poll(isReady)
                 : fail(ErrorCode::Unavailable, userText("notifications.databaseUnreachable", u"the database cannot be reached"_s));

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/sqlfailure.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
@@ -30,31 +31,47 @@ QString definitionTotalsSql(const Dialect &dialect)
 
 } // namespace
 
+/// A node that reconnects in the middle of a restore has not seen the database empty, and would resolve all alerts. It stops once, so that
+/// outage mode can compare the database with the local copy.
+Result<void> DefinitionCheck::requireRules(Database &database)
+{
+    if (!m_shared.gate || (m_openings == database.openings() && !m_wereRulesMissing))
+        return {};
+    const auto orphan = TRY(database.selectOne(u"SELECT 1 FROM alert_rule_state WHERE NOT EXISTS (SELECT 1 FROM alert_rule) LIMIT 1"_s, {},
+                                               [](const Row &) { return true; }));
+    m_openings = database.openings();
+    if (std::exchange(m_wereRulesMissing, orphan.has_value()) || !orphan)
+        return {};
+    m_shared.gate->isForeign = true;
+    return tl::unexpected(toError(SqlFailure::Emptied));
+}
+
 Result<bool> DefinitionCheck::run(Database &database, Millis now)
 {
+    TRY(requireRules(database));
     if (now < m_dueAt)
         return false;
     m_dueAt = now + interval;
     std::map<QString, Total> totals;
     TRY(database.forEach(definitionTotalsSql(database.dialect()), {},
                          [&](const Row &row) { totals[row.text(0)] = {row.integer(1), row.integer(2)}; }));
-    bool hasChanged = false;
+    bool hasChanged = m_hasLoaded;
     for (const auto &[table, before] : m_totals) {
         if (totals[table].hash == before.hash)
             continue;
         hasChanged = true;
-        if (table == "alert_rule"_L1)
-            TRY(m_rules.markDiffering(database));
         if (totals[table].counter != before.counter)
             continue;
         qCWarning(lcEvaluation).noquote() << "reloading a table that was changed outside the nodes, as by a restore" << "table" << table;
         m_shared.hasForeignChanges = true;
     }
-    m_totals = std::move(totals);
     if (hasChanged) {
+        TRY(m_rules.markDiffering(database));
         m_shared.configs.forget();
         m_shared.sources.forget();
     }
+    m_totals = std::move(totals);
+    m_hasLoaded = false;
     return hasChanged;
 }
 

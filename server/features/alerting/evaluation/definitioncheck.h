@@ -16,6 +16,8 @@ public:
 
     /// Call before they are loaded. Marks what differs as outdated, and returns whether the registry needs an update.
     Result<bool> run(Database &database, Millis now);
+    /// Call when they are loaded for another reason. The tables may then be half restored, and be as before by the next comparison.
+    void noteLoad() { m_hasLoaded = true; }
 
 private:
     struct Total
@@ -23,10 +25,15 @@ private:
         qint64 hash = 0, counter = 0; // the counter rises with each change that a node makes
     };
 
+    Result<void> requireRules(Database &database);
+
     EvaluationSharedState &m_shared;
     RuleRegistry &m_rules;
     std::map<QString, Total> m_totals; // by table
     Millis m_dueAt{0};
+    int m_openings = 1; // of the connection, at the last requireRules()
+    bool m_wereRulesMissing = false;
+    bool m_hasLoaded = false; // since the last comparison
 };
 
 } // namespace mdash

@@ -114,8 +114,10 @@ Result<void> ShardCoordinator::syncInputs(EvaluationContext &context, const Aler
 {
     const bool haveRulesChanged = TRY(m_definitions.run(*context.database, m_clock.now()));
     m_hasAllRules &= !haveRulesChanged;
-    if (std::exchange(m_configChange, snapshot.configChange) != snapshot.configChange)
+    if (std::exchange(m_configChange, snapshot.configChange) != snapshot.configChange) {
         m_caches.shared.configs.forget();
+        m_definitions.noteLoad();
+    }
     TRY(m_caches.shared.configs.refresh(context.configs, *context.database));
     return m_caches.shared.sources.refresh(context.sources);
 }
@@ -138,7 +140,9 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
     if (mayOnlyRead()) // their leases may have expired, but their results are still to be stored
         shards |= m_loadedShards;
-    if (!areOld && m_hasAllRules && snapshot.rulesChange == m_rulesChange && shards == m_loadedShards)
+    if (areOld || snapshot.rulesChange != m_rulesChange || shards != m_loadedShards)
+        m_definitions.noteLoad();
+    else if (m_hasAllRules)
         return {};
     m_hasAllRules = false; // also if the update fails
     if (areOld)

@@ -5,6 +5,7 @@
 #include "features/alerting/states/outagerecovery.h"
 
 #include <QRandomGenerator>
+#include <QRegularExpression>
 
 using namespace mdash;
 using namespace Qt::Literals::StringLiterals;
@@ -258,6 +259,59 @@ private Q_SLOTS:
         node.keep();
         QCOMPARE(history(database), (std::vector{u"Pending"_s, u"Alerting"_s}));
         QVERIFY(!OutageRecovery(database).isInProgress(false).value());
+    }
+
+    void changeBehindTheCounters_isLoadedWithinAMinute_data()
+    {
+        QTest::addColumn<QString>("change");
+        QTest::newRow("rule") << u"UPDATE alert_rule SET title = 'Restored'"_s;
+        QTest::newRow("policies") << u"UPDATE alert_config SET config = REPLACE(config, 'Before', 'Restored')"_s;
+        QTest::newRow("data source") << u"UPDATE data_source SET name = 'Restored', version = version + 1"_s;
+    }
+    void changeBehindTheCounters_isLoadedWithinAMinute()
+    {
+        QFETCH(const QString, change);
+        TEST_DATABASE(database);
+        EvaluatingNode node(database, u"a"_s);
+        node.addSource();
+        insert(database);
+        QVERIFY(node.context.configs.change(m_rule.orgId, u"me"_s, [](NotificationDocument &document) {
+            document.contactPoints.emplace_back().name = u"Before"_s;
+            return Result<void>();
+        }));
+        const auto isLoadedAfter = [&](Millis time) {
+            node.clock.advance(time);
+            node.keep();
+            const auto points = node.shared.configs.lastKnown(m_rule.orgId)->contactPoints;
+            return node.ruleRegistry.find(m_rule.orgId, m_rule.uid)->rule()->rule.title == u"Restored" ||
+                   std::ranges::any_of(points, [](const auto &each) { return each.name == u"Restored"; }) ||
+                   node.shared.sources.find(m_rule.orgId, {{}, "numbers"}).value()->name == "Restored";
+        };
+        QVERIFY(!isLoadedAfter(0s) && !isLoadedAfter(DefinitionCheck::interval) && !node.shared.hasForeignChanges);
+        QVERIFY(database->execute(change));
+        QVERIFY(!isLoadedAfter(1s));
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"changed outside the nodes"_s));
+        QVERIFY(isLoadedAfter(DefinitionCheck::interval) && node.shared.hasForeignChanges);
+    }
+
+    void rulesThatReturnBetweenTwoComparisons_areLoadedAgain()
+    {
+        TEST_DATABASE(database);
+        EvaluatingNode node(database, u"a"_s);
+        node.addSource();
+        insert(database);
+        const auto loadedAfter = [&](Millis time) {
+            node.clock.advance(time);
+            node.keep();
+            return node.ruleRegistry.rules()->size();
+        };
+        QVERIFY(loadedAfter(0s) == 1 && loadedAfter(DefinitionCheck::interval) == 1);
+        QVERIFY(database->run(u"CREATE TEMPORARY TABLE backup_rule AS SELECT * FROM alert_rule"_s));
+        QVERIFY(database->execute(u"DELETE FROM alert_rule"_s));
+        node.coordinator.reloadRules();
+        QCOMPARE(loadedAfter(1s), 0u);
+        QVERIFY(database->execute(u"INSERT INTO alert_rule {ownid} SELECT * FROM backup_rule"_s));
+        QCOMPARE(loadedAfter(DefinitionCheck::interval), 1u);
     }
 
     void missingSource_isAnErrorOfTheRule()
