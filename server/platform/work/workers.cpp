@@ -86,7 +86,9 @@ void WorkerPool::Shared::noteConnection(Worker &worker, bool isConnected)
     if (!(isConnected ? connected : disconnected).insert(&worker).second)
         return;
     (isConnected ? disconnected : connected).erase(&worker);
-    for (Worker *other : connected.empty() ? disconnected : std::set<Worker *>())
+    if (connected.size() != (isConnected ? 1 : 0)) // otherwise the others now begin or cease to stand aside
+        return;
+    for (Worker *other : disconnected)
         other->m_wake.notify_one();
 }
 

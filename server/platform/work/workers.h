@@ -67,7 +67,10 @@ public:
     [[nodiscard]] int index() const { return m_index; }
     /// The graph that MakeGraph gave; call on the worker's thread.
     template<class T>
-    [[nodiscard]] T &graph() { return *static_cast<T *>(m_graph.get()); }
+    [[nodiscard]] T &graph()
+    {
+        return *static_cast<T *>(m_graph.get());
+    }
     ~Worker();
 
 private:

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <future>
+#include <latch>
 #include <set>
 
 using namespace mdash;
@@ -15,7 +16,72 @@ class tst_workerpool : public QObject
 
     static std::shared_ptr<void> graph(Worker &worker) { return std::make_shared<int>(worker.index()); }
 
+    /// Two workers, whose connections the test controls.
+    struct Connections
+    {
+        std::array<std::atomic<bool>, 2> isConnected{}, mayConnect{}, wasAsked{};
+        WorkerPool pool{2, 1'000, [this](Worker &worker) {
+                            const auto index = static_cast<std::size_t>(worker.index());
+                            worker.setConnection([this, index] { return (wasAsked[index] = true) && isConnected[index]; },
+                                                 [this, index] { isConnected[index] = mayConnect[index].load(); });
+                            return graph(worker);
+                        }};
+
+        /// Waits until each worker has found that it has no connection.
+        Connections()
+        {
+            QTRY_VERIFY(wasAsked[0] && wasAsked[1]);
+        }
+        /// Lets one worker connect in the course of a job, and returns its index.
+        std::size_t connectOne()
+        {
+            std::promise<std::size_t> connected;
+            static_cast<void>(pool.post([&](Worker &worker) {
+                const auto index = static_cast<std::size_t>(worker.index());
+                isConnected[index] = true;
+                worker.post([&connected, index] { connected.set_value(index); });
+            }));
+            return connected.get_future().get();
+        }
+    };
+
 private Q_SLOTS:
+    void workerWithoutAConnection_leavesJobsToTheOthers()
+    {
+        std::atomic<int> done{0}, unconnected{0};
+        std::latch arePosted(1);
+        Connections workers;
+        const std::size_t connected = workers.connectOne();
+        for (int i = 0; i < 8; ++i) {
+            QVERIFY(workers.pool.post([&](Worker &worker) {
+                unconnected += static_cast<std::size_t>(worker.index()) != connected;
+                arePosted.wait();
+                ++done;
+            }));
+        }
+        arePosted.count_down();
+        QTRY_COMPARE(done.load(), 8);
+        QCOMPARE(unconnected.load(), 0);
+    }
+
+    void idleWorker_connectsOnceAnotherHas()
+    {
+        Connections workers;
+        workers.mayConnect[0] = workers.mayConnect[1] = true;
+        workers.connectOne();
+        QTRY_VERIFY(workers.isConnected[0] && workers.isConnected[1]);
+    }
+
+    void ifNoWorkerHasAConnection_allTakeJobs()
+    {
+        std::latch bothRun(2);
+        Connections workers;
+        workers.isConnected[workers.connectOne()] = false;
+        for (int i = 0; i < 2; ++i)
+            QVERIFY(workers.pool.post([&](Worker &) { bothRun.arrive_and_wait(); }));
+        bothRun.wait();
+    }
+
     void post_runsEveryJobOnAWorkerWithItsOwnGraph()
     {
         std::atomic<int> done{0}, wrongGraphs{0};
