@@ -27,6 +27,8 @@ private Q_SLOTS:
     void commit_notifiesListeners();
     void defer_isUndoneWithAllAroundItByAFailure();
     void defer_leavesNothingOfAnAttemptThatDeadlocked();
+    void dryRun_undoesTheTransactionsWithinIt();
+    void dryRun_reportsAFailedDeferredWrite();
     void readAhead_answersNothingThatAWriteHasOutdated();
     void transact_repeatsAfterADeadlock();
     void transact_succeedsAfterATriggerWasAdded();
@@ -334,6 +336,34 @@ void TestTransaction::transact_succeedsAfterATriggerWasAdded()
     };
     QCOMPARE(number(u"SELECT n FROM parent"_s), 222);
     QCOMPARE(number(u"SELECT COUNT(*) FROM updates"_s), 3);
+}
+
+void TestTransaction::dryRun_undoesTheTransactionsWithinIt()
+{
+    TEST_DATABASE(database);
+    const auto addCounter = [&] {
+        return database->transact([&](Transaction &transaction) {
+            transaction.publish(u"topic"_s, u"payload"_s);
+            return database->defer(newCounter, {1});
+        });
+    };
+    qint64 within = 0;
+    QVERIFY(database->dryRun([&] { return addCounter().map([&] { within = sumOfCounters(database); }); }));
+    QCOMPARE(within, 1);
+    QCOMPARE(sumOfCounters(database), 0);
+    QVERIFY(events(database).empty());
+    QVERIFY(addCounter());
+    QCOMPARE(sumOfCounters(*database.connect()), 1);
+}
+
+void TestTransaction::dryRun_reportsAFailedDeferredWrite()
+{
+    TEST_DATABASE(database);
+    QVERIFY(database->execute(newCounter, {1}));
+    const auto tried = database->dryRun([&] { return database->defer(newCounter, {1}); });
+    QVERIFY(!tried && tried.error().code == ErrorCode::Conflict);
+    QVERIFY(database->transact([&](Transaction &) { return database->execute(raiseCounter, {1}); }));
+    QCOMPARE(sumOfCounters(*database.connect()), 2);
 }
 
 void TestTransaction::transact_doesNotRepeatTheWorksOwnFailures()

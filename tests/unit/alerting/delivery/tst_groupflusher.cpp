@@ -158,11 +158,25 @@ private Q_SLOTS:
         rows.advanceTime();
         QCOMPARE((*flusher.flush(rows.groupId))->superseded, 1);
         QCOMPARE(rows.states(), (QStringList{u"superseded"_s, u"queued"_s}));
-        rows.resolve("x");
-        rows.resolve("y");
-        rows.advanceTime();
+    }
+
+    void notificationOfAnAlertThatEndsWhileItIsQueued_isShownAsFailed()
+    {
+        TEST_DATABASE(database);
+        AlertRows rows(database);
+        FlushNode node = rows.node(u"a/1"_s);
+        node.takeSlot = [](OrgId, const Integration &) { return false; };
+        GroupFlusher flusher(database, node);
+        rows.fire("x");
         QVERIFY(*flusher.flush(rows.groupId));
-        QCOMPARE(rows.states(), (QStringList{u"superseded"_s, u"superseded"_s}));
+        rows.resolve("x");
+        rows.advanceTime();
+        QCOMPARE((*flusher.flush(rows.groupId))->unsendable, 1);
+        rows.advanceTime();
+        QVERIFY(flusher.flush(rows.groupId));
+        QCOMPARE(rows.states(), QStringList{u"dead"_s});
+        const auto reason = database->selectOne(u"SELECT last_error FROM alert_outbox"_s, {}, [](const Row &row) { return row.text(0); });
+        QCOMPARE(**reason, u"the alert ended before its notification could be delivered"_s);
     }
 
     void unsendableNotifications_failImmediatelyWithAReason()

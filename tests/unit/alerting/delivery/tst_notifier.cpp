@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "sendingnode.h"
+#include "storedrule.h"
 
 #include <QScopeGuard>
 #include <QSemaphore>
@@ -122,6 +123,24 @@ private Q_SLOTS:
         QVERIFY(node.notifier.poll(true));
         QCOMPARE(count(node, "integration_uid = 'chat'"), 7);
         QCOMPARE(node.metrics.flushFailures.Value(), 1);
+    }
+
+    void failureForAllGroups_postponesNone_andLastsUntilANotificationCanBeStored()
+    {
+        TEST_DATABASE(database);
+        test::storeRule(database);
+        SendingNode node(database);
+        node.rows.fire("x");
+        QVERIFY(database->run(u"ALTER TABLE alert_message_rule RENAME TO hidden"_s));
+        QVERIFY(!node.notifier.poll(true));
+        QCOMPARE(node.metrics.flushFailures.Value(), 0);
+        node.control.work->observe(5s);
+        QVERIFY(node.notifier.poll(false)); // it has nothing to do
+        QCOMPARE(node.control.work->failure().value().age, 5s);
+        QVERIFY(database->run(u"ALTER TABLE hidden RENAME TO alert_message_rule"_s));
+        QVERIFY(node.notifier.poll(false) && !node.control.work->isFailing());
+        QCOMPARE(node.rows.states(), QStringList()); // the trial has left nothing
+        node.pollUntil(u"sent"_s);
     }
 
     void retryAfter_pausesTheUrlAndCredentialOnAllNodes()

@@ -281,11 +281,12 @@ private Q_SLOTS:
         Failover cluster(database);
         cluster.set("x", fires);
         const auto page = cluster.notify(cluster.a).value();
-        QVERIFY(reconcileLateDelivery(database, page) && !cluster.notify(cluster.b));
+        QVERIFY(reconcileLateDelivery(database, page, page.claimedAt + 1h) && !cluster.notify(cluster.b));
         cluster.change(cluster.b, "x", ends);
         QVERIFY(!cluster.notify(cluster.b)); // the alert leaves the group
         cluster.finish(cluster.a, page);
-        QVERIFY(reconcileLateDelivery(database, page) && cluster.notify(cluster.b));
+        QVERIFY(reconcileLateDelivery(database, page, page.claimedAt - 2s) && !cluster.notify(cluster.b)); // it had arrived before
+        QVERIFY(reconcileLateDelivery(database, page, page.claimedAt + 1h) && cluster.notify(cluster.b));
         QCOMPARE(cluster.incidents, Hosts());
     }
 
