@@ -31345,57 +31345,57 @@ Browser: %3</translation>
     <message>
         <source>These rules notify nobody, because their states cannot be stored: %1.</source>
         <comment>cluster.statesUnstored</comment>
-        <translation type="unfinished"></translation>
+        <translation>Diese Regeln benachrichtigen niemanden, weil ihre Zustände nicht gespeichert werden können: %1.</translation>
     </message>
     <message>
         <source>End the transaction that holds their rows, or read the database&apos;s reason in the node&apos;s log.</source>
         <comment>cluster.statesUnstoredAdvice</comment>
-        <translation type="unfinished"></translation>
+        <translation>Beenden Sie die Transaktion, die ihre Zeilen sperrt, oder lesen Sie den von der Datenbank genannten Grund im Protokoll des Knotens.</translation>
     </message>
     <message>
         <source>A refusal after a crash ended, because the item was saved or deleted.</source>
         <comment>nodes.refusalEnded</comment>
-        <translation type="unfinished"></translation>
+        <translation>Eine Sperre nach einem Absturz endete, weil das Element gespeichert oder gelöscht wurde.</translation>
     </message>
     <message>
         <source>the alert ended before its notification could be delivered</source>
         <comment>notifications.lapsed</comment>
-        <translation type="unfinished"></translation>
+        <translation>der Alarm endete, bevor seine Benachrichtigung zugestellt werden konnte</translation>
     </message>
     <message>
         <source>another node reports that</source>
         <comment>outage.blockedElsewhere</comment>
-        <translation type="unfinished"></translation>
+        <translation>ein anderer Knoten meldet dies</translation>
     </message>
     <message>
         <source>The database refuses new connections, so requests can be slow or fail.</source>
         <comment>outage.connectionsRefused</comment>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank lehnt neue Verbindungen ab, daher können Anfragen langsam sein oder fehlschlagen.</translation>
     </message>
     <message>
         <source>another transaction holds a lock</source>
         <comment>outage.lockHeld</comment>
-        <translation type="unfinished"></translation>
+        <translation>eine andere Transaktion hält eine Sperre</translation>
     </message>
     <message>
         <source>a statement gets no response</source>
         <comment>outage.noResponse</comment>
-        <translation type="unfinished"></translation>
+        <translation>eine Anweisung bleibt ohne Antwort</translation>
     </message>
     <message>
         <source>Resolving DatabaseUnavailable before joining the new cluster</source>
         <comment>outage.resolvingAlert</comment>
-        <translation type="unfinished"></translation>
+        <translation>DatabaseUnavailable wird vor dem Beitritt zum neuen Cluster als behoben gemeldet</translation>
     </message>
     <message>
         <source>The table %1 is still empty after a restore. The nodes wait up to 10 minutes for its rows</source>
         <comment>outage.restoreLacksRows</comment>
-        <translation type="unfinished"></translation>
+        <translation>Die Tabelle %1 ist nach einer Wiederherstellung noch leer. Die Knoten warten bis zu 10 Minuten auf ihre Zeilen</translation>
     </message>
     <message>
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
-        <translation type="unfinished"></translation>
+        <translation>Eine Wiederherstellung lädt möglicherweise noch Zeilen. Die Knoten treten bei, sobald eine Minute lang keine hinzugekommen sind</translation>
     </message>
 </context>
 <context>

@@ -31284,57 +31284,57 @@ IP 地址：%2
     <message>
         <source>These rules notify nobody, because their states cannot be stored: %1.</source>
         <comment>cluster.statesUnstored</comment>
-        <translation type="unfinished"></translation>
+        <translation>以下规则的状态无法存储，因此不会发送任何通知：%1。</translation>
     </message>
     <message>
         <source>End the transaction that holds their rows, or read the database&apos;s reason in the node&apos;s log.</source>
         <comment>cluster.statesUnstoredAdvice</comment>
-        <translation type="unfinished"></translation>
+        <translation>请结束锁定这些行的事务，或在节点日志中查看数据库给出的原因。</translation>
     </message>
     <message>
         <source>A refusal after a crash ended, because the item was saved or deleted.</source>
         <comment>nodes.refusalEnded</comment>
-        <translation type="unfinished"></translation>
+        <translation>由于该项已保存或删除，崩溃后的拒绝已解除。</translation>
     </message>
     <message>
         <source>the alert ended before its notification could be delivered</source>
         <comment>notifications.lapsed</comment>
-        <translation type="unfinished"></translation>
+        <translation>告警在通知送达之前已结束</translation>
     </message>
     <message>
         <source>another node reports that</source>
         <comment>outage.blockedElsewhere</comment>
-        <translation type="unfinished"></translation>
+        <translation>另一个节点报告了此问题</translation>
     </message>
     <message>
         <source>The database refuses new connections, so requests can be slow or fail.</source>
         <comment>outage.connectionsRefused</comment>
-        <translation type="unfinished"></translation>
+        <translation>数据库拒绝新连接，因此请求可能变慢或失败。</translation>
     </message>
     <message>
         <source>another transaction holds a lock</source>
         <comment>outage.lockHeld</comment>
-        <translation type="unfinished"></translation>
+        <translation>另一个事务持有锁</translation>
     </message>
     <message>
         <source>a statement gets no response</source>
         <comment>outage.noResponse</comment>
-        <translation type="unfinished"></translation>
+        <translation>有语句未得到响应</translation>
     </message>
     <message>
         <source>Resolving DatabaseUnavailable before joining the new cluster</source>
         <comment>outage.resolvingAlert</comment>
-        <translation type="unfinished"></translation>
+        <translation>正在解除 DatabaseUnavailable 告警，随后加入新集群</translation>
     </message>
     <message>
         <source>The table %1 is still empty after a restore. The nodes wait up to 10 minutes for its rows</source>
         <comment>outage.restoreLacksRows</comment>
-        <translation type="unfinished"></translation>
+        <translation>恢复后表 %1 仍为空。节点最多等待其数据行 10 分钟</translation>
     </message>
     <message>
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
-        <translation type="unfinished"></translation>
+        <translation>恢复操作可能仍在加载数据行。一分钟内没有新数据行后，节点即会加入</translation>
     </message>
 </context>
 <context>
