@@ -3,16 +3,11 @@ import shutil
 import time
 
 import pytest
-import requests
 
 from alertscenario import PROVISIONING, threshold_rule
-from outagecluster import V2, ask, outage_of, silence_of, view
+from outagecluster import V2, ask, outage_of, silence_of, view, waits_for
 from ports import wait_until
 from signingkey import SigningKey
-
-
-def waits_for(node):
-    return requests.get(node.url + "/readyz", timeout=10).json()["waitingFor"] if node.status_of("/livez") == 200 else ""
 
 
 def events_of(node):

@@ -28,6 +28,7 @@ class FaultProxy:
         self.latency = 0.0        # s
         self.slow_close = 0.0     # s until one side learns that the other has closed
         self.byte_limit = None    # bytes of the target's answers after which a connection is cut
+        self.stalls_at = None     # bytes; a connection hangs at a request that contains them
         self.exchanges = []       # for each connection, how often the target began to answer
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
@@ -47,7 +48,7 @@ class FaultProxy:
         self._thread.join()
 
     def restore(self):
-        self.latency, self.slow_close, self.byte_limit = 0.0, 0.0, None
+        self.latency, self.slow_close, self.byte_limit, self.stalls_at = 0.0, 0.0, None, None
         self._run(self._restore())
 
     def silent(self):
@@ -95,7 +96,7 @@ class FaultProxy:
             self._writers.add(target)
             heard = self._count_exchanges(reader)
             try:
-                await asyncio.gather(self._pass_on(reader, target, heard), self._pass_on(target_reader, writer, heard, self._is_spent))
+                await asyncio.gather(self._pass_on(reader, target, heard, is_request=True), self._pass_on(target_reader, writer, heard))
             except OSError:
                 await self._flows.wait()  # a silent link does not pass on a reset either
                 raise
@@ -124,7 +125,7 @@ class FaultProxy:
             return inspect(piece, side is client)
         return heard
 
-    async def _pass_on(self, reader, writer, heard, is_spent=lambda passed: 0):
+    async def _pass_on(self, reader, writer, heard, is_request=False):
         passed = 0
         while piece := await reader.read(CHUNK):
             moment = heard(reader, piece)
@@ -132,8 +133,10 @@ class FaultProxy:
                 self._flows.clear()
             if moment != "after":
                 await self._hold_back()
+            while is_request and self.stalls_at and self.stalls_at in piece:
+                await asyncio.sleep(0.1)
             passed += len(piece)
-            surplus = is_spent(passed)
+            surplus = 0 if is_request else self._is_spent(passed)
             writer.write(piece[:len(piece) - surplus] if surplus else piece)
             await writer.drain()
             if surplus:

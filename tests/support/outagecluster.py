@@ -37,6 +37,10 @@ def outage_of(node):
         return {}
 
 
+def waits_for(node):
+    return requests.get(node.url + "/readyz", timeout=10).json().get("waitingFor", "") if node.status_of("/livez") == 200 else ""
+
+
 def wait_for_copies(nodes):
     now = time.time()
     wait_until(lambda: all(metric(node, "md_outage_copy_timestamp_seconds") > now for node in nodes), 60, "the copies are current", 0.5)
@@ -55,9 +59,9 @@ def view(node, credentials):
 
 class OutageCluster(contextlib.ExitStack):
     """`cluster` is not started yet. `links` maps nodes to their database connections, and `inlets` to where their peers reach them.
-    Without `has_links`, both are direct."""
+    Without `has_links`, both are direct. With `shows_statements`, the links carry the text of each statement that is run."""
 
-    def __init__(self, cluster, folder, rules=(), source_url=None, has_links=True):
+    def __init__(self, cluster, folder, rules=(), source_url=None, has_links=True, shows_statements=False):
         super().__init__()
         self.cluster, self.nodes = cluster, cluster.nodes
         self.source, self.receiver = self.enter_context(ScriptedPrometheus()), self.enter_context(Receiver(folder / "receiver"))
@@ -66,6 +70,8 @@ class OutageCluster(contextlib.ExitStack):
         for node in self.links:
             node.settings |= {"database.url": cluster.server.url(cluster.database, self.links[node].port),
                               "server.advertise_url": f"http://127.0.0.1:{self.inlets[node].port}/"}
+            if shows_statements:
+                node.settings |= {"database.url": node.settings["database.url"] + "?sslmode=disable", "database.pool_mode": "transaction"}
         cluster.start()
         self.source.set(**{"vector(4711)": 4711}, **dict.fromkeys(rules, 0))
         self.scenario = AlertScenario(self.nodes[0], self.receiver, prom=source_url or self.source.url)
@@ -108,6 +114,15 @@ class OutageCluster(contextlib.ExitStack):
             statement = f"LOCK TABLES {table} {'WRITE' if blocks_reads else 'READ'}"
         with self.cluster.server.session(statement, self.cluster.database):
             yield
+
+    def wait_for_states(self, count):
+        wait_until(lambda: len(self.cluster.sql("SELECT 1 FROM alert_rule_state")) == count, 30, "all rules are evaluated", 1)
+
+    def wait_for_reason(self, text, nodes=None):
+        wait_until(lambda: all(text in waits_for(node) for node in nodes or self.running()), 30, f"the nodes wait: {text}", 0.5)
+
+    def has_used_copies(self):
+        return any("entering outage mode" in node.process.text() for node in self.nodes)
 
     def empty_database(self):
         server, name = self.cluster.server, self.cluster.database

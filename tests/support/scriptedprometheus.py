@@ -33,6 +33,7 @@ class ScriptedPrometheus:
         self.expressions = {}  # maps to a function of the time in seconds; None means no series
         self.failing = set()  # expressions that return status 500
         self.delay = 0  # seconds per query
+        self.delays = {}  # by expression, instead of `delay`
         self.asked = []  # the parameters of each query
         self.envelope = {}  # more members of each response
         self.warnings = {}  # by expression
@@ -42,7 +43,7 @@ class ScriptedPrometheus:
             def do_POST(self):
                 form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
                 source.asked.append(form)
-                time.sleep(source.delay)
+                time.sleep(source.delays.get(form["query"], source.delay))
                 is_broken = form["query"].startswith("broken") or form["query"] in source.failing
                 envelope = {"warnings": source.warnings[form["query"]]} if form["query"] in source.warnings else source.envelope
                 body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **envelope}).encode()

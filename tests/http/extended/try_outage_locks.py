@@ -50,7 +50,7 @@ def test_a_page_comes_during_the_fault_and_once(make_outage, fault):
     outage = make_outage(count=2, settings=SETTINGS, rules=("new", "ending", "idle"))
     outage.source.set(ending=9)
     outage.statuses("ending", 1)
-    wait_until(lambda: len(outage.cluster.sql("SELECT 1 FROM alert_rule_state")) == 3, 30, "all rules are evaluated", 1)
+    outage.wait_for_states(3)
     outage.wait_for_copies()
     with FAULTS[fault](outage):
         outage.source.set(new=9, ending=0)

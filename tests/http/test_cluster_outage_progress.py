@@ -1,0 +1,121 @@
+"""Work that waits while the database looks healthy. extended/try_outage_progress.py times these faults with the default settings."""
+import concurrent.futures
+
+import pytest
+
+from alertscenario import threshold_rule
+from databasefaults import closed_history, locked_states, stalled_table
+from outagecluster import V2, ask, outage_of, silence_of, view
+from ports import wait_until
+
+
+def test_the_copies_page_if_the_history_takes_no_new_rows(make_outage):
+    outage = make_outage(count=2, rules=("one", "two"))
+    outage.wait_for_states(2)
+    outage.wait_for_copies()
+    with closed_history(outage):
+        outage.source.set(one=9, two=9)
+        outage.statuses("one", 1), outage.statuses("two", 1)
+        warnings = outage.warnings()
+        assert "alerting-blocked" in warnings and not {"alert-source-overloaded", "alert-states-unstored"} & set(warnings)
+    outage.end_outage()
+    outage.settle(outage.nodes[0])
+    assert (outage.statuses("one"), outage.statuses("two")) == (["firing"], ["firing"])
+
+
+def test_locked_rows_hold_back_only_their_own_rules(make_outage):
+    locked, others = [f"locked-{number}" for number in range(3)], [f"other-{number}" for number in range(7)]
+    outage = make_outage(count=1, rules=locked + others, has_links=False)
+    outage.wait_for_states(10)
+    outage.wait_for_copies()
+    with locked_states(outage, locked):
+        outage.source.set(**dict.fromkeys(locked, 9))
+        wait_until(lambda: all(name in outage.warnings().get("alert-states-unstored", "") for name in locked), 60, "the warning", 1)
+        outage.source.set(**dict.fromkeys(others, 9))
+        assert [outage.statuses(name, 1) for name in others] == [["firing"]] * 7
+        warnings = outage.warnings()
+        assert "another transaction holds a lock" in warnings["alert-states-unstored"] and "other-" not in warnings["alert-states-unstored"]
+        assert not {"alert-source-overloaded", "alerting-blocked"} & set(warnings)
+    assert [outage.statuses(name, 1) for name in locked] == [["firing"]] * 3
+    wait_until(lambda: "alert-states-unstored" not in outage.warnings(), 30, "the warning ends", 1)
+    assert (len(outage.receiver.requests()), outage.has_used_copies()) == (10, False)
+
+
+@pytest.mark.only_on("postgres")
+def test_the_copies_page_while_statements_on_one_table_hang(make_outage):
+    outage = make_outage(count=2, rules=("new",), shows_statements=True)
+    outage.wait_for_copies()
+    with stalled_table(outage, "alert_outbox"):
+        outage.source.set(new=9)
+        assert "Sent during a database outage" in outage.scenario.notified("new", 1, 75)[0]["message"]
+    outage.end_outage()
+    outage.settle(outage.nodes[0])
+    assert outage.statuses("new") == ["firing"]
+
+
+@pytest.mark.once_on("postgres")
+def test_a_node_that_joins_during_a_lock_does_not_interrupt_the_pages(make_outage):
+    outage = make_outage(count=2)
+    first, late = outage.nodes
+    late.stop()
+    outage.wait_for_copies()
+    with outage.locked("alert_outbox"):
+        outage.post(first, "before")
+        outage.statuses("before", 1)
+        late.launch()
+
+        def has_joined():
+            assert outage_of(first), "the first node stays in outage mode"
+            return outage_of(late)
+
+        wait_until(has_joined, 60, "the late node is in outage mode", 0.3)
+        outage.post(late, "after")
+        outage.statuses("after", 1)
+    outage.end_outage()
+    outage.settle(late)
+    assert (outage.statuses("before"), outage.statuses("after")) == (["firing"], ["firing"])
+
+
+@pytest.mark.once_on("postgres")
+def test_a_quick_rule_does_not_wait_for_rules_that_time_out(make_outage):
+    settings = {"unified_alerting.evaluation_timeout": "3s", "dataproxy.max_conns_per_host": "4"}
+    outage = make_outage(count=1, settings=settings, rules=("quick",), has_links=False)
+    source, slow = outage.source, [f"slow-{number}" for number in range(60)]
+    outage.wait_for_states(1)
+    source.delays = dict.fromkeys(slow, 4)
+    outage.scenario.put_rules([threshold_rule(name, ruleGroup="slow", execErrState="KeepLast") for name in slow], "slow")
+
+    def slow_rules_asked():
+        return {each["query"] for each in source.asked} & set(slow)
+
+    wait_until(lambda: len(slow_rules_asked()) > 8, 60, "rules time out", 0.3)
+    source.set(quick=9)
+    assert outage.statuses("quick", 1) == ["firing"]
+    assert len(slow_rules_asked()) < len(slow) / 2, "it has passed most of them"
+    assert not outage.has_used_copies()
+
+
+@pytest.mark.only_on("postgres")
+def test_workers_without_a_connection_leave_the_requests_to_the_others(make_outage):
+    outage = make_outage(count=1, settings={"server.worker_threads": "4"}, has_links=False)
+    node, server, user = outage.nodes[0], outage.cluster.server, outage.cluster.database
+    outage.settle(node)
+    outage.wait_for_copies()
+    waiting = f"SELECT pid FROM pg_stat_activity WHERE usename = '{user}' AND wait_event = 'relation'"
+    with concurrent.futures.ThreadPoolExecutor(4) as users:
+        with outage.locked("short_url", blocks_reads=False):  # shows which connections belong to workers
+            links = [users.submit(ask, node, outage.token, "POST", "/api/short-urls", {"path": f"d/{name}"}) for name in "ab"]
+            wait_until(lambda: len(server.sql(waiting)) == 2, 30, "two workers wait")
+            workers = server.sql(waiting)
+        concurrent.futures.wait(links)
+        server.sql(f"ALTER ROLE {user} CONNECTION LIMIT 1")
+        for (pid,) in workers:
+            server.sql(f"SELECT pg_terminate_backend({pid}, 60000)")
+
+        def visit(number):
+            return view(node, outage.token), ask(node, outage.token, "POST", f"{V2}/silences", silence_of(f"alert-{number}")).status_code
+
+        assert set(users.map(visit, range(40))) == {(200, 202)}
+    wait_until(lambda: "database-refuses-connections" in outage.warnings(), 25, "the warning", 0.5)
+    outage.settle(node)
+    assert (outage.cluster.sql("SELECT COUNT(*) FROM alert_silence"), outage.has_used_copies()) == ([["40"]], False)
