@@ -84,16 +84,12 @@ Result<bool> Notifier::poll(bool isReady)
 {
     OutageControl &control = m_deps.control;
     Result<bool> isMore = false;
-    {
-        ++control.deliveriesInProgress;
-        const auto ended = qScopeGuard([&] { --control.deliveriesInProgress; });
-        const NotifyMode mode = control.notifyMode();
-        // A node that cannot record attempts must leave the notifications to others.
-        if (isReady && mode != NotifyMode::Paused && !control.work->isSuspended && !control.work->isFailing(WorkMonitor::Work::Attempts))
-            isMore = run(mode);
-        else
-            control.work->isCatchingUp = isReady;
-    }
+    const NotifyMode mode = control.notifyMode();
+    // A node that cannot record attempts must leave the notifications to others.
+    if (isReady && mode != NotifyMode::Paused && !control.work->isSuspended && !control.work->isFailing(WorkMonitor::Work::Attempts))
+        isMore = run(mode);
+    else
+        control.work->isCatchingUp = isReady;
     if (!isMore)
         m_reporter.report(isMore);
     else if (m_reporter.isWaiting())
@@ -353,7 +349,11 @@ Result<void> Notifier::send(std::vector<ClaimedNotification> messages)
             qCCritical(lcNotify).noquote() << "failed to send notification"
                                            << "nkey" << QString::fromStdString(message.idempotencyKey) << "reason" << config.error().detail;
     }
-    m_sender.send(orders);
+    // Only this counts as a delivery, because peers wait for those, and the statements before it can hang.
+    ++m_deps.control.deliveriesInProgress;
+    const auto ended = qScopeGuard([this] { --m_deps.control.deliveriesInProgress; });
+    if (const NotifyMode mode = m_deps.control.notifyMode(); mode != NotifyMode::Paused && mode != NotifyMode::Standby)
+        m_sender.send(orders);
     return {};
 }
 
