@@ -215,6 +215,9 @@ Result<void> AttemptRecorder::storeOrLog(const DeliveryAttempts &attempts)
             TRY(storeOrLog({attempt}));
         return {};
     }
+    stored = store(attempts); // a fault of the database may have ended just before the trial
+    if (stored || stored.error().code == ErrorCode::Unavailable)
+        return stored;
     qCCritical(lcNotify).noquote() << "the delivery result of notification"
                                    << QString::fromStdString(attempts.front()->message.idempotencyKey)
                                    << "could not be stored:" << stored.error().detail;

@@ -150,11 +150,15 @@ Result<OutageEntries> JournalImport::apply(const OutageEntries &entries)
         const auto end = std::find_if(first + 1, entries.end(), [&](const OutageEntry &each) {
             return !isPost || each.kind != first->kind || each.time != first->time;
         });
-        auto applied = isPost ? applyPostedAlerts({first, end}) : applyOne(*first);
+        const auto applyNext = [&] { return isPost ? applyPostedAlerts({first, end}) : applyOne(*first); };
+        auto applied = applyNext();
+        if (!applied && applied.error().code != ErrorCode::Unavailable) { // a fault of the database may end just before the trial
+            TRY(requireFaultOfItem(m_database, applied.error()));
+            applied = applyNext();
+        }
         if (!applied && applied.error().code == ErrorCode::Unavailable)
             return tl::unexpected(applied.error());
         if (!applied) {
-            TRY(requireFaultOfItem(m_database, applied.error()));
             qCritical().noquote() << "failed to apply an entry of the outage journal" << "kind" << first->kind << "key" << first->key
                                   << "reason" << applied.error().detail;
             rejected.push_back(*first);
