@@ -137,6 +137,7 @@ private:
     {
         NotifiedSet active, compared;
         TimePoint notifiedAt{};
+        const NotificationLogEntry &log;
     };
     /// The difference between the group and the receiver's state.
     struct GroupDiff
@@ -222,14 +223,19 @@ FlushPlanner::ReceiverState FlushPlanner::receiverStateOf(const Integration &int
     // The integration could not send it. That is logged once, not at every flush.
     if (logEntry.last && logEntry.last->state == NotificationState::Failed && logEntry.last->fence == 0 &&
         logEntry.last->configVersion == m_input.config.version && !(m_input.canSend && m_input.canSend(integration)))
-        return {active, logEntry.last->notifiedSet, logEntry.last->decidedAt};
-    return {active, active, logEntry.lastNotifiedAt()};
+        return {active, logEntry.last->notifiedSet, logEntry.last->decidedAt, logEntry};
+    return {active, active, logEntry.lastNotifiedAt(), logEntry};
 }
 
+/// An alert that has arrived as firing is not owed merely because it is unknown whether its resolution has arrived too.
 bool FlushPlanner::isOwedAsMissed(quint64 hash, const ReceiverState &receiverState) const
 {
     const auto missed = m_input.missed.find(hash);
-    return missed != m_input.missed.end() && receiverState.notifiedAt < missed->second && !receiverState.compared.isConfirmed(hash);
+    if (missed == m_input.missed.end() || receiverState.notifiedAt >= missed->second || receiverState.compared.isConfirmed(hash))
+        return false;
+    const NotificationLogEntry &log = receiverState.log;
+    const bool isBeingResolved = log.last && log.last->ambiguousAttempts > 0 && log.last->decidedAt >= missed->second;
+    return !(isBeingResolved && log.notified.isConfirmed(hash));
 }
 
 /// For an integration that cannot be decided now.
