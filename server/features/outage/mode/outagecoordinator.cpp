@@ -181,6 +181,8 @@ void OutageCoordinator::act()
     if (m_isWritingBack.exchange(incident.isWritingBack) != incident.isWritingBack && m_node.database.isServing())
         m_context.host.sendHeartbeat();
     m_board.publish(m_round.status, incident.copy ? std::optional(incident.copy->report) : std::nullopt, m_journals.journal());
+    if (m_round.actions.rewindsJournal)
+        m_journals.rewind();
     if (m_incident)
         m_incident->steerCopy();
 }

@@ -126,7 +126,9 @@ private:
     /// either this node sees a sender or the sender sees that this node will notify.
     void followDatabase()
     {
-        if (!m_node.usesDatabase() || !m_database.isWorking())
+        const bool isWorking = m_node.hasJoined && m_database.isWorking();
+        m_actions.rewindsJournal = isWorking && m_round.phase < StoringStates;
+        if (!isWorking)
             m_round.phase = m_seen.isOnCopy ? OnCopy : Waiting;
         else if (m_seen.poll)
             return;

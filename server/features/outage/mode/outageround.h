@@ -14,6 +14,7 @@ struct RoundActions
     Copy copy = Copy::None;
     bool keepsJournal = false; // some node may notify from its copy
     bool journalsDeliveries = false; // those that it began with the database have ended
+    bool rewindsJournal = false; // the database works again, but may have lost what was written back
     bool writesBack = false;
     bool decidesAgain = false; // a set of features is paused now, and only afterwards can its deliveries be counted
 };
