@@ -122,6 +122,7 @@ EvaluationSharedState &AlertingFeatures::sharedState()
 {
     m_shared.backends.add({"testdata"}, std::make_shared<SignalSource>(m_world, m_host.node, [this] { return *m_time.now(); }));
     m_shared.work = m_host.control.work;
+    m_shared.gate = m_host.optionsFor(Purpose::Shards).gate;
     m_shared.peers = &m_host.peers;
     m_host.peers.sharesShards = m_world.schedule.isSharded;
     m_shared.copy = m_host.control.isOnCopy() ? &m_host.control : nullptr;

@@ -38,8 +38,10 @@ void Faults::replaceDatabase(const Fault &fault)
     fault.kind == Foreign ? database.initialise(false) : database.replace(nullptr);
     if (fault.kind == Foreign) // its operator upgrades it
         database.recordCommand(false, database.clusterId());
-    if (fault.kind == LateRows)
+    if (fault.kind == LateRows) {
+        at(fault.to() - fault.delay - 3s, [&database] { database.replace(nullptr); }); // a new node may have initialised it
         at(fault.to() - fault.delay, [&database, present, fault] { database.restoreWithout(present, fault.table); });
+    }
     at(fault.to(), [=, this] { endReplacement(fault, present, backup); });
 }
 

@@ -132,7 +132,9 @@ ClusterHooks Member::hooks()
                         m_node.world.options.without == "admission"_L1 || process.coordinator->admission().requireJoinable(database);
                 },
             .isComplete =
-                [&process](Database &database) {
+                [this, &process](Database &database) {
+                    if (process.gate->isForeign)
+                        m_node.copy->write();
                     return !process.gate->isForeign ||
                            (requireWholeCluster(database) && process.coordinator->admission().requireJoinable(database));
                 }};
@@ -370,9 +372,13 @@ void SimulatedNode::keepCopy()
         world.scheduler.sleep(500ms);
     }
     const auto source = must(Database::open(world.database->optionsFor(number, Purpose::Copy, process->gate)));
+    MissingRulesCheck missingRules;
     for (Millis dueAt{0};; world.scheduler.sleep(1s)) {
         const QString clusterId = process->coordinator->readableCluster();
         if (clusterId.isEmpty() || world.now() < dueAt)
+            continue;
+        static_cast<void>(source->ping()); // a real connection that was cut while idle repeats its read
+        if (!missingRules.run(*source, process->gate.get(), clock.boot.now()) && world.database->areStatesReadable())
             continue;
         dueAt = world.now() + timers::copyInterval;
         copy->update(*source, {.cluster = {.clockOffset = process->member->rounds.clockOffset().count()}, .nodeId = id()}, clusterId);

@@ -38,7 +38,7 @@ public:
     /// For the set on the working copy. Call before its workers start.
     void workFor(const OutageNode &owner);
     [[nodiscard]] RunOnWorker workers() const;
-    // Any thread; see OutageCoordinator and Admission:
+    // Any thread; see OutageCoordinator and DatabaseAdmission:
     [[nodiscard]] bool hasUsableCopy() const;
     [[nodiscard]] Result<void> requireJoinable(Database &database) const;
     void noteEmptied() const;

@@ -52,6 +52,7 @@ AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironmen
           return std::make_shared<std::monostate>();
       }))
 {
+    m_shared.gate = m_environment.database.gate;
     m_computations->start(options.threads, cpuTimeLimit);
     for (Storing &storing : m_storing) {
         const auto end = [this, &storing] {

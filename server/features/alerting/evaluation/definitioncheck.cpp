@@ -2,7 +2,6 @@
 
 #include "base/try.h"
 #include "platform/storage/dialect.h"
-#include "platform/storage/sqlfailure.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
@@ -31,24 +30,9 @@ QString definitionTotalsSql(const Dialect &dialect)
 
 } // namespace
 
-/// A node that reconnects in the middle of a restore has not seen the database empty, and would resolve all alerts. It stops once, so that
-/// outage mode can compare the database with the local copy.
-Result<void> DefinitionCheck::requireRules(Database &database)
-{
-    if (!m_shared.gate || (m_openings == database.openings() && !m_wereRulesMissing))
-        return {};
-    const auto orphan = TRY(database.selectOne(u"SELECT 1 FROM alert_rule_state WHERE NOT EXISTS (SELECT 1 FROM alert_rule) LIMIT 1"_s, {},
-                                               [](const Row &) { return true; }));
-    m_openings = database.openings();
-    if (std::exchange(m_wereRulesMissing, orphan.has_value()) || !orphan)
-        return {};
-    m_shared.gate->isForeign = true;
-    return tl::unexpected(toError(SqlFailure::Emptied));
-}
-
 Result<bool> DefinitionCheck::run(Database &database, Millis now)
 {
-    TRY(requireRules(database));
+    TRY(m_missingRules.run(database, m_shared.gate.get(), now));
     if (now < m_dueAt)
         return false;
     m_dueAt = now + interval;

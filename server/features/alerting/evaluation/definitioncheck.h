@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/evaluationcontext.h"
+#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/alerting/evaluation/ruleregistry.h"
 
 namespace mdash {
@@ -25,14 +26,11 @@ private:
         qint64 hash = 0, counter = 0; // the counter rises with each change that a node makes
     };
 
-    Result<void> requireRules(Database &database);
-
     EvaluationSharedState &m_shared;
     RuleRegistry &m_rules;
     std::map<QString, Total> m_totals; // by table
     Millis m_dueAt{0};
-    int m_openings = 1; // of the connection, at the last requireRules()
-    bool m_wereRulesMissing = false;
+    MissingRulesCheck m_missingRules;
     bool m_hasLoaded = false; // since the last comparison
 };
 

@@ -68,6 +68,7 @@ struct EvaluationSharedState
     PeerEvaluation *peers = nullptr;
     std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();
     bool hasOverloadAlerts = true;
+    std::shared_ptr<DatabaseGate> gate{};
     DataSourceMonitor watch{};
     UnrecordedMetrics unrecorded{};
     SourceSettingsCache sources{};

@@ -23,6 +23,7 @@ public:
     Result<std::optional<CopyHeader>> update(CopyHeader header, bool isPartial);
     /// Whether the database has been restored, or has lost commits, since the copy with @p header was made.
     Result<bool> isSourceOlderThan(const CopyHeader &header);
+    [[nodiscard]] Database &source() { return *m_source; }
 
 private:
     [[nodiscard]] Result<std::unique_ptr<Database>> openCopy();

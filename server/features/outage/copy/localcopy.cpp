@@ -113,6 +113,8 @@ Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
         return fail(ErrorCode::Unavailable, userText("outage.diskFull", u"the disk is full"_s));
     if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
         TRY(connect(clusterId));
+    if (!isPartial)
+        TRY(m_missingRules.run(m_writer->source(), m_node.database.gate.get(), m_node.boot.now()));
     if (m_mayBeRestored)
         TRY(keepCopyIfNewer());
     static const QString layout = copyLayout();

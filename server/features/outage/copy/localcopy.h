@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/outage/copy/copywriter.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/cluster/repeatingthread.h"
@@ -47,6 +48,7 @@ private:
     std::atomic<bool> m_isWanted{false}, m_isStopping{false}, m_hasTriedToLoad{false}, m_lacksRoom{false};
     // The thread's own. Times are by the boot clock.
     std::unique_ptr<CopyWriter> m_writer;
+    MissingRulesCheck m_missingRules;
     bool m_isLoaded = false, m_mayBeRestored = true; // the database, since the last update
     TimePoint m_keptCopy{}; // the time of the last one that was set aside, so that failing updates do not fill the disk
     int m_failures = 0; // in a row

@@ -1,6 +1,7 @@
 #include "features/outage/mode/admission.h"
 
 #include "base/try.h"
+#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/outage/copy/wholecluster.h"
 #include "features/outage/mode/timemark.h"
 #include "platform/cluster/newstart.h"
@@ -12,24 +13,25 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-void Admission::noteEmptied()
+void DatabaseAdmission::noteEmptied()
 {
     if (!std::exchange(m_hasSeenEmpty, true))
         writeTimeMark(m_context.files.databaseEmptied, m_context.clock.now());
 }
 
-/// A node that starts in the middle of a restore has not seen the database empty. But rules cannot have been deleted without an event.
-Result<void> Admission::requireAllRows(Database &database, const CopyHeader &header)
+/// A node that connects in the middle of a restore has not seen the database empty. But rules cannot have been deleted without an event.
+Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHeader &header)
 {
-    if (!m_hasSeenEmpty && !m_hasAdmitted) {
+    if (!m_hasSeenEmpty && m_admittedAt < m_context.boot.now() - timers::maxCopyLag) { // until then, the copy may not have followed
         const QString awaited = TRY(m_restore.findAwaitedTable(database));
-        if (!awaited.isEmpty() && readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent)
+        if (!awaited.isEmpty() && (readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent ||
+                                   MissingRulesCheck::hasStatesWithoutRules(database).value_or(false)))
             noteEmptied();
     }
     return m_hasSeenEmpty ? m_restore.requireEnd(database) : Result<void>();
 }
 
-Result<void> Admission::requireResolvedAlert()
+Result<void> DatabaseAdmission::requireResolvedAlert()
 {
     const Millis now = m_context.boot.now();
     if (!isLeaving())
@@ -41,7 +43,7 @@ Result<void> Admission::requireResolvedAlert()
                 userText("outage.resolvingAlert", u"Resolving DatabaseUnavailable before joining the new cluster"_s), databaseEmptied);
 }
 
-Result<void> Admission::requireWithCopy(Database &database, const CopyHeader &header)
+Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHeader &header)
 {
     const bool hasSchema = TRY(SchemaStore(database).exists());
     const SchemaState state = TRY(hasSchema ? SchemaStore(database).state() : SchemaState());
@@ -62,7 +64,7 @@ Result<void> Admission::requireWithCopy(Database &database, const CopyHeader &he
 }
 
 /// Without a copy, only another node can tell that this is not a first installation. After that, the node lets the others join first.
-Result<void> Admission::requireNoSurvivor(Database &database)
+Result<void> DatabaseAdmission::requireNoSurvivor(Database &database)
 {
     constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
     if (m_context.host.loadBalancerUrl.isEmpty())
@@ -72,7 +74,7 @@ Result<void> Admission::requireNoSurvivor(Database &database)
                std::ranges::any_of(readClusterFacts(database, {}).value_or(ClusterFacts()).nodes, &ListedNode::hasDatabase);
     };
     const bool mayJoin = TRY(m_context.boot.now() < m_mayInitialiseAt ? isInUse() : SchemaStore(database).exists());
-    if (mayJoin && m_hasAdmitted && !m_hasSeenEmpty)
+    if (mayJoin && m_admittedAt && !m_hasSeenEmpty)
         return {};
     const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
         return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
@@ -96,12 +98,13 @@ Result<void> Admission::requireNoSurvivor(Database &database)
 }
 
 /// Also a copy that is too old for paging proves that there was a cluster.
-Result<void> Admission::requireJoinable(Database &database)
+Result<void> DatabaseAdmission::requireJoinable(Database &database)
 {
     const auto header = m_context.copy();
     const bool hasCopy = header && !header->isMigrating;
     const auto joinable = hasCopy ? requireWithCopy(database, *header) : requireNoSurvivor(database);
-    m_hasAdmitted |= joinable.has_value();
+    if (joinable)
+        m_admittedAt = m_context.boot.now();
     if (joinable && std::exchange(m_hasSeenEmpty, false))
         QFile::remove(m_context.files.databaseEmptied);
     if (joinable || !hasCopy)

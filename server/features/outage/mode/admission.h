@@ -9,10 +9,10 @@ namespace mdash {
 
 /// Decides whether the node may use the database that it finds, when it starts and after that was empty or another cluster's. Use from one
 /// thread at a time, unless noted.
-class Admission
+class DatabaseAdmission
 {
 public:
-    explicit Admission(const OutageContext &context) : m_context(context) {}
+    explicit DatabaseAdmission(const OutageContext &context) : m_context(context) {}
 
     /// Fails as Unavailable if the node must neither initialise nor join @p database, because its cluster may live on in copies.
     [[nodiscard]] Result<void> requireJoinable(Database &database);
@@ -32,8 +32,9 @@ private:
 
     const OutageContext &m_context;
     RestoreWatch m_restore{m_context.files, m_context.boot};
-    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
+    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasExplained = false;
     // By the boot clock:
+    std::optional<Millis> m_admittedAt;
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
     std::atomic<Millis> m_leavesUntil{Millis(0)};
 };

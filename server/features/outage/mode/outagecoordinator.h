@@ -28,7 +28,7 @@ public:
     [[nodiscard]] QString readableCluster() const;
     /// Null unless the node could enter outage mode with it.
     [[nodiscard]] std::shared_ptr<const CopyHeader> usableCopy() const;
-    [[nodiscard]] Admission &admission() { return m_admission; }
+    [[nodiscard]] DatabaseAdmission &admission() { return m_admission; }
 
 private:
     void observeNode();
@@ -47,7 +47,7 @@ private:
     OutageClock m_clock{m_context.clock, m_context.boot};
     DatabaseWatch m_database{m_context};
     JournalKeeper m_journals{m_context};
-    Admission m_admission{m_context};
+    DatabaseAdmission m_admission{m_context};
     NodeObservations m_node;
     OutageRound m_round; // only decide() assigns it
     std::unique_ptr<OutageIncident> m_incident;

@@ -17,7 +17,7 @@ public:
     ~OutageMode();
     Q_DISABLE_COPY_MOVE(OutageMode)
 
-    /// Applies the journal, and shares the evaluation. For @p isLeavingCluster, see Admission.
+    /// Applies the journal, and shares the evaluation. For @p isLeavingCluster, see DatabaseAdmission.
     [[nodiscard]] CopyObservations update(const NodeObservations &node, const IncidentObservations &seen, bool isLeavingCluster);
     void steer(const CopyRole &role);
     /// Adds its acknowledgements to the journal, and an event when it begins to send.
