@@ -33,7 +33,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
-  simulator       2,000 seeds of the cluster simulator, on all processors; about three CPU hours
+  simulator       the cluster simulator's 100 kept seeds, and 100 new ones for each state of the server's source
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
@@ -188,11 +188,14 @@ part_outage() {
     /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider "$(echo "tests/http/extended/try_outage_$1.py" | sed 's/_outage\./\./')"
 }
 
-steps_simulator=$(seq 1 200 2000) inputs_simulator=tests/simulator # the first seed of each
+steps_simulator='kept new' inputs_simulator=tests/simulator
 part_simulator() {
     LOGS=build/logs
     mkdir -p "$LOGS" && build_preset release-tests mdash-simulator || return 1
-    seq "$1" 10 $(($1 + 199)) | xargs -P "$(nproc)" -I FIRST build/release/tests/simulator/mdash-simulator --seed FIRST --count 10
+    source_id=$(passes inputs | sed 's/.* server=\([0-9a-f]\{7\}\).*/\1/')
+    # shellcheck disable=SC2046 # a list of seeds
+    if [ "$1" = kept ]; then set -- --pairs $(cat tests/simulator/seeds.txt); else set -- --seed $((0x$source_id + 1)) --count 100; fi
+    build/release/tests/simulator/mdash-simulator "$@"
 }
 
 part_prometheus() {

@@ -53,6 +53,8 @@ std::vector<DuplicateCheck::Excuse> DuplicateCheck::excusesFor(const Delivery &d
     for (const Fault &fault : m_world.faults) {
         if (fault.kind == Older && fault.from >= earlier.front()->at - noticeTime) // the nodes replay their journals once they notice
             excuses.push_back({Case::LostCommits, &fault, earlier.front()});
+        if (fault.is({Empty, Foreign, LateRows}) && duplicate.clusterId != last.clusterId) // as after a restore
+            excuses.push_back({Case::LostCommits, &fault, earlier.front()});
         if (fault.kind == ClockStep && duplicate.name == u"posted" && m_users.misdatedUntil >= duplicate.at - 1min)
             excuses.push_back({Case::WrongClock, &fault, earlier.front()});
     }
@@ -107,6 +109,7 @@ void DuplicateCheck::add(const Delivery &delivery)
         alert.conflicts.push_back({Case::WrittenBackLate, ignorance->fault, &delivery});
     else if (earlier.empty() && !delivery.isFromCopy)
         std::erase_if(alert.conflicts, [](const Excuse &each) { return each.original->knownTo.contains(sharedDatabase); });
+    m_isOutageResolved |= !signal && !delivery.isFiring;
     if (signal && !delivery.isFiring)
         checkResolution(delivery, *signal, episode);
     earlier.push_back(alert.last = &delivery);
@@ -116,10 +119,12 @@ void DuplicateCheck::add(const Delivery &delivery)
 void DuplicateCheck::step()
 {
     for (const auto &node : m_world.nodes) {
-        if (node->copyAccess())
+        if (node->copyAccess()) {
             m_onCopy.insert(node->number);
-        else if (node->process && node->process->phase == OutagePhase::Normal)
+            m_outages += std::exchange(m_isOutageResolved, false) ? 1 : 0;
+        } else if (node->process && node->process->phase == OutagePhase::Normal) {
             m_outages += static_cast<int>(m_onCopy.erase(node->number));
+        }
     }
 }
 

@@ -43,7 +43,8 @@ private:
     const Users &m_users;
     std::map<QString, Alert> m_alerts;
     std::set<Excuse> m_spent;
-    int m_outages = 1; // rises when a node has left outage mode
+    int m_outages = 1; // rises when a node has left outage mode, or is in it after the last outage was resolved
+    bool m_isOutageResolved = false;
     std::set<int> m_onCopy;
 };
 

@@ -74,8 +74,8 @@ void checkSituation(const Schedule &schedule, Outcome &outcome)
             outcome.violations.append(u"the trace must not have: "_s + found);
     }
     if (!schedule.safeguard.isEmpty() &&
-        simulate(schedule, {.without = schedule.safeguard}).violations.indexOf(lineWith(schedule.violationWithout)) < 0)
-        outcome.violations.append(u"without %1, there is no violation: %2"_s.arg(schedule.safeguard, schedule.violationWithout));
+        simulate(schedule, {.without = schedule.safeguard}).trace.indexOf(lineWith(schedule.violationWithout)) < 0)
+        outcome.violations.append(u"without %1, the trace does not have: %2"_s.arg(schedule.safeguard, schedule.violationWithout));
 }
 
 QString contentOf(const QString &path)

@@ -129,9 +129,10 @@ void Oracle::checkRecovery()
 {
     for (const auto &node : m_world.nodes) {
         const Process &process = *node->process;
-        if (process.phase != OutagePhase::Normal || !node->hasDatabase() || process.gate->freezesAlerting ||
-            !process.warnings.all().empty())
+        if (process.phase != OutagePhase::Normal || !node->hasDatabase() || process.gate->freezesAlerting)
             m_world.violate(node->name() + u" has not returned to normal service"_s);
+        for (const Finding &warning : process.warnings.all())
+            m_world.violate(u"%1 still has the warning %2"_s.arg(node->name(), warning.kind));
     }
     m_paging.finish();
 }

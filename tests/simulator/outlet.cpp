@@ -1,5 +1,7 @@
 #include "simulator/outlet.h"
 
+#include "simulator/simulatednode.h"
+
 namespace mdash::simulator {
 
 Outlet::Outlet(World &world, int node, const bool &isFrozen, SenderDependencies deps)
@@ -42,6 +44,7 @@ void Outlet::deliver(const DeliveryAttemptPtr &attempt)
 {
     const Fault *slow = m_world.active(Fault::Kind::SlowReceiver), *failing = m_world.active(Fault::Kind::FailingReceiver);
     const JsonValue alert = *attempt->outgoing.payload()["alerts"].elements().begin(), posted = alert["annotations"]["value"];
+    const Process &process = *m_world.node(m_node).process;
     Delivery delivery{.name = alert["labels"]["alertname"].text(),
                       .isFiring = alert["status"].string() == "firing",
                       .value = posted.exists() ? posted.text().toInt() : static_cast<int>(alert["values"]["B"].number()),
@@ -52,6 +55,7 @@ void Outlet::deliver(const DeliveryAttemptPtr &attempt)
                       .node = m_node,
                       .isFromCopy = attempt->message.isInOutage,
                       .unansweredBy = failing,
+                      .clusterId = attempt->message.isInOutage ? process.copyServer->clusterId : process.member->clusterId,
                       .knownTo = {{m_node, m_world.now()}}};
     if (failing && failing->how != u"drops") {
         m_world.note(u"the receiver %1 %2"_s.arg(failing->how, delivery.text()));

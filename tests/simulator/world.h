@@ -29,6 +29,7 @@ struct Delivery
     bool isFromCopy = false;
     bool isRecorded = false; // the sender has stored the response in time
     const Fault *unansweredBy = nullptr; // the fault of the receiver that has kept the response from the sender
+    QString clusterId{}; // of the sender
     std::map<int, Millis> knownTo{}; // nodes and the database, and since when; see Knowledge
     const Fault *forgottenBy = nullptr;
 
