@@ -45,14 +45,16 @@ bool WorkMonitor::Reporter::isWaiting() const
     return m_wait->isFailing || !m_wait->cause.isEmpty();
 }
 
+/// States never wait long for a lock. They must fail before the database ends their idle transaction, after which they begin again.
 void WorkMonitor::observe(Millis elapsed)
 {
+    constexpr Millis patienceOfStates{6'000};
     const std::lock_guard lock(m_mutex);
     for (Wait &wait : m_waits) {
         const qint64 awaited = wait.awaited ? wait.awaited->load() : 0;
         const bool isUnanswered = std::exchange(wait.lastAwaited, awaited) == awaited && awaited != 0;
         wait.age = isUnanswered || !wait.cause.isEmpty() ? wait.age + elapsed : Millis(0);
-        wait.isFailing |= wait.age >= patience;
+        wait.isFailing |= wait.age >= (wait.work == Work::States && wait.cause.isEmpty() ? patienceOfStates : patience);
         if (wait.isFailing && wait.cause.isEmpty())
             wait.cause = userText("outage.noResponse", u"a statement gets no response"_s);
     }

@@ -235,7 +235,8 @@ bool lacksTable(DatabaseKind kind, const QSqlError &error)
 
 bool isDatabaseError(const Error &error)
 {
-    return error.code == ErrorCode::Unavailable || error.detail == toError(SqlFailure::Mistake).detail;
+    return error.code == ErrorCode::Unavailable || error.detail == toError(SqlFailure::Mistake).detail ||
+           error.detail == toError(SqlFailure::Conflict).detail;
 }
 
 bool isLocked(const Error &error)

@@ -79,7 +79,7 @@ Result<void> Database::dryRun(const std::function<Result<void>()> &work)
     const auto rolledBack = TRY(Transaction::begin(*this));
     const QScopedValueRollback nesting(d->isDryRun, true);
     TRY(work());
-    return d->sendDeferred();
+    return d->options.kind == DatabaseKind::Postgres ? run(u"SET CONSTRAINTS ALL IMMEDIATE"_s) : d->sendDeferred(); // as a commit does
 }
 
 Transaction::Transaction(Transaction &&other) noexcept

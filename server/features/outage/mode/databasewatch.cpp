@@ -22,9 +22,13 @@ void DatabaseWatch::probeTables(const Hints &hints)
     const auto probed = m_probe.poll(m_context.workers, [mayBeFull, work, &clock = m_context.boot](OutageWork &worker) {
         WorkMonitor::Reporter reporter(work, WorkMonitor::Work::Probe);
         reporter.watch(worker.database);
+        const Millis slowAt = clock.now() + WorkMonitor::patience / 2;
         const auto problem = probeAlertingTables(worker.database, mayBeFull, clock);
-        const auto hanging = work->failure(WorkMonitor::Work::Probe);
-        return !problem && hanging ? TableProblem{hanging->cause} : problem;
+        if (const auto hanging = work->failure(WorkMonitor::Work::Probe); !problem && hanging)
+            return Result<TableProblem>(TableProblem{hanging->cause});
+        // The database ends a transaction whose next statement does not arrive. That is no lack of connections.
+        const bool wasCut = !problem && lacksConnection(problem.error()) && clock.now() >= slowAt && worker.database.ping();
+        return wasCut ? TableProblem{problem.error().detail} : problem;
     });
     if (!probed)
         return;
