@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from databasefaults import late_rows
+from databasefaults import copy_rows, late_rows
 from metrics import metric
 from outagecluster import outage_of, view
 from ports import wait_until
@@ -36,6 +36,39 @@ def test_nodes_wait_for_the_rules_of_a_restore_and_resolve_nothing(make_outage):
     outage.end_outage()
     outage.source.set(new=0)
     assert (outage.statuses("new", 2), outage.statuses("lasting")) == (["firing", "resolved"], ["firing"])
+
+
+def test_rules_that_vanish_under_a_running_node_are_awaited(make_outage):
+    outage = make_outage(count=1, rules=("lasting",), has_links=False)
+    node, sql = outage.nodes[0], outage.cluster.sql
+    outage.source.set(lasting=9)
+    outage.statuses("lasting", 1)
+    outage.wait_for_copies()
+    sql("CREATE TABLE late_rows AS SELECT * FROM alert_rule; DELETE FROM alert_rule")
+    outage.wait_for_reason("The table alert_rule is still empty")
+    sql(f"{copy_rows(outage, 'late_rows', 'alert_rule')}; DROP TABLE late_rows")
+    assert node.run("migrate").returncode == 0  # ends the wait
+    outage.end_outage()
+    outage.settle(node)
+    assert outage.statuses("lasting") == ["firing"]
+
+
+@pytest.mark.once_on("postgres")
+def test_a_node_that_stops_just_after_its_last_rule_was_deleted_does_not_wait_for_a_restore(make_outage, tmp_path):
+    outage = make_outage(count=1, rules=("last",), has_links=False)
+    node, sql = outage.nodes[0], outage.cluster.sql
+    outage.wait_for_states(1)
+    outage.wait_for_copies()
+    node.stop()
+    shutil.copytree(node.folder / "data/outage", tmp_path / "outage")
+    sql("CREATE TABLE states AS SELECT * FROM alert_rule_state")
+    node.start()
+    outage.call("DELETE", "/api/v1/provisioning/alert-rules/last")
+    node.stop()
+    sql("DELETE FROM alert_rule_state; INSERT INTO alert_rule_state SELECT * FROM states")  # neither has followed the deletion
+    shutil.rmtree(node.folder / "data/outage")
+    shutil.copytree(tmp_path / "outage", node.folder / "data/outage")
+    assert node.start().status_of("/readyz") == 200
 
 
 @pytest.mark.once_on("postgres")

@@ -100,7 +100,8 @@ AlertRule ruleOf(const Signal &signal)
 QString undeclaredTableIn(const QString &sql)
 {
     static QSet<QString> checked;
-    static const QStringList polled{u"schema_state"_s, u"alert_change"_s, u"database_timeline"_s}; // a failure shows without the probe
+    static const QStringList polled{u"schema_state"_s, u"alert_change"_s, u"database_timeline"_s,
+                                    u"alert_rule_version"_s}; // a failure shows without the probe
     static const QRegularExpression use(uR"((INTO|UPDATE|DELETE FROM|FROM|JOIN) (\w+))"_s);
     if (checked.contains(sql))
         return {};

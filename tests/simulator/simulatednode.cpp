@@ -378,7 +378,7 @@ void SimulatedNode::keepCopy()
         if (clusterId.isEmpty() || world.now() < dueAt)
             continue;
         static_cast<void>(source->ping()); // a real connection that was cut while idle repeats its read
-        if (!missingRules.run(*source, process->gate.get(), clock.boot.now()) && world.database->areStatesReadable())
+        if (!missingRules.run(*source, process->gate.get()) && world.database->areStatesReadable())
             continue;
         dueAt = world.now() + timers::copyInterval;
         copy->update(*source, {.cluster = {.clockOffset = process->member->rounds.clockOffset().count()}, .nodeId = id()}, clusterId);

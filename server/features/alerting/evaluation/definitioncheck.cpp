@@ -32,7 +32,6 @@ QString definitionTotalsSql(const Dialect &dialect)
 
 Result<bool> DefinitionCheck::run(Database &database, Millis now)
 {
-    TRY(m_missingRules.run(database, m_shared.gate.get(), now));
     if (now < m_dueAt)
         return false;
     m_dueAt = now + interval;

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "features/alerting/evaluation/evaluationcontext.h"
-#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/alerting/evaluation/ruleregistry.h"
 
 namespace mdash {
@@ -30,7 +29,6 @@ private:
     RuleRegistry &m_rules;
     std::map<QString, Total> m_totals; // by table
     Millis m_dueAt{0};
-    MissingRulesCheck m_missingRules;
     bool m_hasLoaded = false; // since the last comparison
 };
 

@@ -6,6 +6,7 @@
 #include "features/alerting/evaluation/serieswriter.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/lostcommits.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
@@ -132,6 +133,11 @@ Result<void> ShardCoordinator::loadInputsOf(EvaluationContext &context, const Pr
     return shared.sources.load(context.sources, rule.rule.orgId, writeTargetOf(rule, shared.recordingTarget));
 }
 
+Result<void> ShardCoordinator::requireRules(EvaluationContext &context)
+{
+    return m_missingRules.run(*context.database, m_caches.shared.copy ? nullptr : m_caches.shared.gate.get());
+}
+
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
     TRY(syncInputs(context, snapshot));
@@ -147,6 +153,7 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     m_hasAllRules = false; // also if the update fails
     if (areOld)
         m_rulesChange = -1;
+    TRY(requireRules(context));
     m_hasAllRules = TRY(m_caches.ruleRegistry.update(
         *context.database, shards, [&] { return keepLeases(context); },
         std::bind_front(&ShardCoordinator::loadInputsOf, this, std::ref(context))));
@@ -330,6 +337,7 @@ TimePoint ShardCoordinator::recordedTo(const AlertClusterSnapshot &snapshot) con
 Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, TimePoint now)
 {
     TRY(keepLeases(context));
+    TRY(requireRules(context));
     auto deleted = TRY(AlertStatesStore(*context.database).withoutRule());
     for (AlertRuleState &state : deleted) {
         if (m_caches.shards.epochOf(shardOfDeleted(state)) == 0)
@@ -338,8 +346,9 @@ Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, TimePo
         const auto done = resolveDeleted(context, std::move(state), now);
         if (done)
             continue;
-        if (done.error().code == ErrorCode::Unavailable)
+        if (done.error().code == ErrorCode::Unavailable && !isLocked(done.error()))
             return done;
+        TRY(keepLeases(context));
         m_caches.metrics.countRecordFailure();
         qCCritical(lcEvaluation).noquote() << "failed to resolve the alerts of a deleted rule"
                                            << "rule" << uid << "reason" << done.error().detail;

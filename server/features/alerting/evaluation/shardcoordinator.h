@@ -5,6 +5,7 @@
 #include "features/alerting/evaluation/definitioncheck.h"
 #include "features/alerting/evaluation/evaluationcontext.h"
 #include "features/alerting/evaluation/evaluationmetrics.h"
+#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/alerting/evaluation/ruleregistry.h"
 #include "features/alerting/evaluation/sourcealerts.h"
 
@@ -48,6 +49,7 @@ private:
     /// Loads the policies and data sources that evaluation reads from memory.
     Result<void> syncInputs(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     Result<void> loadInputsOf(EvaluationContext &context, const PreparedRule &rule);
+    Result<void> requireRules(EvaluationContext &context);
     Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     /// Releases the rules whose stored state is not the one that this node wrote, so that they are loaded again.
     Result<void> verifyStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
@@ -71,6 +73,7 @@ private:
     const SchedulePersist m_schedulePersist;
     SourceAlerts m_sourceAlerts{m_caches.shared, m_caches.shards};
     DefinitionCheck m_definitions{m_caches.shared, m_caches.ruleRegistry};
+    MissingRulesCheck m_missingRules;
     WorkMonitor::Reporter m_reporter{m_caches.shared.work, WorkMonitor::Work::Shards};
     std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;

@@ -114,7 +114,7 @@ Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
     if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
         TRY(connect(clusterId));
     if (!isPartial)
-        TRY(m_missingRules.run(m_writer->source(), m_node.database.gate.get(), m_node.boot.now()));
+        TRY(m_missingRules.run(m_writer->source(), m_node.database.gate.get()));
     if (m_mayBeRestored)
         TRY(keepCopyIfNewer());
     static const QString layout = copyLayout();

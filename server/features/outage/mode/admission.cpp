@@ -19,13 +19,17 @@ void DatabaseAdmission::noteEmptied()
         writeTimeMark(m_context.files.databaseEmptied, m_context.clock.now());
 }
 
-/// A node that connects in the middle of a restore has not seen the database empty. But rules cannot have been deleted without an event.
+/// A node that connects in the middle of a restore has not seen the database empty. But rows cannot have been deleted without a trace.
 Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHeader &header)
 {
-    if (!m_hasSeenEmpty && m_admittedAt < m_context.boot.now() - timers::maxCopyLag) { // until then, the copy may not have followed
+    const auto isUnchanged = [&] {
+        const auto deleted = database.selectOne(u"SELECT 1 FROM alert_rule_version WHERE ABS(deleted_at) >= ? LIMIT 1"_s,
+                                                {epochMillisOf(header.copiedAt() - timers::maxCopyLag)}, [](const Row &) { return true; });
+        return deleted && !*deleted && readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent;
+    };
+    if (!m_hasSeenEmpty && m_waitedUntil < m_context.boot.now() - timers::maxCopyLag) { // until then, the copy may not have followed
         const QString awaited = TRY(m_restore.findAwaitedTable(database));
-        if (!awaited.isEmpty() && (readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent ||
-                                   MissingRulesCheck::hasStatesWithoutRules(database).value_or(false)))
+        if (!awaited.isEmpty() && (isUnchanged() || MissingRulesCheck::areRulesMissing(database).value_or(false)))
             noteEmptied();
     }
     return m_hasSeenEmpty ? m_restore.requireEnd(database) : Result<void>();
@@ -74,7 +78,7 @@ Result<void> DatabaseAdmission::requireNoSurvivor(Database &database)
                std::ranges::any_of(readClusterFacts(database, {}).value_or(ClusterFacts()).nodes, &ListedNode::hasDatabase);
     };
     const bool mayJoin = TRY(m_context.boot.now() < m_mayInitialiseAt ? isInUse() : SchemaStore(database).exists());
-    if (mayJoin && m_admittedAt && !m_hasSeenEmpty)
+    if (mayJoin && m_hasAdmitted && !m_hasSeenEmpty)
         return {};
     const auto isInOutage = [](const Result<PeerStatus> &node) { // also before `outage_after` has passed
         return node && (node->isInOutageMode || node->copiedAt > 0 || (node->hasLostDatabase && !node->clusterId.isEmpty()));
@@ -103,10 +107,11 @@ Result<void> DatabaseAdmission::requireJoinable(Database &database)
     const auto header = m_context.copy();
     const bool hasCopy = header && !header->isMigrating;
     const auto joinable = hasCopy ? requireWithCopy(database, *header) : requireNoSurvivor(database);
-    if (joinable)
-        m_admittedAt = m_context.boot.now();
-    if (joinable && std::exchange(m_hasSeenEmpty, false))
+    m_hasAdmitted |= joinable.has_value();
+    if (joinable && std::exchange(m_hasSeenEmpty, false)) {
+        m_waitedUntil = m_context.boot.now();
         QFile::remove(m_context.files.databaseEmptied);
+    }
     if (joinable || !hasCopy)
         return joinable;
     if (joinable.error().detail == toError(SqlFailure::Emptied).detail && !std::exchange(m_hasExplained, true))

@@ -32,9 +32,9 @@ private:
 
     const OutageContext &m_context;
     RestoreWatch m_restore{m_context.files, m_context.boot};
-    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasExplained = false;
+    bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
     // By the boot clock:
-    std::optional<Millis> m_admittedAt;
+    std::optional<Millis> m_waitedUntil;
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
     std::atomic<Millis> m_leavesUntil{Millis(0)};
 };
