@@ -142,7 +142,7 @@ def test_a_rejected_replacement_of_a_custom_payload_has_failed_and_its_fallback_
         receiver.behave(status=400, times=1)
         scenario = AlertScenario(node, receiver)
         scenario.configure({"all": [{"payload": {"template": "{{ .Status }}"}, "fallbackAfter": "5m", "fallbackTo": "spare"}],
-                            "spare": [{}]})
+                            "spare": [{}]}, [{"receiver": "all", "group_interval": "1h"}])  # the next flush would succeed
         scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "full"}}])
         rejected = scenario.notified("full", 1)[0]
         assert "default text" in rejected["message"]
