@@ -4,7 +4,7 @@ import concurrent.futures
 import pytest
 
 from alertscenario import threshold_rule
-from databasefaults import closed_history, locked_states, stalled_table
+from databasefaults import closed_history, locked_states, refused_history, stalled_table
 from outagecluster import V2, ask, outage_of, silence_of, view
 from ports import wait_until
 
@@ -21,6 +21,51 @@ def test_the_copies_page_if_the_history_takes_no_new_rows(make_outage):
     outage.end_outage()
     outage.settle(outage.nodes[0])
     assert (outage.statuses("one"), outage.statuses("two")) == (["firing"], ["firing"])
+
+
+@pytest.mark.only_on("postgres")
+@pytest.mark.parametrize(("error", "at_commit"), [("unique_violation", False), ("index_corrupted", True)])
+def test_the_copies_page_however_all_states_are_refused(make_outage, error, at_commit):
+    outage = make_outage(count=1, rules=("one", "two"), has_links=False)
+    outage.wait_for_states(2)
+    outage.wait_for_copies()
+    with refused_history(outage, error, at_commit):
+        outage.source.set(one=9, two=9)
+        assert (outage.statuses("one", 1), outage.statuses("two", 1)) == (["firing"], ["firing"])
+        assert "alert-states-unstored" not in outage.warnings()
+
+
+def test_a_locked_row_does_not_keep_the_cluster_in_outage_mode(make_outage):
+    outage = make_outage(count=1, rules=("locked", "other", "idle"))
+    outage.wait_for_states(3)
+    outage.wait_for_copies()
+    with locked_states(outage, ["locked"]):
+        outage.begin_outage()
+        outage.source.set(locked=9)
+        outage.statuses("locked", 1)
+        outage.end_outage()
+        outage.source.set(other=9)
+        assert "database outage" not in outage.scenario.notified("other", 1, 75)[0]["message"]
+    outage.source.set(locked=0)
+    wait_until(lambda: outage.statuses("locked")[-1] == "resolved", 75, "the locked rule's alert resolves", 1)
+    assert outage.nodes[0].process.text().count("entering outage mode") == 1
+
+
+@pytest.mark.once_on("postgres")
+def test_locked_alerts_of_one_rule_start_no_outage_and_its_deletion_delays_no_other(make_outage):
+    outage = make_outage(count=1, rules=("locked", "other", "idle"), has_links=False)
+    outage.source.set(locked=9, other=9)
+    outage.statuses("locked", 1), outage.statuses("other", 1)
+    columns = "labels, annotations, state, reason, value, starts_at, since, last_tick"
+    for digit in "12":  # most alerts are now its own
+        outage.cluster.sql(f"INSERT INTO alert_instance (org_id, rule_uid, labels_hash, {columns}) SELECT org_id, rule_uid, '{digit * 16}',"
+                           f" {columns} FROM alert_instance WHERE rule_uid = 'locked' LIMIT 1")
+    with locked_states(outage, ["locked"], "alert_instance"):
+        outage.source.set(locked=0)
+        wait_until(lambda: "locked" in outage.warnings().get("alert-states-unstored", ""), 60, "the warning", 1)
+        outage.scenario.put_rules([threshold_rule("idle")])
+        assert outage.statuses("other", 2) == ["firing", "resolved"]
+    assert "alerting cannot use the database" not in outage.nodes[0].process.text()
 
 
 def test_locked_rows_hold_back_only_their_own_rules(make_outage):

@@ -55,6 +55,8 @@ std::vector<DuplicateCheck::Excuse> DuplicateCheck::excusesFor(const Delivery &d
             excuses.push_back({Case::LostCommits, &fault, earlier.front()});
         if (fault.is({Empty, Foreign, LateRows}) && duplicate.clusterId != last.clusterId) // as after a restore
             excuses.push_back({Case::LostCommits, &fault, earlier.front()});
+        if (fault.kind == LockedRows && fault.names.contains(duplicate.name) && last.isFromCopy && fault.to() >= last.at)
+            excuses.push_back({Case::WrittenBackLate, &fault, earlier.front()});
         if (fault.kind == ClockStep && duplicate.name == u"posted" && m_users.misdatedUntil >= duplicate.at - 1min)
             excuses.push_back({Case::WrongClock, &fault, earlier.front()});
     }

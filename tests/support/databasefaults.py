@@ -21,8 +21,18 @@ def closed_history(outage):
         yield
 
 
-def locked_states(outage, rules):
-    updates = (f"UPDATE alert_rule_state SET health = health WHERE org_id = 1 AND rule_uid = '{rule}'" for rule in rules)
+@contextlib.contextmanager
+def refused_history(outage, error, at_commit):
+    """PostgreSQL only: each new row of the state history fails with that condition."""
+    outage.cluster.sql(f"CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE {error}; END';"
+                       f" CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON alert_transition {'INITIALLY DEFERRED' * at_commit}"
+                       " FOR EACH ROW WHEN (NEW.tick > 0) EXECUTE FUNCTION refuse()")
+    yield
+    outage.cluster.sql("DROP FUNCTION refuse CASCADE")
+
+
+def locked_states(outage, rules, table="alert_rule_state"):
+    updates = (f"UPDATE {table} SET last_tick = last_tick WHERE org_id = 1 AND rule_uid = '{rule}'" for rule in rules)
     return outage.cluster.server.session("; ".join(["BEGIN", *updates]), outage.cluster.database)
 
 

@@ -3,6 +3,7 @@
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/sqlfailure.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -102,6 +103,7 @@ Result<void> AlertStateRepair::watchSource(const AlertInstance &alert)
 
 Result<void> AlertStateRepair::keepEvaluatedStates()
 {
+    m_skipsLocks = true;
     m_existingRules.insert(databaseRuleUid); // a node that joins the outage late has not raised this alert yet
     const auto storedInstances = TRY(readStoredInstances());
     for (const JournalRecord::Member &member : m_record.members) {
@@ -146,6 +148,14 @@ Result<bool> AlertStateRepair::lockRule(const QString &ruleUid, TimePoint change
                                                       [](const Row &row) { return row.integer(0); }));
     if (!ruleVersion)
         return false;
+    const auto findRow = [&](QLatin1StringView lock) {
+        return m_database.selectOne(u"SELECT 1 FROM alert_rule_state WHERE org_id = ? AND rule_uid = ?"_s + lock, {orgId, ruleUid},
+                                    [](const Row &) { return true; });
+    };
+    const auto stored = TRY(m_skipsLocks ? findRow({}) : std::optional<bool>());
+    const auto unlocked = TRY(stored ? findRow(" {forupdate} {skiplocked}"_L1) : stored);
+    if (stored && !unlocked)
+        return tl::unexpected(toError(SqlFailure::LockTimeout));
     const ColumnValues row{
         {"org_id", orgId},         {"rule_uid", ruleUid},          {"version", 0},        {"epoch", 0},
         {"last_tick", 0},          {"rule_version", *ruleVersion}, {"config_version", 0}, {"health", u"ok"_s},

@@ -25,7 +25,7 @@ public:
     AlertStateRepair(Database &database, const JournalRecord &record) : m_database(database), m_record(record) {}
 
     /// For a record from outage mode, in which evaluation went on. Leaves alone the alerts whose stored state agrees with the record or is
-    /// newer, so that their rules keep their timers and history. Call first.
+    /// newer, so that their rules keep their timers and history. The other steps then do not wait for a locked rule. Call first.
     Result<void> keepEvaluatedStates();
     /// Fences the owners of the alerts' rules, which then reload and regroup them. Call before locking the group, as evaluation does.
     Result<void> lockRules();
@@ -41,6 +41,7 @@ private:
     Database &m_database;
     const JournalRecord &m_record;
     std::set<QString> m_existingRules;
+    bool m_skipsLocks = false; // it fails instead of waiting for a rule's row
     std::set<quint64> m_kept; // by instanceHashOf()
 };
 

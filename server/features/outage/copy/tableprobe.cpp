@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/trialdelivery.h"
+#include "features/alerting/states/alertinstance.h"
 #include "features/operations/dbmigration/tablerows.h"
 #include "platform/cluster/workmonitor.h"
 #include "platform/crypto/random.h"
@@ -58,23 +59,30 @@ Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarg
     return inTime([&] { return database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(table.name, condition), key); });
 }
 
-/// A few locked rows are the problem of their rules. Half of a small table must be free, and enough of a large one.
+/// A few locked rows are the problem of their rules, and so are any that belong to one rule. Otherwise, half of a small table must be free,
+/// and enough of a large one.
 Result<void> requireUnlockedRows(Database &database, const QString &table)
 {
     constexpr qint64 enough = 256;
-    const auto count = [&](qint64 limit, const QString &lock) {
-        return database.select(u"SELECT 1 FROM %1 LIMIT ? %2"_s.arg(table, lock), {limit}, [](const Row &) { return 0; })
-            .map([](const auto &rows) { return static_cast<qint64>(rows.size()); });
+    const auto rulesOf = [&, column = table == "alert_instance"_L1 ? u"rule_uid"_s : u"''"_s](qint64 limit, const QString &lock) {
+        return database.select(u"SELECT %1 FROM %2 LIMIT ? %3"_s.arg(column, table, lock), {limit},
+                               [](const Row &row) { return row.text(0); });
     };
     const auto rolledBack = TRY(Transaction::begin(database));
-    const qint64 rows = TRY(count(2 * enough, {}));
-    const qint64 needed = rows < 2 ? 0 : (rows + 1) / 2;
-    qint64 unlocked = 0;
-    for (int tries = 0; tries < 5 && unlocked < needed; ++tries) { // a node's own batch holds many rows for a moment
+    auto rows = TRY(rulesOf(2 * enough, {}));
+    const qint64 needed = rows.size() < 2 ? 0 : (std::ssize(rows) + 1) / 2;
+    std::vector<QString> unlocked, locked;
+    for (int tries = 0; tries < 5 && std::ssize(unlocked) < needed; ++tries) { // a node's own batch holds many rows for a moment
         QThread::msleep(tries > 0 ? 100 : 0);
-        unlocked = TRY(count(needed, u"{forupdate} {skiplocked}"_s));
+        unlocked = TRY(rulesOf(needed, u"{forupdate} {skiplocked}"_s));
     }
-    return unlocked == needed ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
+    if (std::ssize(unlocked) == needed)
+        return {};
+    std::ranges::sort(rows);
+    std::ranges::sort(unlocked);
+    std::ranges::set_difference(rows, unlocked, std::back_inserter(locked));
+    const bool isOfOneRule = locked.front() == locked.back() && !locked.front().isEmpty() && locked.front() != receivedRuleUid;
+    return isOfOneRule ? Result<void>() : tl::unexpected(toError(SqlFailure::LockTimeout));
 }
 
 Result<void> tryTable(Database &database, const TableDeclaration &table, const std::vector<TableSchema> &schemas, bool isLarge,

@@ -7,6 +7,7 @@
 #include "features/identity/sessions/signedoutuser.h"
 #include "features/outage/journal/deliveryentry.h"
 #include "platform/cluster/clusterhistory.h"
+#include "platform/storage/sqlfailure.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -142,9 +143,9 @@ Result<void> JournalImport::applyOne(const OutageEntry &entry)
     return {};
 }
 
-Result<OutageEntries> JournalImport::apply(const OutageEntries &entries)
+Result<JournalImport::Skipped> JournalImport::apply(const OutageEntries &entries)
 {
-    OutageEntries rejected;
+    Skipped skipped;
     for (auto first = entries.begin(); first != entries.end();) {
         const bool isPost = first->kind == OutageEntry::postedAlert;
         const auto end = std::find_if(first + 1, entries.end(), [&](const OutageEntry &each) {
@@ -156,16 +157,19 @@ Result<OutageEntries> JournalImport::apply(const OutageEntries &entries)
             TRY(requireFaultOfItem(m_database, applied.error()));
             applied = applyNext();
         }
-        if (!applied && applied.error().code == ErrorCode::Unavailable)
+        if (!applied && isLocked(applied.error()) && first->kind == OutageEntry::delivery && !m_isOnCopy) {
+            TRY(skipped.locked.empty() ? tryDelivery(m_database) : Result<void>());
+            skipped.locked.push_back(*first);
+        } else if (!applied && applied.error().code == ErrorCode::Unavailable) {
             return tl::unexpected(applied.error());
-        if (!applied) {
+        } else if (!applied) {
             qCritical().noquote() << "failed to apply an entry of the outage journal" << "kind" << first->kind << "key" << first->key
                                   << "reason" << applied.error().detail;
-            rejected.push_back(*first);
+            skipped.rejected.push_back(*first);
         }
         first = end;
     }
-    return rejected;
+    return skipped;
 }
 
 } // namespace mdash

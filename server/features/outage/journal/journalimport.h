@@ -25,8 +25,13 @@ public:
         : databaseAlert(database, services.configs), m_database(database), m_services(std::move(services))
     {}
 
-    /// Fails only if the database is unavailable. Returns the entries that it has rejected, which do not stop the others.
-    Result<OutageEntries> apply(const OutageEntries &entries);
+    /// Entries that do not stop the others.
+    struct Skipped
+    {
+        OutageEntries rejected, locked; // the second are deliveries whose own rows are locked
+    };
+    /// Fails only if the database is unavailable.
+    Result<Skipped> apply(const OutageEntries &entries);
 
     DatabaseAlert databaseAlert;
 

@@ -1,7 +1,6 @@
 #include "features/outage/mode/journalcursor.h"
 
 #include "base/try.h"
-#include "features/outage/journal/journalimport.h"
 #include "features/outage/journal/outageentries.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -17,10 +16,12 @@ OutageEntries JournalCursor::nextBatch() const
             })};
 }
 
-void JournalCursor::noteRejected(OutageJournal &journal, const OutageEntries &rejected) const
+void JournalCursor::noteSkipped(OutageJournal &journal, const JournalImport::Skipped &skipped)
 {
+    m_locked.insert(m_locked.end(), skipped.locked.begin(), skipped.locked.end());
+    m_lockedSince = m_locked.empty() ? std::nullopt : std::optional(m_lockedSince.value_or(m_context.boot.now()));
     OutageEntries events;
-    for (const OutageEntry &entry : rejected) {
+    for (const OutageEntry &entry : skipped.rejected) {
         journal.hasRejectedEntries = true;
         if (entry.kind != OutageEntry::event)
             events.push_back(entryOfEvent(u"outage-entry-rejected"_s, m_context.settings.nodeName, fromEpochMillis(entry.time),
@@ -34,6 +35,22 @@ void JournalCursor::rewind()
     m_position = 0;
     m_waiting.clear();
     m_call.forget();
+    m_locked.clear();
+    m_lockedSince.reset();
+    m_retry.forget();
+}
+
+/// A node's own transaction holds a row only briefly, so notifications wait for that.
+Result<bool> JournalCursor::retryLocked(OutageJournal &journal, const RunOnWorker &workers)
+{
+    if (!m_retry.isPending())
+        m_retried = m_locked.size();
+    if (auto retried = m_retry.poll(workers, [entries = m_locked](OutageWork &work) { return work.import.apply(entries); })) {
+        const JournalImport::Skipped skipped = TRY(*std::move(retried));
+        m_locked.erase(m_locked.begin(), m_locked.begin() + static_cast<std::ptrdiff_t>(m_retried));
+        noteSkipped(journal, skipped);
+    }
+    return m_lockedSince <= m_context.boot.now() - WorkMonitor::patience;
 }
 
 Result<bool> JournalCursor::advance(OutageJournal &journal, const RunOnWorker &workers, Millis time)
@@ -57,11 +74,11 @@ Result<bool> JournalCursor::advance(OutageJournal &journal, const RunOnWorker &w
         auto applied = m_call.poll(workers, [batch](OutageWork &work) { return work.import.apply(batch); }, time);
         if (!applied)
             return false;
-        const OutageEntries rejected = TRY(*std::move(applied));
-        noteRejected(journal, rejected);
+        const JournalImport::Skipped skipped = TRY(*std::move(applied));
+        noteSkipped(journal, skipped);
         m_waiting.erase(m_waiting.begin(), m_waiting.begin() + std::ssize(batch));
     }
-    return true;
+    return m_locked.empty() ? true : retryLocked(journal, workers);
 }
 
 } // namespace mdash

@@ -38,6 +38,8 @@ public:
     bool writeBackPosts() { return writeBack(m_posts, usualTime); }
     /// All that notifications need. Call once the alert states in the database are current.
     bool writeBackAlerting();
+    /// Those are left for later calls of writeBackAlerting().
+    [[nodiscard]] bool hasLockedEntries() const { return m_deliveries.hasLockedEntries(); }
     /// The audit log and the cluster's events, for which nothing waits.
     bool writeBackRecords();
     /// True for a while after a part of writeBackAlerting() has kept failing, so that the copies can notify until the next attempt.

@@ -151,7 +151,7 @@ void OutageCoordinator::removeJournalIfDue()
     const qint64 copiedAt = m_node.header ? m_node.header->cluster.time : m_round.status.databaseSeenAt;
     const bool hasEvaluator =
         !m_round.status.lacksEvaluation || !m_node.header || std::ranges::any_of(m_node.header->cluster.nodes, &ListedNode::isAlerting);
-    const bool isStored = m_journals.writeBackAlerting() && m_journals.writeBackRecords();
+    const bool isStored = m_journals.writeBackAlerting() && m_journals.writeBackRecords() && !m_journals.hasLockedEntries();
     if (isStored && hasEvaluator && copiedAt > m_returnedAt + timers::maxCopyLag.count())
         m_journals.remove();
 }
