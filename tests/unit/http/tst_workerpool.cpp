@@ -28,10 +28,7 @@ class tst_workerpool : public QObject
                         }};
 
         /// Waits until each worker has found that it has no connection.
-        Connections()
-        {
-            QTRY_VERIFY(wasAsked[0] && wasAsked[1]);
-        }
+        Connections() { QTRY_VERIFY(wasAsked[0] && wasAsked[1]); }
         /// Lets one worker connect in the course of a job, and returns its index.
         std::size_t connectOne()
         {
