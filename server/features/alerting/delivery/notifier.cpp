@@ -7,6 +7,7 @@
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"
+#include "platform/storage/sqlfailure.h"
 #include "platform/work/work.h"
 
 #include <QLoggingCategory>
@@ -236,12 +237,12 @@ Result<bool> Notifier::flushBatch()
     const std::vector<std::string> batch(m_groups.begin(), end);
     m_groups.erase(m_groups.begin(), end);
     const int flushed = TRY(flushOrSplit(batch));
-    m_wasFlushUnavailable = false;
+    m_wasFlushUnavailable &= flushed == 0; // another node may have held the groups
     return !m_groups.empty() || (flushed > 0 && m_hasMoreGroups);
 }
 
-/// Halves a batch that fails, until the group at fault is found and postponed. A lock or a timeout may have passed, so the first one only
-/// ends the poll. Returns the number of groups that are no longer due.
+/// Splits a batch that fails, until the group at fault is found and postponed. A timeout may have passed, so the first one only ends the
+/// poll. Returns the number of groups that are no longer due.
 Result<int> Notifier::flushOrSplit(std::span<const std::string> groupIds)
 {
     m_slots = m_sender.currentSlots();
@@ -250,15 +251,20 @@ Result<int> Notifier::flushOrSplit(std::span<const std::string> groupIds)
     auto flushed = contained(makeLabel({.object = "alert-flush"}), [&] { return m_flusher.flushAll(groupIds); });
     if (flushed)
         return handOver(*std::move(flushed));
-    if (flushed.error().code == ErrorCode::Unavailable && !std::exchange(m_wasFlushUnavailable, true))
+    const bool isBatchLocked = isLocked(flushed.error()) && groupIds.size() > 1;
+    if (flushed.error().code == ErrorCode::Unavailable && !std::exchange(m_wasFlushUnavailable, true) && !isBatchLocked)
         return tl::unexpected(flushed.error());
     TRY(requireFaultOfItem(m_database, flushed.error()));
     m_reporter.report(Result<void>());
     if (groupIds.size() == 1)
         return m_flusher.postpone(groupIds.front(), flushed.error()).and_then(std::bind_front(&Notifier::handOver, this));
-    const int first = TRY(flushOrSplit(groupIds.first(groupIds.size() / 2)));
-    const int second = TRY(flushOrSplit(groupIds.subspan(groupIds.size() / 2)));
-    return first + second;
+    const std::size_t size = isBatchLocked ? 1 : (groupIds.size() + 1) / 2; // each halving would wait for the lock again
+    int done = 0;
+    for (std::size_t first = 0; first < groupIds.size() && mayGoOn(); first += size) {
+        const int ofPart = TRY(flushOrSplit(groupIds.subspan(first, std::min(size, groupIds.size() - first))));
+        done += ofPart;
+    }
+    return done;
 }
 
 Result<int> Notifier::handOver(FlushedGroups flushed)
