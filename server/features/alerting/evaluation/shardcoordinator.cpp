@@ -342,6 +342,7 @@ Result<void> ShardCoordinator::resolveDeleted(EvaluationContext &context, TimePo
     for (AlertRuleState &state : deleted) {
         if (m_caches.shards.epochOf(shardOfDeleted(state)) == 0)
             continue;
+        TRY(keepLeases(context)); // the last rule may have waited for a lock
         const QString uid = state.ruleUid;
         const auto done = resolveDeleted(context, std::move(state), now);
         if (done)

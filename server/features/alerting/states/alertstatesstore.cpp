@@ -217,8 +217,14 @@ Result<std::vector<AlertRuleState>> AlertStatesStore::withoutRule()
 
 Result<void> AlertStatesStore::remove(OrgId orgId, const QString &ruleUid, qint64 version)
 {
-    TRY(m_database.execute(u"DELETE FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s, {orgId, ruleUid, version}));
-    return {};
+    const QString row = u"FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s;
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        const auto unlocked = TRY(m_database.selectOne(u"SELECT 1 %1 {forupdate} {skiplocked}"_s.arg(row), {orgId, ruleUid, version},
+                                                       [](const Row &) { return true; }));
+        if (unlocked)
+            TRY(m_database.execute("DELETE "_L1 + row, {orgId, ruleUid, version}));
+        return {};
+    });
 }
 
 Result<qint64> AlertStatesStore::removeOld(qint64 limit)
