@@ -4,7 +4,7 @@ import concurrent.futures
 import pytest
 
 from alertscenario import threshold_rule
-from databasefaults import closed_history, locked_states, refused_history, stalled_table
+from databasefaults import closed_history, locked_rows, locked_states, refused_history, stalled_table
 from outagecluster import V2, ask, outage_of, silence_of, view
 from ports import wait_until
 
@@ -66,6 +66,31 @@ def test_locked_alerts_of_one_rule_start_no_outage_and_its_deletion_delays_no_ot
         outage.scenario.put_rules([threshold_rule("idle")])
         assert outage.statuses("other", 2) == ["firing", "resolved"]
     assert "alerting cannot use the database" not in outage.nodes[0].process.text()
+
+
+@pytest.mark.only_on("mysql")
+def test_the_copies_page_if_the_lock_of_one_rule_leaves_no_room_for_the_alerts_of_others(make_outage):
+    outage = make_outage(count=1, rules=("locked", "other", "idle"), has_links=False)
+    outage.source.set(locked=9)
+    outage.statuses("locked", 1)
+    outage.wait_for_copies()
+    with locked_states(outage, ["locked"], "alert_instance", with_gaps=True):
+        outage.source.set(other=9)
+        assert "Sent during a database outage" in outage.scenario.notified("other", 1, 75)[0]["message"]
+
+
+@pytest.mark.once_on("postgres")
+def test_a_locked_row_of_one_group_holds_back_no_other_group(make_outage):
+    names = [f"rule-{number}" for number in range(6)]
+    outage = make_outage(count=2, rules=names, has_links=False)
+    outage.source.set(**dict.fromkeys(names, 9))
+    wait_until(lambda: outage.cluster.sql("SELECT COUNT(*) FROM alert_outbox WHERE state = 'sent'") == [["6"]], 60, "all have fired", 0.5)
+    [[group, locked]] = outage.cluster.sql("SELECT group_id, rule_uid FROM alert_group_member LIMIT 1")
+    with locked_rows(outage, f"UPDATE alert_told SET group_id = group_id WHERE group_id = '{group}'"):
+        outage.source.set(**dict.fromkeys(names, 0))
+        assert [outage.statuses(name, 2) for name in names if name != locked] == [["firing", "resolved"]] * 5
+    assert outage.statuses(locked, 2) == ["firing", "resolved"]
+    assert not outage.has_used_copies()
 
 
 def test_locked_rows_hold_back_only_their_own_rules(make_outage):

@@ -31,9 +31,15 @@ def refused_history(outage, error, at_commit):
     outage.cluster.sql("DROP FUNCTION refuse CASCADE")
 
 
-def locked_states(outage, rules, table="alert_rule_state"):
+def locked_rows(outage, *updates, with_gaps=False):
+    """`with_gaps` is for MariaDB, whose default isolation also keeps others from adding rows next to those."""
+    begin = "BEGIN" if with_gaps or outage.cluster.server.kind == "postgres" else "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN"
+    return outage.cluster.server.session("; ".join([begin, *updates]), outage.cluster.database)
+
+
+def locked_states(outage, rules, table="alert_rule_state", with_gaps=False):
     updates = (f"UPDATE {table} SET last_tick = last_tick WHERE org_id = 1 AND rule_uid = '{rule}'" for rule in rules)
-    return outage.cluster.server.session("; ".join(["BEGIN", *updates]), outage.cluster.database)
+    return locked_rows(outage, *updates, with_gaps=with_gaps)
 
 
 @contextlib.contextmanager
