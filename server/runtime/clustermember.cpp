@@ -167,7 +167,10 @@ ClusterHooks ClusterMember::hooks()
         m_options.gate->isForeign = true;
         m_callbacks.onDatabaseReplaced(database);
     };
-    hooks.isComplete = [this](Database &database) { return !isEmptied() || mayRejoin(database); };
+    hooks.isComplete = [this, openings = 1](Database &database) mutable {
+        const bool hasReconnected = std::exchange(openings, database.openings()) != database.openings();
+        return isEmptied() ? mayRejoin(database) : !hasReconnected || !m_callbacks.lacksRows(database);
+    };
     return hooks;
 }
 

@@ -30,6 +30,7 @@ public:
         std::function<void(Database &)> onDatabaseReplaced; // by one of another cluster; each round, on the cluster thread
         std::function<void()> onEmptied; // likewise
         std::function<Result<void>(Database &)> requireJoinable; // after either, when the database holds this cluster again
+        std::function<bool(Database &)> lacksRows; // after a reconnection, because a restore may have begun meanwhile
     };
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.

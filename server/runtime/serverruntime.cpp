@@ -264,25 +264,26 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
         return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
-    auto joined = ClusterMember::join({options, node, *features}, database, connection, identity, addressOf(options.server, http->port()),
-                                      {[this] { return std::max<qint64>(0, bus->position()); },
-                                       [this](const NodeLook &look) {
-                                           node.health.onDatabaseAnswered();
-                                           gate->heard();
-                                           bus->tell(look.newestEvent);
-                                           features->onPoll(look);
-                                       },
-                                       [this, onMainThread](bool isWanted) {
-                                           isDrainOrdered = isWanted;
-                                           onMainThread([this] { followDrainOrder(); });
-                                       },
-                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
-                                       [this, &runtime, onMainThread](Database &other) {
-                                           if (outage().requireJoinable(other))
-                                               onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); });
-                                       },
-                                       [this] { outage().noteEmptied(); },
-                                       [this](Database &restored) { return outage().requireJoinable(restored); }});
+    auto joined =
+        ClusterMember::join({options, node, *features}, database, connection, identity, addressOf(options.server, http->port()),
+                            {[this] { return std::max<qint64>(0, bus->position()); },
+                             [this](const NodeLook &look) {
+                                 node.health.onDatabaseAnswered();
+                                 gate->heard();
+                                 bus->tell(look.newestEvent);
+                                 features->onPoll(look);
+                             },
+                             [this, onMainThread](bool isWanted) {
+                                 isDrainOrdered = isWanted;
+                                 onMainThread([this] { followDrainOrder(); });
+                             },
+                             [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
+                             [this, &runtime, onMainThread](Database &other) {
+                                 if (outage().requireJoinable(other))
+                                     onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); });
+                             },
+                             [this] { outage().noteEmptied(); }, [this](Database &restored) { return outage().requireJoinable(restored); },
+                             [this](Database &database) { return outage().lacksRows(database); }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);

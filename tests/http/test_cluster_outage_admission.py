@@ -38,6 +38,19 @@ def test_nodes_wait_for_the_rules_of_a_restore_and_resolve_nothing(make_outage):
     assert (outage.statuses("new", 2), outage.statuses("lasting")) == (["firing", "resolved"], ["firing"])
 
 
+@pytest.mark.once_on("postgres")
+def test_a_node_that_returns_while_data_sources_are_being_restored_waits_for_them(make_outage):
+    outage = make_outage(count=1, rules=("new",))
+    node, sql = outage.nodes[0], outage.cluster.sql
+    outage.wait_for_copies()
+    outage.begin_outage()
+    sql("CREATE TABLE late_rows AS SELECT * FROM data_source; DELETE FROM data_source")
+    outage.links[node].restore()
+    outage.wait_for_reason("A restore may still be loading rows")
+    outage.source.set(new=9)
+    assert outage.statuses("new", 1) == ["firing"]
+
+
 def test_rules_that_vanish_under_a_running_node_are_awaited(make_outage):
     outage = make_outage(count=1, rules=("lasting",), has_links=False)
     node, sql = outage.nodes[0], outage.cluster.sql

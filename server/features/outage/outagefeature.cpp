@@ -83,6 +83,11 @@ bool OutageNode::hasUsableCopy() const
     return m_service && m_service->hasUsableCopy();
 }
 
+bool OutageNode::lacksRows(Database &database) const
+{
+    return m_service && m_service->lacksRows(database);
+}
+
 Result<void> OutageNode::requireJoinable(Database &database) const
 {
     return m_service ? m_service->requireJoinable(database) : Result<void>();

@@ -41,6 +41,7 @@ public:
     // Any thread; see OutageCoordinator and DatabaseAdmission:
     [[nodiscard]] bool hasUsableCopy() const;
     [[nodiscard]] Result<void> requireJoinable(Database &database) const;
+    [[nodiscard]] bool lacksRows(Database &database) const;
     void noteEmptied() const;
 
     void declare(DirectRoutes &routes) override;

@@ -25,9 +25,9 @@ OutageService::OutageService(NodeBase &node, OutageHost host, StatusBoard &board
 {
     const OutageContext &context = m_coordinator.context();
     const std::lock_guard lock(m_mutex);
-    m_copy = std::make_shared<LocalCopy>(node, context.files, LocalCopy::Source{context.host.nodeId, context.host.databases, [this] {
-                                                                                    return m_coordinator.readableCluster();
-                                                                                }});
+    const LocalCopy::Source source{context.host.nodeId, context.host.databases, [this] { return m_coordinator.readableCluster(); },
+                                   [this](Database &database) { return lacksRows(database); }};
+    m_copy = std::make_shared<LocalCopy>(node, context.files, source);
     m_thread = std::make_unique<RepeatingThread>(timers::outageRound, [this] { m_coordinator.run(); }, [this] { m_coordinator.stop(); });
 }
 

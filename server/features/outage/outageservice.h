@@ -20,6 +20,7 @@ public:
     /// These wait until the copy of an earlier run has been checked.
     [[nodiscard]] bool hasUsableCopy();
     [[nodiscard]] Result<void> requireJoinable(Database &database);
+    [[nodiscard]] bool lacksRows(Database &database) { return m_coordinator.admission().lacksRows(database); }
     void noteEmptied() { m_coordinator.admission().noteEmptied(); }
 
 private:

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/cluster/setaside.h"
+#include "platform/storage/databasegate.h"
 
 #include <QFile>
 
@@ -83,6 +84,7 @@ Result<void> LocalCopy::connect(const QString &clusterId)
     if (!QFile::exists(m_files.copy))
         setHeader(std::nullopt);
     m_verifiedAt = m_node.boot.now();
+    m_checkedOpenings = 0;
     m_writer = std::make_unique<CopyWriter>(std::move(source), m_files.copy, [this] { return m_isStopping.load(); });
     return {};
 }
@@ -107,6 +109,18 @@ Result<void> LocalCopy::keepCopyIfNewer()
     return {};
 }
 
+/// The copy must not follow a half-loaded database, even if it reconnects before the heartbeat does.
+Result<void> LocalCopy::requireAllRows()
+{
+    Database &source = m_writer->source();
+    DatabaseGate *gate = m_node.database.gate.get();
+    TRY(m_missingRules.run(source, gate));
+    if (!gate || std::exchange(m_checkedOpenings, source.openings()) == source.openings() || !m_source.lacksRows(source))
+        return {};
+    gate->isForeign = true;
+    return tl::unexpected(toError(SqlFailure::Emptied));
+}
+
 Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
 {
     if (m_files.isDiskFull())
@@ -114,7 +128,7 @@ Result<void> LocalCopy::update(const QString &clusterId, bool isPartial)
     if (!m_writer || m_node.boot.now() > m_verifiedAt + 1h)
         TRY(connect(clusterId));
     if (!isPartial)
-        TRY(m_missingRules.run(m_writer->source(), m_node.database.gate.get()));
+        TRY(requireAllRows());
     if (m_mayBeRestored)
         TRY(keepCopyIfNewer());
     static const QString layout = copyLayout();

@@ -17,6 +17,8 @@ public:
         QString nodeId; // as known before the node has joined
         QStringList databases; // as in CopyHeader
         std::function<QString()> readableCluster; // its id, while the node has joined it and its database responds; otherwise empty
+        /// Whether a restore that the node has not seen begin is still loading rows. Asked after each new connection.
+        std::function<bool(Database &)> lacksRows = [](Database &) { return false; };
     };
     LocalCopy(NodeBase &node, const OutageFiles &files, Source source);
     ~LocalCopy() { m_isStopping = true; }
@@ -35,6 +37,7 @@ private:
     bool load();
     Result<void> connect(const QString &clusterId);
     Result<void> keepCopyIfNewer();
+    Result<void> requireAllRows();
     Result<void> update(const QString &clusterId, bool isPartial);
     void checkRoom();
     void setHeader(std::optional<CopyHeader> header);
@@ -49,6 +52,7 @@ private:
     // The thread's own. Times are by the boot clock.
     std::unique_ptr<CopyWriter> m_writer;
     MissingRulesCheck m_missingRules;
+    int m_checkedOpenings = 0; // of the writer's connection
     bool m_isLoaded = false, m_mayBeRestored = true; // the database, since the last update
     TimePoint m_keptCopy{}; // the time of the last one that was set aside, so that failing updates do not fill the disk
     int m_failures = 0; // in a row

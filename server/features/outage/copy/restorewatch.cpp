@@ -10,20 +10,34 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<QString> RestoreWatch::findAwaitedTable(Database &database) const
+namespace {
+
+Result<QStringList> emptyDefinitionTables(Database &database)
 {
+    QStringList selects;
     for (const TableDeclaration &table : declaredTables()) {
-        const auto hasRows = [&](Database &in) {
-            return in.select(u"SELECT 1 FROM %1 LIMIT 1"_s.arg(table.name), {}, [](const Row &) { return 1; }).map([](const auto &rows) {
-                return !rows.empty();
-            });
-        };
-        const bool isPresent = TRY(table.isAwaitedInRestore && QFile::exists(m_files.copy) ? hasRows(database) : true);
-        if (!isPresent &&
-            Database::open(localFileOptions(m_files.copy)).and_then([&](const auto &copy) { return hasRows(*copy); }).value_or(true))
-            return table.name;
+        if (table.alerting == AlertingUse::Definitions || (table.alerting == AlertingUse::Reads && table.copied != Copied::Writable))
+            selects.append(u"SELECT '%1', (SELECT 1 FROM %1 LIMIT 1)"_s.arg(table.name));
     }
-    return QString();
+    QStringList empty;
+    TRY(database.forEach(selects.join(" UNION ALL "_L1), {}, [&](const Row &row) {
+        if (row.isNull(1))
+            empty.append(row.text(0));
+    }));
+    return empty;
+}
+
+} // namespace
+
+Result<QStringList> RestoreWatch::findEmptiedTables(Database &database) const
+{
+    if (!QFile::exists(m_files.copy))
+        return QStringList();
+    QStringList empty = TRY(emptyDefinitionTables(database));
+    const auto inCopy =
+        Database::open(localFileOptions(m_files.copy)).and_then([](const auto &copy) { return emptyDefinitionTables(*copy); });
+    empty.removeIf([&](const QString &table) { return inCopy ? inCopy->contains(table) : !declarationOf(table).isAwaitedInRestore; });
+    return empty;
 }
 
 Result<void> RestoreWatch::read(Database &database)
@@ -40,7 +54,9 @@ Result<void> RestoreWatch::read(Database &database)
         for (int column = 1; column < values.size(); ++column)
             counts.push_back(row.integer(column));
     }));
-    m_awaitedTable = TRY(findAwaitedTable(database));
+    QStringList emptied = TRY(findEmptiedTables(database));
+    emptied.removeIf([](const QString &table) { return !declarationOf(table).isAwaitedInRestore; });
+    m_awaitedTable = emptied.value(0);
     m_readAt = m_clock.now();
     m_isInUse = isContinued && m_lastHeartbeat > 0 && heartbeat > m_lastHeartbeat;
     m_lastHeartbeat = heartbeat;

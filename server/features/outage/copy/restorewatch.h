@@ -14,8 +14,8 @@ public:
 
     /// Call repeatedly. Fails as Unavailable while rows may still arrive, unless another node uses the database already.
     [[nodiscard]] Result<void> requireEnd(Database &database);
-    /// An empty table without which nobody is paged, and which has rows in the copy. Empty if there is none.
-    [[nodiscard]] Result<QString> findAwaitedTable(Database &database) const;
+    /// The tables of what users have defined for alerting that are empty, although they have rows in the copy.
+    [[nodiscard]] Result<QStringList> findEmptiedTables(Database &database) const;
 
 private:
     Result<void> read(Database &database);

@@ -20,18 +20,32 @@ void DatabaseAdmission::noteEmptied()
 }
 
 /// A node that connects in the middle of a restore has not seen the database empty. But rows cannot have been deleted without a trace.
-Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHeader &header)
+Result<QStringList> DatabaseAdmission::findLostTables(Database &database, const CopyHeader &header) const
 {
     const auto isUnchanged = [&] {
         const auto deleted = database.selectOne(u"SELECT 1 FROM alert_rule_version WHERE ABS(deleted_at) >= ? LIMIT 1"_s,
                                                 {epochMillisOf(header.copiedAt() - timers::maxCopyLag)}, [](const Row &) { return true; });
         return deleted && !*deleted && readClusterFacts(database, {}).value_or(ClusterFacts()).lastEvent <= header.cluster.lastEvent;
     };
-    if (!m_hasSeenEmpty && m_waitedUntil < m_context.boot.now() - timers::maxCopyLag) { // until then, the copy may not have followed
-        const QString awaited = TRY(m_restore.findAwaitedTable(database));
-        if (!awaited.isEmpty() && (isUnchanged() || MissingRulesCheck::areRulesMissing(database).value_or(false)))
-            noteEmptied();
-    }
+    if (m_waitedUntil.load() >= m_context.boot.now() - timers::maxCopyLag) // until then, the copy may not have followed
+        return QStringList();
+    const QStringList emptied = TRY(m_restore.findEmptiedTables(database));
+    return !emptied.isEmpty() && (isUnchanged() || MissingRulesCheck::areRulesMissing(database).value_or(false)) ? emptied : QStringList();
+}
+
+/// Without any rule, it may as well be a failover that has lost the first one. MissingRulesCheck tells those apart.
+bool DatabaseAdmission::lacksRows(Database &database) const
+{
+    const auto header = m_context.copy();
+    const QStringList lost = header && !header->isMigrating ? findLostTables(database, *header).value_or(QStringList()) : QStringList();
+    return !lost.isEmpty() && !lost.contains("alert_rule"_L1);
+}
+
+Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHeader &header)
+{
+    const QStringList lost = TRY(m_hasSeenEmpty ? QStringList() : findLostTables(database, header));
+    if (!lost.isEmpty())
+        noteEmptied();
     return m_hasSeenEmpty ? m_restore.requireEnd(database) : Result<void>();
 }
 
@@ -59,6 +73,8 @@ Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHe
         TRY(whole);
     }
     const bool isChosen = TRY(hasNewStartFor(database, header.cluster.clusterId, m_context.secretKey, header.copiedAt()));
+    if (isChosen)
+        m_waitedUntil = m_context.boot.now();
     if (isOwn)
         return isChosen ? Result<void>() : requireAllRows(database, header);
     if (!isChosen)

@@ -16,6 +16,8 @@ public:
 
     /// Fails as Unavailable if the node must neither initialise nor join @p database, because its cluster may live on in copies.
     [[nodiscard]] Result<void> requireJoinable(Database &database);
+    /// For a running node that has connected again: whether a restore has loaded the rules, but not yet all that they need. Any thread.
+    [[nodiscard]] bool lacksRows(Database &database) const;
     /// Call when tables or rows of the cluster are missing. A restart does not forget that.
     void noteEmptied();
 
@@ -26,6 +28,7 @@ public:
 
 private:
     [[nodiscard]] Result<void> requireWithCopy(Database &database, const CopyHeader &header);
+    [[nodiscard]] Result<QStringList> findLostTables(Database &database, const CopyHeader &header) const;
     [[nodiscard]] Result<void> requireAllRows(Database &database, const CopyHeader &header);
     [[nodiscard]] Result<void> requireResolvedAlert();
     [[nodiscard]] Result<void> requireNoSurvivor(Database &database);
@@ -34,9 +37,8 @@ private:
     RestoreWatch m_restore{m_context.files, m_context.boot};
     bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
     // By the boot clock:
-    std::optional<Millis> m_waitedUntil;
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
-    std::atomic<Millis> m_leavesUntil{Millis(0)};
+    std::atomic<Millis> m_leavesUntil{Millis(0)}, m_waitedUntil{Millis::min()};
 };
 
 } // namespace mdash
