@@ -93,6 +93,25 @@ def test_a_locked_row_of_one_group_holds_back_no_other_group(make_outage):
     assert not outage.has_used_copies()
 
 
+@pytest.mark.once_on("postgres")
+def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_the_node_that_could_not_store_it(make_outage):
+    outage = make_outage(count=2, rules=("locked", "other", "idle"), has_links=False)
+    outage.wait_for_states(3)
+
+    def evaluations():
+        return sum(each["query"] == "locked" for each in outage.source.asked)
+
+    with locked_states(outage, ["locked"]):
+        outage.source.set(locked=9)
+        wait_until(lambda: "alert-states-unstored" in outage.warnings(), 60, "the warning", 1)
+        outage.source.set(locked=0)
+        before = evaluations()
+        wait_until(lambda: evaluations() > before + 14, 120, "the results are older than those that a node keeps", 1)
+        [owner] = [node for node in outage.nodes if "failed to store alert rule state" in node.process.text()]
+        owner.stop()
+    assert outage.statuses("locked", 2) == ["firing", "resolved"]
+
+
 def test_locked_rows_hold_back_only_their_own_rules(make_outage):
     locked, others = [f"locked-{number}" for number in range(3)], [f"other-{number}" for number in range(7)]
     outage = make_outage(count=1, rules=locked + others, has_links=False)

@@ -4,7 +4,12 @@
 #include "platform/work/cpulimit.h"
 #include "platform/work/stuckthreads.h"
 
+#include <QLoggingCategory>
+
 namespace mdash {
+
+Q_DECLARE_LOGGING_CATEGORY(lcEvaluation)
+
 namespace {
 
 constexpr Millis scheduleInterval{100};
@@ -78,6 +83,10 @@ AlertEvaluation::~AlertEvaluation()
     m_workers->stop();
     for (Storing &storing : m_storing)
         storing.thread.reset();
+    for (const EvaluationReport last = report(); const UnstoredRule &rule : last.unstored)
+        qCCritical(lcEvaluation).noquote()
+            << "stopping with changes of alerts that could not be stored; those that have ended are not notified"
+            << "org" << rule.orgId << "rule" << rule.uid << "reason" << rule.cause;
     m_keeping.reset();
 }
 

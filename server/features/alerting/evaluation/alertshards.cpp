@@ -152,9 +152,12 @@ void readClusterSnapshotRow(AlertClusterSnapshot &snapshot, const Row &row)
         if (const bool isReady = row.integer(snapshotRowColumns["evaluated_to"]) > 0; isReady)
             snapshot.evaluators.push_back(snapshot.nodes.back().owner);
         break;
-    case SnapshotTable::Report:
-        std::ranges::move(EvaluationReport::read(text.toStdString()).sources, std::back_inserter(snapshot.troubledSources));
+    case SnapshotTable::Report: {
+        EvaluationReport report = EvaluationReport::read(text.toStdString());
+        std::ranges::move(report.sources, std::back_inserter(snapshot.troubledSources));
+        std::ranges::move(report.unstored, std::back_inserter(snapshot.unstoredRules));
         break;
+    }
     case SnapshotTable::ChangeCounter: (text == "rules"_L1 ? snapshot.rulesChange : snapshot.configChange) = number; break;
     case SnapshotTable::SourceConnectivity: readConnectivity(snapshot, OrgId{number}, text, fromEpochMillis(value)); break;
     }
@@ -251,7 +254,7 @@ Result<void> AlertShards::noticeOutage(Database &database, TimePoint now)
     return {};
 }
 
-Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold)
+Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold, ShardSet unstored)
 {
     AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(database));
     if (std::exchange(m_evaluators, snapshot.evaluators) != snapshot.evaluators)
@@ -264,7 +267,8 @@ Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold)
     TRY(noticeOutage(database, snapshot.now));
     const bool mayMove = m_clock.now() - m_changedAt >= membershipStableTime && m_clock.now() - m_movedAt >= renewInterval;
     const bool mayTakeOver = m_clockJumps.allowsTakeover(snapshot.now, m_clock.now());
-    const ShardPlan planned = plan(snapshot, m_owner, m_mode, mayMove, mayTakeOver, m_shardsOfSources, m_connected);
+    ShardPlan planned = plan(snapshot, m_owner, m_mode, mayMove, mayTakeOver, m_shardsOfSources, m_connected);
+    std::erase_if(planned.release, [&](int shard) { return unstored.test(static_cast<std::size_t>(shard)); });
     if (!planned.release.empty()) {
         m_movedAt = m_clock.now();
         TRY(release(database, planned.release));

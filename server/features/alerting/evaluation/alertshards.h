@@ -53,6 +53,7 @@ struct AlertClusterSnapshot
     qint64 rulesChange = 0, configChange = 0; // change counters
     std::map<AlertSource, SourceConnectivity> sources; // those that some node cannot reach, or recently could not
     std::vector<SourceProgress> troubledSources{}; // from the heartbeats of all running nodes
+    std::vector<UnstoredRule> unstoredRules{}; // likewise
 };
 [[nodiscard]] Result<AlertClusterSnapshot> readAlertClusterSnapshot(Database &database);
 
@@ -82,8 +83,8 @@ public:
     AlertShards(QString owner, EvaluationMode mode, const BootClock &clock);
 
     /// Runs one round and returns the snapshot, including newly acquired shards. Unless @p mayHold is true, acquires nothing and releases
-    /// all shards.
-    Result<AlertClusterSnapshot> run(Database &database, bool mayHold);
+    /// all shards. Otherwise it does not give away those in @p unstored, whose changes only this node knows.
+    Result<AlertClusterSnapshot> run(Database &database, bool mayHold, ShardSet unstored = {});
     /// Call when a round has failed because the database is unavailable.
     void markDisconnected() { m_isDisconnected = true; }
     [[nodiscard]] TimePoint connectedAt() const { return m_connected.time; }

@@ -38,7 +38,12 @@ ShardCoordinator::ShardCoordinator(Caches caches, const BootClock &clock, Schedu
 Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, bool mayHold)
 {
     const Millis requested = m_clock.now();
-    auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold));
+    ShardSet unstored;
+    for (const EvaluationReport last = report(); const UnstoredRule &each : last.unstored) {
+        if (const auto rule = m_caches.ruleRegistry.find(OrgId{each.orgId}, each.uid))
+            unstored.set(static_cast<std::size_t>(rule->shard()));
+    }
+    auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold, unstored));
     m_caches.time.set(snapshot.now, requested);
     TRY(syncRules(context, snapshot));
     TRY(verifyStates(context, snapshot));
@@ -204,14 +209,33 @@ Result<void> ShardCoordinator::verifyStates(EvaluationContext &context, const Al
     return hasLostCommits ? recordLostCommits(*context.database, u"an alert state"_s) : Result<void>();
 }
 
+void ShardCoordinator::noteUnstoredRules(const AlertClusterSnapshot &snapshot)
+{
+    constexpr Millis lag = TrackedRule::resultsRetention; // longer than a report takes to arrive, and than a takeover
+    for (const UnstoredRule &rule : snapshot.unstoredRules)
+        m_unstored.try_emplace({rule.orgId, rule.uid}, Unstored{snapshot.now - lag, {}}).first->second.reportedAt = snapshot.now;
+    std::erase_if(m_unstored, [&](const auto &each) { return each.second.reportedAt < snapshot.now - lag; });
+}
+
+TimePoint ShardCoordinator::storedToOf(const TrackedRule &rule, const AlertClusterSnapshot &snapshot) const
+{
+    const TimePoint shardTo = snapshot.shards[static_cast<std::size_t>(rule.shard())].evaluatedTo;
+    if (m_unstored.empty() || rule.isHeld())
+        return shardTo;
+    const PreparedRulePtr known = rule.rule();
+    const auto found = m_unstored.find({known->rule.orgId.value, known->rule.uid});
+    return found == m_unstored.end() ? shardTo : std::min(shardTo, found->second.storedTo);
+}
+
 Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot, bool mayHold)
 {
+    noteUnstoredRules(snapshot);
     const bool evaluatesAll = m_caches.shards.mode() == EvaluationMode::All;
     std::map<OrgId, QStringList> needed;
     const auto rules = m_caches.ruleRegistry.rules();
     for (const auto &rule : *rules) {
         const bool isMine = m_caches.shards.epochOf(rule->shard()) > 0;
-        rule->setShardEvaluatedTo(snapshot.shards[static_cast<std::size_t>(rule->shard())].evaluatedTo);
+        rule->setShardEvaluatedTo(storedToOf(*rule, snapshot));
         if (!isMine)
             rule->release();
         if (isMine ? !rule->isHeld() : mayHold && evaluatesAll && rule->needsStoredState())
@@ -236,7 +260,7 @@ Result<void> ShardCoordinator::loadStates(EvaluationContext &context, const Aler
         states.insert(state.ruleUid, &state);
     for (const QString &uid : uids) {
         const auto rule = m_caches.ruleRegistry.find(orgId, uid);
-        const TimePoint evaluatedTo = snapshot.shards[static_cast<std::size_t>(rule->shard())].evaluatedTo;
+        const TimePoint evaluatedTo = storedToOf(*rule, snapshot);
         auto state = states.contains(uid) ? std::optional(std::move(*states.value(uid))) : std::nullopt;
         if (m_caches.shards.epochOf(rule->shard()) > 0)
             TRY(acquire(context, rule, std::move(state), evaluatedTo));
@@ -262,7 +286,7 @@ Result<void> ShardCoordinator::catchUp(EvaluationContext &context, const AlertCl
             continue;
         if (rule->takePutOff())
             m_schedulePersist(rule);
-        if (rule->recordedTo() < resumedAt && (waitsForResults || rule->hasUnrecordedResults()))
+        if (resumedAt > TimePoint() && rule->recordedTo() < resumedAt && (waitsForResults || rule->hasUnrecordedResults()))
             isCurrent = false;
     }
     return resumedAt > TimePoint() && isCurrent ? OutageRecovery(*context.database).finish(m_caches.shared.owner) : Result<void>();

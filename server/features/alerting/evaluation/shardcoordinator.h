@@ -53,6 +53,9 @@ private:
     Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     /// Releases the rules whose stored state is not the one that this node wrote, so that they are loaded again.
     Result<void> verifyStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    void noteUnstoredRules(const AlertClusterSnapshot &snapshot);
+    /// Up to when the changes of @p rule are stored. Its shard's progress passes a rule whose state cannot be stored.
+    [[nodiscard]] TimePoint storedToOf(const TrackedRule &rule, const AlertClusterSnapshot &snapshot) const;
     /// Loads the rule states that this node needs, and releases the rules of lost shards.
     Result<void> syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot, bool mayHold);
     Result<void> loadStates(EvaluationContext &context, const AlertClusterSnapshot &snapshot, OrgId orgId, const QStringList &uids);
@@ -82,6 +85,11 @@ private:
     std::array<qint64, EvaluationSchedule::shards> m_epochs{};
     Millis m_deletedCheckedAt{0}, m_acquiredAt{0};
     TimePoint m_comparedTo{};
+    struct Unstored
+    {
+        TimePoint storedTo, reportedAt;
+    };
+    std::map<std::pair<qint64, QString>, Unstored> m_unstored; // by organisation and UID; as the heartbeats report them
     ShardSet m_loadedShards;
     bool m_hasAllRules = false; // of those shards
     mutable std::mutex m_reportMutex;

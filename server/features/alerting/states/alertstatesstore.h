@@ -69,7 +69,8 @@ public:
     [[nodiscard]] Result<std::vector<Change>> changes(TimePoint after, TimePoint to, qint64 limit);
     /// The states of deleted rules.
     [[nodiscard]] Result<std::vector<AlertRuleState>> withoutRule();
-    /// Removes the state of a deleted rule, unless it is locked or has changed since @p version. Its instances stay until they are notified.
+    /// Removes the state of a deleted rule, unless it is locked or has changed since @p version. Its instances stay until they are
+    /// notified.
     Result<void> remove(OrgId orgId, const QString &ruleUid, qint64 version);
     /// Deletes up to the given number of rows of each kind: history that is irrelevant to the last 30 days, and instances that ended over
     /// 15 minutes ago and are in no group. Returns the larger count.

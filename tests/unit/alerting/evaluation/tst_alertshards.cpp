@@ -173,6 +173,22 @@ private Q_SLOTS:
         QCOMPARE(a.heldCount(), 0);
     }
 
+    void shardWithUnstoredChanges_staysWithItsNode()
+    {
+        TEST_DATABASE(database);
+        TestBootClock clock;
+        AlertShards first(u"a/1"_s, EvaluationMode::Shard, clock);
+        addNode(database, u"a"_s);
+        QVERIFY(first.run(database, true));
+        addNode(database, u"b"_s);
+        QVERIFY(first.run(database, true));
+        clock.advance(AlertShards::membershipStableTime);
+        QVERIFY(first.run(database, true, ShardSet().set()));
+        QCOMPARE(first.heldCount(), EvaluationSchedule::shards);
+        QVERIFY(first.run(database, true));
+        QVERIFY(first.heldCount() < EvaluationSchedule::shards);
+    }
+
     void stoppingNode_handsOverItsShardsImmediately()
     {
         TEST_DATABASE(database);
