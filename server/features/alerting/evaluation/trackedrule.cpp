@@ -41,6 +41,8 @@ void TrackedRule::change(PreparedRulePtr rule)
     const std::lock_guard lock(m_mutex);
     if (semanticsOf(*rule) != semanticsOf(*m_rule))
         m_sameSemanticsSince = rule->rule.version;
+    m_schedule = rule->schedule;
+    m_isPaused = rule->rule.isPaused;
     m_rule = std::move(rule);
     m_results.clear();
     m_newestResult = m_computedTo.load();
@@ -52,8 +54,8 @@ void TrackedRule::change(PreparedRulePtr rule)
 std::optional<TimePoint> TrackedRule::dueTick(TimePoint now) const
 {
     const std::lock_guard lock(m_mutex);
-    const TimePoint tick = m_rule->schedule.newest(now);
-    return tick <= m_startedTick || m_rule->rule.isPaused ? std::nullopt : std::optional(tick);
+    const TimePoint tick = m_schedule.newest(now);
+    return tick <= m_startedTick || m_isPaused ? std::nullopt : std::optional(tick);
 }
 
 std::optional<TimePoint> TrackedRule::nextMissedTick(TimePoint now) const
@@ -252,10 +254,10 @@ bool TrackedRule::isStillFiring(const std::string &labelsHash)
 
 TimePoint TrackedRule::recordedTo() const
 {
-    const PreparedRulePtr known = rule();
-    if (known->rule.isPaused)
+    const std::lock_guard lock(m_mutex);
+    if (m_isPaused)
         return TimePoint::max();
-    return m_isHeld ? known->schedule.after(m_appliedTo) - Millis(1) : TimePoint();
+    return m_isHeld ? m_schedule.after(m_appliedTo) - Millis(1) : TimePoint();
 }
 
 TimePoint TrackedRule::settledTo() const

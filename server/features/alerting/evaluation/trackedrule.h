@@ -22,7 +22,8 @@ public:
     static constexpr Millis maxBackoff{300'000};
 
     explicit TrackedRule(PreparedRulePtr rule, BacklogBudget &budget = BacklogBudget::ofProcess())
-        : m_shard(rule->schedule.shard), m_budget(budget), m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version)
+        : m_shard(rule->schedule.shard), m_budget(budget), m_schedule(rule->schedule), m_isPaused(rule->rule.isPaused),
+          m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version)
     {}
 
     [[nodiscard]] PreparedRulePtr rule() const;
@@ -161,8 +162,10 @@ private:
     const int m_shard;
     BacklogBudget &m_budget;
     mutable std::mutex m_mutex; // guards the members of this block; held only briefly
-    PreparedRulePtr m_rule;
+    EvaluationSchedule m_schedule; // with the next two, all that the passes over all rules read each second; copies of m_rule's
+    bool m_isPaused;
     TimePoint m_startedTick{};
+    PreparedRulePtr m_rule;
     TimePoint m_busyTo{}, m_busyToAtStart{}; // see BufferedResult
     TimePoint m_claimedTick{}, m_dueAt{}; // of the running evaluation
     TimePoint m_admittedAt{};
