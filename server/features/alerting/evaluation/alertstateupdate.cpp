@@ -433,7 +433,7 @@ bool hasOutdatedLabels(const PreparedRule &rule, const AlertInstance &one)
 }
 
 /// Removes the instances that the changed @p rule no longer creates from @p before, and returns them. A series that is only missing from
-/// @p outcome stays, unless the outcome has others and none of them is known.
+/// @p outcome stays, unless the outcome has others and none of them is known. So does an alert whose successor cannot begin for an error.
 AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, const AlertOutcome &outcome)
 {
     const AlertInstances created = advance(rule, {}, outcome).instances;
@@ -442,12 +442,14 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
         returned.insert(series.labelsHash);
     const bool hasOtherSeries =
         !returned.empty() && std::ranges::none_of(before, [&](const auto &each) { return returned.contains(each.first); });
+    const bool lacksSuccessors = outcome.error && outcome.error->isError &&
+                                 std::ranges::all_of(created, [](const auto &each) { return each.second.state == AlertState::Normal; });
     AlertInstances replaced;
     for (auto it = before.begin(); it != before.end();) {
         const auto &[hash, one] = *it++;
         if (created.contains(hash) || returned.contains(hash))
             continue;
-        if (rule.settings.recording || hasOtherSeries || isOfSource(one) || hasOutdatedLabels(rule, one))
+        if (rule.settings.recording || hasOtherSeries || isOfSource(one) || (!lacksSuccessors && hasOutdatedLabels(rule, one)))
             replaced.insert(before.extract(hash));
     }
     return replaced;

@@ -317,6 +317,20 @@ private Q_SLOTS:
         }
     }
 
+    void changedLabels_endNoAlertWhileNoSuccessorCanBegin()
+    {
+        for (const bool isIncomplete : {false, true}) {
+            init();
+            at(10, {"a"});
+            m_rule.labels["owner"] = "storage";
+            m_rule.execErrState = isIncomplete ? ExecErrState::Error : ExecErrState::KeepLast;
+            AlertOutcome failed = foundError(fromEpochMillis(20'000));
+            failed.error->isIncomplete = isIncomplete;
+            follow(advanceChanged(PreparedRule(m_rule), m_instances, failed));
+            QCOMPARE(instanceOf("host", "a")->state, AlertState::Alerting);
+        }
+    }
+
     void changedRule_neverEndsOrRestartsAnAlertWhoseConditionHolds()
     {
         for (quint32 seed = 1; seed <= 50; ++seed) {
