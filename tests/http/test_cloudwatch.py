@@ -1,4 +1,5 @@
 """CloudWatch and the node's AWS identity, with the responses of moto. It has no searches, pages or partial results, so a mock has those."""
+import datetime
 import re
 
 import pytest
@@ -159,3 +160,19 @@ def test_the_nodes_identity_goes_only_where_the_operator_allows(module_node, mot
         other = node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"]
         node.api()("POST", f"/api/user/using/{other}").raise_for_status()
         assert "datasource_org_ids" in client(node, mock, **good).health()
+
+
+def test_keys_that_are_still_valid_outlast_a_failed_renewal(module_node):
+    expiry = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=290)).strftime("%FT%TZ")  # due for renewal at once
+    keys = ("<AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>ID</AccessKeyId><SecretAccessKey>key</SecretAccessKey>"
+            f"<SessionToken>first</SessionToken><Expiration>{expiry}</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>")
+    responses = [(400, "<ErrorResponse><Error><Code>IDPCommunicationError</Code></Error></ErrorResponse>"), (200, keys)]
+    with HttpMock(lambda _: responses.pop(0) if responses else (503, "")) as sts, HttpMock() as source:
+        allowed = {"sts_endpoint": sts.url, "datasource_roles": ROLE, "datasource_org_ids": "1", "datasource_endpoints": source.url}
+        node = module_node(**{f"aws_identity.{name}": value for name, value in allowed.items()},
+                           environment={"AWS_ACCESS_KEY_ID": "own", "AWS_SECRET_ACCESS_KEY": "own"})
+        signed = {"sigV4Auth": True, "sigV4AuthType": "default", "sigV4Region": REGION, "sigV4AssumeRoleArn": ROLE}
+        uid = SourceClient(node, "prometheus", source.url, jsonData=signed).uid
+        for _ in range(2):
+            assert node.api()("GET", f"/api/datasources/proxy/uid/{uid}/api/v1/labels").ok
+        assert ([each.headers["X-Amz-Security-Token"] for each in source.requests], len(sts.requests)) == (["first"] * 2, 5)

@@ -1,4 +1,5 @@
 """Every request to a data source with sigV4Auth has the signature that botocore computes for it."""
+import contextlib
 import hashlib
 import re
 import uuid
@@ -131,3 +132,15 @@ def test_a_recording_rule_signs_its_query_and_its_remote_write(admin: Callable, 
     wait_until(lambda: any(each.target == "/workspaces/ws-1/api/v1/remote_write" for each in aws.requests), 45, "the remote write")
     for request in aws.requests:
         assert_signed(request)
+
+
+@pytest.mark.parametrize(("status", "body", "attempts"), [
+    (400, "<ErrorResponse><Error><Code>Throttling</Code></Error></ErrorResponse>", 3), (400, {"__type": "a.b#ThrottlingException"}, 3),
+    (503, "", 3), (400, "<Code>InvalidParameterValue</Code>", 1), (403, "Throttling", 1)])
+def test_only_temporary_errors_are_retried(admin: Callable, aws: HttpMock, status: int, body: object, attempts: int) -> None:
+    aws.respond = lambda _: (status, body) if len(aws.requests) < 3 else (200, VECTOR)
+    query = {"refId": "A", "datasource": {"uid": signed_source(admin, aws.url)}, "expr": "up", "instant": True}
+    with contextlib.nullcontext() if attempts == 3 else pytest.raises(AssertionError):
+        admin("POST", "/api/ds/query", {"from": "now-1m", "to": "now", "queries": [query]})
+    assert len(aws.requests) == attempts
+    assert_signed(aws.requests[-1])

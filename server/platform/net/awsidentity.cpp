@@ -112,19 +112,18 @@ void AwsIdentity::askSts(Egress &egress, const std::string &action, EgressReques
     const QByteArray signer = request.aws ? request.aws->accessKey.reveal() + ' ' + request.aws->secretKey.reveal() : QByteArray();
     const QByteArray key = QCryptographicHash::hash(QByteArray::fromStdString(request.body) + ' ' + signer, QCryptographicHash::Sha256);
     std::unique_lock lock(m_mutex);
-    std::erase_if(m_sessions, [now = QDateTime::currentDateTimeUtc()](const auto &each) {
-        return each.second.waiting.empty() && each.second.renewAt <= now;
-    });
-    const auto [session, isNew] = m_sessions.try_emplace(key);
-    if (!isNew && session->second.waiting.empty()) {
-        const AwsCredentials keys = session->second.keys;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    std::erase_if(m_sessions, [&](const auto &each) { return each.second.waiting.empty() && each.second.usableUntil <= now; });
+    Session &session = m_sessions[key];
+    if (session.renewAt.isValid() && now < session.renewAt) {
+        const AwsCredentials keys = session.keys;
         lock.unlock();
         return done(keys);
     }
-    session->second.waiting.push_back(done);
-    lock.unlock();
-    if (!isNew)
+    session.waiting.push_back(done);
+    if (session.waiting.size() > 1)
         return;
+    lock.unlock();
     request.method = "POST";
     request.url = m_stsEndpoint;
     request.headers = {{"Content-Type", "application/x-www-form-urlencoded"}};
@@ -132,15 +131,15 @@ void AwsIdentity::askSts(Egress &egress, const std::string &action, EgressReques
     request.server = u"AWS STS"_s;
     request.timeout = std::chrono::seconds(5);
     request.maxBody = 1u << 20;
-    whenFinished(egress.send(std::move(request)),
+    whenFinished(sendToAws(egress, std::move(request)),
                  [this, key, action](const Result<EgressResponse> &response) { finishSession(key, action, response); });
 }
 
 void AwsIdentity::finishSession(const QByteArray &key, const std::string &action, const Result<EgressResponse> &response)
 {
-    constexpr int secondsBeforeExpiry = 300;
+    constexpr int secondsBeforeExpiry = 300, margin = 30; // the second is also the pause after a failed renewal
     QDateTime expiry;
-    const auto keys = response.and_then([&](const EgressResponse &received) -> Result<AwsCredentials> {
+    auto keys = response.and_then([&](const EgressResponse &received) -> Result<AwsCredentials> {
         const AwsElement result = TRY(readAwsResponse(received, action));
         const auto secret = [&](const char *name) { return Secret(QByteArray::fromStdString(result["Credentials"][name].text)); };
         expiry = QDateTime::fromString(fromUtf8(result["Credentials"]["Expiration"].text), Qt::ISODateWithMs);
@@ -151,9 +150,17 @@ void AwsIdentity::finishSession(const QByteArray &key, const std::string &action
         return AwsCredentials{{}, {}, secret("AccessKeyId"), secret("SecretAccessKey"), secret("SessionToken")};
     });
     std::unique_lock lock(m_mutex);
-    const std::vector<OnKeys> waiting = std::move(m_sessions.extract(key).mapped().waiting);
-    if (keys)
-        m_sessions[key] = {*keys, expiry.addSecs(-secondsBeforeExpiry), {}};
+    Session &session = m_sessions[key];
+    const std::vector<OnKeys> waiting = std::exchange(session.waiting, {});
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    if (keys) {
+        session = {*keys, expiry.addSecs(-secondsBeforeExpiry), expiry.addSecs(-margin), {}};
+    } else if (session.usableUntil.isValid() && now < session.usableUntil && (!response || isTemporaryAwsError(*response))) {
+        keys = session.keys;
+        session.renewAt = std::min(now.addSecs(margin), session.usableUntil);
+    } else {
+        m_sessions.erase(key);
+    }
     lock.unlock();
     for (const OnKeys &done : waiting)
         done(keys);

@@ -31,7 +31,7 @@ private:
     struct Session
     {
         AwsCredentials keys;
-        QDateTime renewAt;
+        QDateTime renewAt, usableUntil; // invalid without keys
         std::vector<OnKeys> waiting; // not empty while STS is being asked
     };
 

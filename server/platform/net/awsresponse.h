@@ -14,6 +14,11 @@ struct AwsElement
     [[nodiscard]] const AwsElement &operator[](std::string_view child) const;
 };
 
+/// Whether AWS asks for the request to be repeated.
+[[nodiscard]] bool isTemporaryAwsError(const EgressResponse &response);
+/// Makes up to three attempts, as AWS's SDKs do. Not for a notification, which has its own retries.
+[[nodiscard]] QFuture<Result<EgressResponse>> sendToAws(Egress &egress, EgressRequest request);
+
 /// The element `<action>Result`. Fails with AWS's code and message: InvalidInput if the request is at fault, otherwise BadGateway.
 [[nodiscard]] Result<AwsElement> readAwsResponse(const EgressResponse &response, const std::string &action);
 

@@ -37,7 +37,7 @@ struct Egress::Private
     explicit Private(EgressOptions egressOptions) : options(std::move(egressOptions)), policy(options) {}
 
     void run();
-    void enqueue(EgressRequest request, QPromise<Result<EgressResponse>> promise);
+    void enqueue(std::chrono::milliseconds delay, EgressRequest request, QPromise<Result<EgressResponse>> promise);
     std::chrono::milliseconds releaseDelayed(std::chrono::steady_clock::time_point now);
     void startIncoming();
     void prepare(std::unique_ptr<Transfer> transfer);
@@ -260,10 +260,13 @@ void Egress::resume()
     curl_multi_wakeup(d->multi);
 }
 
-void Egress::Private::enqueue(EgressRequest request, QPromise<Result<EgressResponse>> promise)
+void Egress::Private::enqueue(std::chrono::milliseconds delay, EgressRequest request, QPromise<Result<EgressResponse>> promise)
 {
-    auto transfer = std::make_unique<Transfer>(std::move(request), std::move(promise), policy, options);
-    {
+    if (delay.count() > 0) {
+        const std::lock_guard lock(mutex);
+        delayed.emplace(std::chrono::steady_clock::now() + delay, std::pair(std::move(request), std::move(promise)));
+    } else {
+        auto transfer = std::make_unique<Transfer>(std::move(request), std::move(promise), policy, options);
         const std::lock_guard lock(mutex);
         incoming.push_back(std::move(transfer));
     }
@@ -272,23 +275,7 @@ void Egress::Private::enqueue(EgressRequest request, QPromise<Result<EgressRespo
 
 QFuture<Result<EgressResponse>> Egress::send(EgressRequest request)
 {
-    QPromise<Result<EgressResponse>> promise;
-    promise.start();
-    auto future = promise.future();
-    if (!request.aws || !request.aws->needsIdentity() || !d->options.awsIdentity) {
-        d->enqueue(std::move(request), std::move(promise));
-        return future;
-    }
-    request.redirects = EgressRequest::Redirects::None;
-    const auto pending = std::make_shared<QPromise<Result<EgressResponse>>>(std::move(promise));
-    d->options.awsIdentity->findKeys(*this, request, [own = d.get(), request, pending](const Result<AwsCredentials> &keys) mutable {
-        if (!keys)
-            return Transfer(std::move(request), std::move(*pending), own->policy, own->options).finish(keys.error());
-        request.aws = std::make_shared<AwsCredentials>(
-            AwsCredentials{request.aws->region, request.aws->service, keys->accessKey, keys->secretKey, keys->sessionToken});
-        own->enqueue(std::move(request), std::move(*pending));
-    });
-    return future;
+    return sendAfter({}, std::move(request));
 }
 
 QFuture<Result<EgressResponse>> Egress::sendAfter(std::chrono::milliseconds delay, EgressRequest request)
@@ -296,11 +283,19 @@ QFuture<Result<EgressResponse>> Egress::sendAfter(std::chrono::milliseconds dela
     QPromise<Result<EgressResponse>> promise;
     promise.start();
     auto future = promise.future();
-    {
-        const std::lock_guard lock(d->mutex);
-        d->delayed.emplace(std::chrono::steady_clock::now() + delay, std::pair(std::move(request), std::move(promise)));
+    if (!request.aws || !request.aws->needsIdentity() || !d->options.awsIdentity) {
+        d->enqueue(delay, std::move(request), std::move(promise));
+        return future;
     }
-    curl_multi_wakeup(d->multi);
+    request.redirects = EgressRequest::Redirects::None;
+    const auto pending = std::make_shared<QPromise<Result<EgressResponse>>>(std::move(promise));
+    d->options.awsIdentity->findKeys(*this, request, [own = d.get(), delay, request, pending](const Result<AwsCredentials> &keys) mutable {
+        if (!keys)
+            return Transfer(std::move(request), std::move(*pending), own->policy, own->options).finish(keys.error());
+        request.aws = std::make_shared<AwsCredentials>(
+            AwsCredentials{request.aws->region, request.aws->service, keys->accessKey, keys->secretKey, keys->sessionToken});
+        own->enqueue(delay, std::move(request), std::move(*pending));
+    });
     return future;
 }
 

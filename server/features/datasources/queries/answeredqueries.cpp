@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "platform/net/awsresponse.h"
 #include "platform/work/continuation.h"
 #include "platform/work/work.h"
 
@@ -50,7 +51,7 @@ void takeStep(const std::shared_ptr<StepRun> &run, Result<QueryStep> step)
     step->request.waits = run->query.waits;
     step->request.memory = run->query.memory;
     step->request.keepsBeginning &= run->query.appliesFormat;
-    whenFinished(run->egress.send(std::move(step->request)),
+    whenFinished(step->request.aws ? sendToAws(run->egress, std::move(step->request)) : run->egress.send(std::move(step->request)),
                  [run, read = std::move(step->read)](const QFuture<Result<EgressResponse>> &done) {
                      run->executor([run, read, done] { takeStep(run, stepAfter(takeResultOf(done), read, run->query.memory)); });
                  });

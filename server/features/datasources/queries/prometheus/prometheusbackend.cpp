@@ -8,6 +8,7 @@
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/prometheus/promframes.h"
 #include "features/datasources/queries/prometheus/promvariable.h"
+#include "platform/net/awsresponse.h"
 #include "platform/work/continuation.h"
 
 #include <chrono>
@@ -150,7 +151,8 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
             request->memory = query.memory;
             request->keepsBeginning = query.appliesFormat;
             const bool isOptional = request->url.find("query_exemplars") != std::string::npos;
-            batch->parts.push_back(thenOn(m_executor, m_egress.send(std::move(*request)),
+            batch->parts.push_back(thenOn(m_executor,
+                                          request->aws ? sendToAws(m_egress, std::move(*request)) : m_egress.send(std::move(*request)),
                                           [target = *target, begun = Clockwork::now(), isOptional](Result<EgressResponse> response) {
                                               return readPart(target, std::move(response), begun, isOptional);
                                           }));
