@@ -112,7 +112,8 @@ function useStart(silence: Silence | undefined): { begin: number; startsAt: stri
       expected={t('alerting.silenceStartExpected')}
     />
   )
-  return { begin, startField, startsAt: silence && chosen === stored ? silence.startsAt : new Date(begin).toISOString() }
+  const startsAt = new Date(chosen || begin - 86_400_000).toISOString() // the server moves a past start to its own present
+  return { begin, startField, startsAt: silence && chosen === stored ? silence.startsAt : startsAt }
 }
 
 function SilencedRule({ uid }: { uid: string }): JSX.Element {
