@@ -190,7 +190,7 @@ Result<DocumentEdit> readRoutingTreeSpec(const SentSpec &sent)
         return resourceInvalid(u"spec.routes"_s, u"the label %1 is reserved"_s.arg(QLatin1StringView(namedTreeLabel)));
     const QString name = sent.body.name;
     const auto apply = [=](NotificationDocument &document) {
-        if (name == defaultTreeName) {
+        if (name == defaultTreeName || (isDefaultTreeName(name) && sent.write.present)) {
             setDefaultTree(document, tree, sent.provenance());
             return Result<void>();
         }
@@ -298,6 +298,8 @@ struct DocumentResources
     [[nodiscard]] AlertingResources shown(const ResourceCall &call, const NotificationDocument &document) const
     {
         AlertingResources all = allIn(document, settingsViewOf(call.caller));
+        if (allIn == treesIn && !call.name.isEmpty() && isDefaultTreeName(call.name)) // it has the name by which it is asked for
+            all.front().name = call.name;
         for (AlertingResource &each : all)
             each.version = QString::fromLatin1(sha256Hex(each.spec + each.provenance.toStdString()).first(16));
         return all;

@@ -27,6 +27,9 @@ Result<ResourceLabels> sentResourceLabels(const JsonValue &metadata, std::string
         bytes += key.size() + value.string().size();
         if (bytes > maxBytes)
             return resourceInvalid(field, u"expected at most 1 MiB, got more"_s);
+        if (member == "annotations" && name.startsWith("grafana.com/"_L1) &&
+            name.count(u'/') > 1) // derived by Grafana, such as inUse/routes
+            continue;
         if (!keyForm.match(name).hasMatch())
             return resourceInvalid(field, u"expected keys of %1 after an optional domain/, got \"%2\""_s.arg(expected, name.left(80)));
         if (!value.isString() && !value.isNull())
