@@ -109,6 +109,7 @@ QString helpText(const QString &words)
         text += u"  --datasource UID       import-alerts: uid or name of the rules' data source; default: the only or default Prometheus\n"
                 "  --folder UID           import-alerts: uid or title of the target folder; default: the rules' own folder, or Imported\n"
                 "  --routes MODE          import-alerts: how routes are added to the policy tree: separate (default), merge or replace\n"
+                "  --read-files           import-alerts: read the files that settings such as webhook_url_file name\n"
                 "  --org ID               import-alerts: target organisation; default: 1\n"_s;
     if (!isOne || asked->kind == Command::Kind::ImportDatabase)
         text += u"  --from PATH|URL|-      import-database: grafana.db, postgres://… or mysql://…; - reads it from standard input\n"
@@ -163,13 +164,14 @@ const QStringList importOptions{u"datasource"_s, u"folder"_s, u"org"_s, u"routes
 Result<Command> withImportOptions(Command command, const QCommandLineParser &parser)
 {
     const bool isImport = command.kind == Command::Kind::ImportAlerts;
-    for (const QString &option : importOptions) {
+    for (const QString &option : importOptions + QStringList{u"read-files"_s}) {
         if (!isImport && parser.isSet(option))
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with import-alerts"_s.arg(option));
     }
     if (isImport && command.files.isEmpty())
         return fail(ErrorCode::InvalidInput, u"import-alerts: expected files or directories, got none. See --help."_s);
     command.dataSource = parser.value(u"datasource"_s);
+    command.readsFiles = parser.isSet(u"read-files"_s);
     command.routes = parser.value(u"routes"_s);
     command.folder = parser.value(u"folder"_s);
     command.orgId = parser.isSet(u"org"_s) ? parser.value(u"org"_s).toLongLong() : 1;
@@ -233,6 +235,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
     parser.addOptions({config, home, dryRun, target, login, help, version});
     parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
+    parser.addOption(QCommandLineOption(u"read-files"_s));
     parser.addOptions(takeoverOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});

@@ -37,8 +37,9 @@ struct Command
     bool printsJson = false; // check-config and import-database
     Secret moveTo; // an URL, or "-"
     QString backupFile; // backup and restore
-    QStringList files; // import-alerts, as the next three
+    QStringList files; // import-alerts, as the next five
     QString dataSource, folder, routes;
+    bool readsFiles = false;
     qint64 orgId = 1;
     QString login; // admin reset-password and sign-in-code; empty: the first server administrator
     struct

@@ -21353,11 +21353,6 @@ Browser: %3</translation>
         <translation>$externalLabels bleiben leer: Unter den Dateien wird die prometheus.yml erwartet, die sie enthält</translation>
     </message>
     <message>
-        <source>references to files are not supported: put the value itself in %1</source>
-        <comment>import.fileReferenceUnsupported</comment>
-        <translation>Dateien des alten Rechners werden nicht gelesen: Erwartet wird der Wert selbst in %1</translation>
-    </message>
-    <message>
         <source>skipped: %1</source>
         <comment>import.fileSkipped</comment>
         <translation>übersprungen: %1</translation>
@@ -31396,6 +31391,121 @@ Browser: %3</translation>
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
         <translation>Eine Wiederherstellung lädt möglicherweise noch Zeilen. Die Knoten treten bei, sobald eine Minute lang keine hinzugekommen sind</translation>
+    </message>
+    <message>
+        <source>A policy of organisation %1 waits for months.</source>
+        <comment>cluster.policyWaitsMonths</comment>
+        <translation>Eine Richtlinie der Organisation %1 wartet Monate.</translation>
+    </message>
+    <message>
+        <source>These rules wait for months: %1.</source>
+        <comment>cluster.rulesWaitMonths</comment>
+        <translation>Diese Regeln warten Monate: %1.</translation>
+    </message>
+    <message>
+        <source>Earlier releases read 5M as five months. Write 5m for minutes. If the length is intended, add a day.</source>
+        <comment>cluster.waitInMonthsAdvice</comment>
+        <translation>Frühere Versionen lasen 5M als fünf Monate. Schreiben Sie 5m für Minuten. Wenn die Dauer beabsichtigt ist, fügen Sie einen Tag hinzu.</translation>
+    </message>
+    <message>
+        <source>the file is not read: put the value itself in %1, or run import-alerts --read-files</source>
+        <comment>import.fileNotRead</comment>
+        <translation>die Datei wird nicht gelesen: Tragen Sie den Wert selbst in %1 ein, oder führen Sie import-alerts --read-files aus</translation>
+    </message>
+    <message>
+        <source>Jira did not accept the credentials (%1): the token may have expired</source>
+        <comment>integrations.jiraSignInFailed</comment>
+        <translation>Jira hat die Zugangsdaten nicht akzeptiert (%1): Das Token ist möglicherweise abgelaufen</translation>
+    </message>
+    <message>
+        <source>an earlier policy tree already has this name</source>
+        <comment>provisioning.duplicateTree</comment>
+        <translation>ein früherer Richtlinienbaum hat bereits diesen Namen</translation>
+    </message>
+    <message>
+        <source>the secret %1 is redacted, so it is missing on a new server: export with decrypt=true</source>
+        <comment>provisioning.secretRedacted</comment>
+        <translation>das Geheimnis %1 ist verborgen und fehlt daher auf einem neuen Server: Exportieren Sie mit decrypt=true</translation>
+    </message>
+    <message>
+        <source>the root of a tree has no matchers, because rules choose it by name</source>
+        <comment>provisioning.treeHasMatchers</comment>
+        <translation>die Wurzel eines Baums hat keine Matcher, weil Regeln ihn über seinen Namen wählen</translation>
+    </message>
+    <message>
+        <source>Complete the contact point or the tree, or choose another.</source>
+        <comment>routing.brokenRouteAdvice</comment>
+        <translation>Vervollständigen Sie den Kontaktpunkt oder den Baum, oder wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>Organisation %1: %2</source>
+        <comment>routing.inOrganisation</comment>
+        <translation>Organisation %1: %2</translation>
+    </message>
+    <message>
+        <source>none of its integrations could be read from its file</source>
+        <comment>routing.pointEmptied</comment>
+        <translation>keine seiner Integrationen konnte aus seiner Datei gelesen werden</translation>
+    </message>
+    <message>
+        <source>A policy leads to &quot;%1&quot;, which notifies nobody: %2.</source>
+        <comment>routing.policyReachesNobody</comment>
+        <translation>Eine Richtlinie führt zu „%1“, der niemanden benachrichtigt: %2.</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; uses the default tree, because there is no policy tree &quot;%2&quot;.</source>
+        <comment>routing.ruleLacksTree</comment>
+        <translation>Die Regel „%1“ verwendet den Standardbaum, weil es keinen Richtlinienbaum „%2“ gibt.</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; leads to &quot;%2&quot;, which notifies nobody: %3.</source>
+        <comment>routing.ruleReachesNobody</comment>
+        <translation>Die Regel „%1“ führt zu „%2“, der niemanden benachrichtigt: %3.</translation>
+    </message>
+    <message>
+        <source>the secret %1 is missing, because it was redacted in the export: enter it again</source>
+        <comment>routing.secretLost</comment>
+        <translation>das Geheimnis %1 fehlt, weil es im Export verborgen war: Geben Sie es erneut ein</translation>
+    </message>
+    <message>
+        <source>these policy trees were not restored, which needs namedTrees=true: %1</source>
+        <comment>routing.treesNotRestored</comment>
+        <translation>diese Richtlinienbäume wurden nicht wiederhergestellt, dazu ist namedTrees=true nötig: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; would be months: write %2 for minutes, or use d for days</source>
+        <comment>routing.waitInMonths</comment>
+        <translation>„%1“ wären Monate: Schreiben Sie %2 für Minuten, oder verwenden Sie d für Tage</translation>
+    </message>
+    <message>
+        <source>%1 is read as text: write true or false, or put it in quotes</source>
+        <comment>yaml.booleanWord</comment>
+        <translation>%1 wird als Text gelesen: Schreiben Sie true oder false, oder setzen Sie es in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>the key %1 is written twice, first in line %2: remove one, or begin the next item of a list with a dash</source>
+        <comment>yaml.conflictingKey</comment>
+        <translation>der Schlüssel %1 steht zweimal da, zuerst in Zeile %2: Entfernen Sie einen, oder beginnen Sie den nächsten Listeneintrag mit einem Strich</translation>
+    </message>
+    <message>
+        <source>the document ends before this line: give it the same indentation as the first key, or put --- before it</source>
+        <comment>yaml.textAfterDocument</comment>
+        <translation>das Dokument endet vor dieser Zeile: Rücken Sie sie wie den ersten Schlüssel ein, oder setzen Sie --- davor</translation>
+    </message>
+    <message>
+        <source>the quote that begins in this line is not closed</source>
+        <comment>yaml.unclosedQuote</comment>
+        <translation>das Anführungszeichen, das in dieser Zeile beginnt, wird nicht geschlossen</translation>
+    </message>
+    <message>
+        <source>%1 has no unit, and is read as seconds</source>
+        <comment>yaml.waitWithoutUnit</comment>
+        <translation>%1 hat keine Einheit und wird als Sekunden gelesen</translation>
+    </message>
+    <message>
+        <source>expected a key, a colon and a space</source>
+        <comment>yaml.colonMissing</comment>
+        <translation>erwartet werden ein Schlüssel, ein Doppelpunkt und ein Leerzeichen</translation>
     </message>
 </context>
 <context>

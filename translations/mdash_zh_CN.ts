@@ -21292,11 +21292,6 @@ IP 地址：%2
         <translation>$externalLabels 保持为空：文件中应包含定义它们的 prometheus.yml</translation>
     </message>
     <message>
-        <source>references to files are not supported: put the value itself in %1</source>
-        <comment>import.fileReferenceUnsupported</comment>
-        <translation>不会读取旧机器上的文件：应在 %1 中直接给出值</translation>
-    </message>
-    <message>
         <source>skipped: %1</source>
         <comment>import.fileSkipped</comment>
         <translation>已跳过：%1</translation>
@@ -31335,6 +31330,121 @@ IP 地址：%2
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
         <translation>恢复操作可能仍在加载数据行。一分钟内没有新数据行后，节点即会加入</translation>
+    </message>
+    <message>
+        <source>A policy of organisation %1 waits for months.</source>
+        <comment>cluster.policyWaitsMonths</comment>
+        <translation>组织 %1 的一条策略的等待时间长达数月。</translation>
+    </message>
+    <message>
+        <source>These rules wait for months: %1.</source>
+        <comment>cluster.rulesWaitMonths</comment>
+        <translation>这些规则的等待时间长达数月：%1。</translation>
+    </message>
+    <message>
+        <source>Earlier releases read 5M as five months. Write 5m for minutes. If the length is intended, add a day.</source>
+        <comment>cluster.waitInMonthsAdvice</comment>
+        <translation>早期版本将 5M 读作五个月。分钟请写作 5m。如果确实需要这个时长，请增加一天。</translation>
+    </message>
+    <message>
+        <source>the file is not read: put the value itself in %1, or run import-alerts --read-files</source>
+        <comment>import.fileNotRead</comment>
+        <translation>未读取该文件：请将值直接写入 %1，或运行 import-alerts --read-files</translation>
+    </message>
+    <message>
+        <source>Jira did not accept the credentials (%1): the token may have expired</source>
+        <comment>integrations.jiraSignInFailed</comment>
+        <translation>Jira 未接受凭据（%1）：令牌可能已过期</translation>
+    </message>
+    <message>
+        <source>an earlier policy tree already has this name</source>
+        <comment>provisioning.duplicateTree</comment>
+        <translation>前面的策略树已使用此名称</translation>
+    </message>
+    <message>
+        <source>the secret %1 is redacted, so it is missing on a new server: export with decrypt=true</source>
+        <comment>provisioning.secretRedacted</comment>
+        <translation>机密 %1 已被隐去，因此在新服务器上会缺失：请使用 decrypt=true 导出</translation>
+    </message>
+    <message>
+        <source>the root of a tree has no matchers, because rules choose it by name</source>
+        <comment>provisioning.treeHasMatchers</comment>
+        <translation>策略树的根没有匹配器，因为规则按名称选择它</translation>
+    </message>
+    <message>
+        <source>Complete the contact point or the tree, or choose another.</source>
+        <comment>routing.brokenRouteAdvice</comment>
+        <translation>请补全该联络点或策略树，或另选一个。</translation>
+    </message>
+    <message>
+        <source>Organisation %1: %2</source>
+        <comment>routing.inOrganisation</comment>
+        <translation>组织 %1：%2</translation>
+    </message>
+    <message>
+        <source>none of its integrations could be read from its file</source>
+        <comment>routing.pointEmptied</comment>
+        <translation>无法从其文件中读取任何集成</translation>
+    </message>
+    <message>
+        <source>A policy leads to &quot;%1&quot;, which notifies nobody: %2.</source>
+        <comment>routing.policyReachesNobody</comment>
+        <translation>一条策略指向“%1”，但它不会通知任何人：%2。</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; uses the default tree, because there is no policy tree &quot;%2&quot;.</source>
+        <comment>routing.ruleLacksTree</comment>
+        <translation>规则“%1”使用默认策略树，因为不存在策略树“%2”。</translation>
+    </message>
+    <message>
+        <source>The rule &quot;%1&quot; leads to &quot;%2&quot;, which notifies nobody: %3.</source>
+        <comment>routing.ruleReachesNobody</comment>
+        <translation>规则“%1”指向“%2”，但它不会通知任何人：%3。</translation>
+    </message>
+    <message>
+        <source>the secret %1 is missing, because it was redacted in the export: enter it again</source>
+        <comment>routing.secretLost</comment>
+        <translation>机密 %1 缺失，因为它在导出时被隐去：请重新输入</translation>
+    </message>
+    <message>
+        <source>these policy trees were not restored, which needs namedTrees=true: %1</source>
+        <comment>routing.treesNotRestored</comment>
+        <translation>这些策略树未恢复，恢复它们需要 namedTrees=true：%1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; would be months: write %2 for minutes, or use d for days</source>
+        <comment>routing.waitInMonths</comment>
+        <translation>“%1”表示月：分钟请写作 %2，天请使用 d</translation>
+    </message>
+    <message>
+        <source>%1 is read as text: write true or false, or put it in quotes</source>
+        <comment>yaml.booleanWord</comment>
+        <translation>%1 被读作文本：请写 true 或 false，或加上引号</translation>
+    </message>
+    <message>
+        <source>the key %1 is written twice, first in line %2: remove one, or begin the next item of a list with a dash</source>
+        <comment>yaml.conflictingKey</comment>
+        <translation>键 %1 出现了两次，第一次在第 %2 行：请删除其中一个，或用短横线开始下一个列表项</translation>
+    </message>
+    <message>
+        <source>the document ends before this line: give it the same indentation as the first key, or put --- before it</source>
+        <comment>yaml.textAfterDocument</comment>
+        <translation>文档在此行之前已结束：请使其缩进与第一个键相同，或在其前面加上 ---</translation>
+    </message>
+    <message>
+        <source>the quote that begins in this line is not closed</source>
+        <comment>yaml.unclosedQuote</comment>
+        <translation>从此行开始的引号未闭合</translation>
+    </message>
+    <message>
+        <source>%1 has no unit, and is read as seconds</source>
+        <comment>yaml.waitWithoutUnit</comment>
+        <translation>%1 没有单位，被读作秒</translation>
+    </message>
+    <message>
+        <source>expected a key, a colon and a space</source>
+        <comment>yaml.colonMissing</comment>
+        <translation>应为键、冒号和空格</translation>
     </message>
 </context>
 <context>

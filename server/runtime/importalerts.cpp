@@ -39,16 +39,18 @@ Result<void> addImportedFiles(AlertImportRequest &request, const QStringList &pa
 
 } // namespace
 
-Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId, const QStringList &paths, AlertImportRequest request)
+Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId, const QStringList &paths, AlertImportRequest request,
+                                       bool readsFiles)
 {
+    using enum AlertImportService::Purpose;
     AlertImportReport report;
     const auto work = [&](WorkerFeatureParts &parts, Database &) {
         const AuditScope audit(PendingEvent::AlertImport);
         Principal caller = provisioner(OrgId{orgId});
         caller.login = u"import-alerts"_s;
-        return parts.get<AlertImportWorker>().service.import(caller, request).map([&](const AlertImportReport &created) {
-            report = created;
-        });
+        return parts.get<AlertImportWorker>()
+            .service.import(caller, request, readsFiles ? ImportWithLocalFiles : Import)
+            .map([&](const AlertImportReport &created) { report = created; });
     };
     TRY(addImportedFiles(request, paths));
     TRY(runOnCommandNode(options, OrgId{orgId}, work));

@@ -22,3 +22,6 @@ def test_an_alert_whose_route_is_removed_and_restored_fires_again(node, tmp_path
         sent = scenario.notified("load", 5)
         assert [each["status"] for each in sent if each["receiver"] == "pager"] == ["firing", "resolved", "firing"]
         assert [each["status"] for each in sent if each["receiver"] == "others"] == ["firing", "resolved"]
+        moved = [each for each in sent if each["status"] == "resolved"]
+        assert {each["alerts"][0]["annotations"]["grafana_state_reason"] for each in moved} == {"Moved"}
+        assert [each["message"].startswith("Moved, not recovered") for each in sent] == [each in moved for each in sent]

@@ -7,6 +7,7 @@ from jiramock import Jira
 from ports import wait_until
 from test_alertmanager_receivers import moment
 from test_integrations import POINTS, request, states
+from test_service_rules import send_test
 
 pytestmark = pytest.mark.once_on("postgres")
 
@@ -51,3 +52,26 @@ def test_a_node_that_dies_before_the_confirmation_causes_no_second_issue(make_cl
         post_alert(second, False)
         wait_for_sent(second, 2)
         assert jira.states() == ["done"]
+
+
+def test_a_resolution_with_an_expired_token_does_not_count_as_sent(make_node):
+    node = make_node().start()
+    with HttpMock(Jira()) as mock:
+        connect(node, mock)
+        post_alert(node, True)
+        wait_for_sent(node, 1)
+        mock.respond = lambda request: (*((200, {"issues": []}) if "search" in request.target else (404, {})),
+                                        ("X-Seraph-LoginReason", "AUTHENTICATED_FAILED"))
+        post_alert(node, False)
+        wait_until(lambda: "dead" in states(node, "jira"), 60, "the resolution has failed", 0.2)
+        assert states(node, "jira").count("sent") == 1
+
+
+@pytest.mark.parametrize("settings, expected", [
+    ({}, {"name": "High"}), ({"priority": ""}, {"name": "High"}), ({"priority": " "}, "none"), ({"priority": '{{ "" }}'}, "none"),
+    ({"priority": '{{ if eq .CommonLabels.team "db" }}Low{{ end }}'}, "none"), ({"fields": {"priority": None}}, "none")])
+def test_a_test_notification_has_a_priority_unless_that_is_left_empty_on_purpose(node, settings, expected):
+    with HttpMock(jira := Jira()) as mock:
+        send_test(node, {"type": "jira", "settings": {"api_url": f"{mock.url}/rest/api/3", "api_token": "t", "project": "OPS",
+                                                      "issue_type": "Bug", **settings}})
+    assert jira.issues["OPS-1"]["fields"].get("priority", "none") == expected

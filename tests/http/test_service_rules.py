@@ -133,3 +133,19 @@ def test_imported_receivers_inherit_tls_settings_and_report_what_they_drop(make_
         assert set(re.findall(r"no effect on (\w+)_configs", report)) == kinds.keys() - {"webhook"} and "tls_config" not in report
         api("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "A"}}]).raise_for_status()
         wait_until(lambda: len(mock.requests) == len(kinds), 30, "all receivers are notified")
+
+
+def test_rocket_chat_gets_no_overlong_text_and_no_field_without_a_value(node, services):
+    fields = [{"title": "Team", "value": "{{ .CommonLabels.team }}"}, {"title": "Name", "value": "{{ .CommonLabels.alertname }}"}]
+    [attachment] = sent(node, services, "rocketchat", text="长" * 6000, fields=fields).body["attachments"]
+    assert ([each["title"] for each in attachment["fields"]], attachment["text"][-1]) == (["Name"], "…")
+
+
+def test_optional_fields_can_be_left_out(node, services):
+    body = sent(node, services, "pagerduty", component=" ", client="{{ .CommonLabels.team }}", source='{{ "" }}').body
+    assert "component" not in body["payload"] and "client" not in body and body["payload"]["source"] and body["payload"]["group"]
+
+
+def test_the_names_of_sns_attributes_are_templates(node, services):
+    body = sent(node, services, "sns", attributes={"{{ .CommonLabels.severity }}": "yes"}).body
+    assert body["MessageAttributes.entry.1.Name"] == "critical"

@@ -133,6 +133,7 @@ def mattermost(call):
 def rocketchat(call):
     assert call.path == "/api/v1/chat.postMessage" and (call.headers["X-Auth-Token"], call.headers["X-User-Id"]) == (KEY, KEY)
     assert call.body["channel"] and fits(call.body["attachments"][0]["title"], 1024)
+    assert fits(call.body["attachments"][0]["text"], 5000) and all(each["value"] for each in call.body["attachments"][0].get("fields", []))
     return 200, {"success": True}
 
 

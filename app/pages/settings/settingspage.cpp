@@ -63,8 +63,9 @@ void SettingsPage::refresh()
 void SettingsPage::refreshBadge()
 {
     if (m_statusFeed.isCurrent()) {
-        const auto problem =
-            std::ranges::count_if(m_statusFeed.cluster()->warnings, [](const ClusterWarningReport &each) { return each.key.has_value(); });
+        const auto problem = std::ranges::count_if(m_statusFeed.cluster()->warnings, [](const ClusterWarningReport &each) {
+            return each.key.has_value() && !each.kind.startsWith("alert-"_L1); // their key is a node or an organisation
+        });
         Q_EMIT badgeChanged(problem > 0 ? Badge{QString::number(problem), State::Warning, u"others:!"_s} : Badge{});
     }
 }

@@ -1,7 +1,7 @@
 #include "features/alerting/placeholderfeature.h"
 
 #include "base/try.h"
-#include "features/alerting/rules/placeholderuse.h"
+#include "features/alerting/rules/routingwarnings.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -47,15 +47,17 @@ Result<qint64> PlaceholderNode::check(Worker &worker, std::set<OrgId> changed)
     }
     qint64 rulesRead = 0;
     for (const OrgId orgId : changed) {
-        const Result<PlaceholderUse> use = findPlaceholderUse(worker.configs, worker.rulesStore, orgId);
-        if (!use && use.error().code == ErrorCode::Unavailable)
-            return tl::unexpected(use.error());
-        if (!use) // delivery reports an unreadable configuration
+        const Result<RoutingWarnings> found = findRoutingWarnings(worker.configs, worker.rulesStore, orgId);
+        if (!found && found.error().code == ErrorCode::Unavailable)
+            return tl::unexpected(found.error());
+        if (!found) // delivery reports an unreadable configuration
             continue;
-        m_node.warnings.set(use->warning, use->isFound);
-        rulesRead += use->rulesRead;
-        if (use->isFound)
-            m_warned.insert(orgId);
+        rulesRead += found->rulesRead;
+        for (const Finding &warning : found->all) {
+            m_node.warnings.set(warning, !warning.text.isEmpty());
+            if (!warning.text.isEmpty())
+                m_warned.insert(orgId);
+        }
     }
     return rulesRead;
 }

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// Keeps the warning of findPlaceholderUse() current. Checks an organisation at the start and after its rules or routing have changed.
+/// Keeps the results of findRoutingWarnings() current. Checks an organisation at the start and after its rules or routing have changed.
 class PlaceholderNode final : public NodePartWithWorker<AlertingWorker>
 {
 public:

@@ -1,1 +1,1 @@
-mdash_add_feature(SERVICE references.cpp yamltree.cpp yamlvalue.cpp)
+mdash_add_feature(SERVICE references.cpp yamlmistakes.cpp yamltree.cpp yamlvalue.cpp)

@@ -1,9 +1,9 @@
 #include "platform/yaml/yamltree.h"
 
 #include "base/try.h"
+#include "platform/yaml/yamlmistakes.h"
 
 #include <istream>
-#include <map>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
@@ -83,15 +83,26 @@ class YamlTree::Builder final : public YAML::EventHandler
 {
 public:
     Builder(YamlTree &tree, std::string_view text, int firstLine)
-        : m_tree(tree), m_firstLine(firstLine), m_input(text, tree.m_budget, m_charged)
+        : m_tree(tree), m_text(text), m_firstLine(firstLine), m_input(text, tree.m_budget, m_charged)
     {}
 
     Result<const YamlNode *> run()
     {
         try {
             std::istream stream(&m_input);
-            YAML::Parser(stream).HandleNextDocument(*this);
-        } catch (const YAML::Exception &) {
+            YAML::Parser parser(stream);
+            if (parser.HandleNextDocument(*this))
+                parser.HandleNextDocument(*this); // which must be empty
+            if (parser && !m_document.children.empty() &&
+                m_document.children.front()->kind == YamlNode::Kind::Null) // it stops at a leading comma
+                throw YAML::Exception({}, YAML::ErrorMsg::UNKNOWN_TOKEN);
+        } catch (const YAML::Exception &error) {
+            // Before a final line break, yaml-cpp accepts the open quote, and so tells where it is.
+            if (m_charged && error.msg == YAML::ErrorMsg::EOF_IN_SCALAR && !m_text.ends_with('\n'))
+                TRY(Builder(m_tree, std::string(m_text) + '\n', m_firstLine).run());
+            if (m_charged)
+                throw YamlSyntaxError(m_firstLine + error.mark.line, withLikelyYamlCause(error.msg, m_text));
+        } catch (const YamlSyntaxError &) {
             if (m_charged)
                 throw;
         }
@@ -104,7 +115,12 @@ public:
 private:
     void OnDocumentStart(const YAML::Mark &) override {}
     void OnDocumentEnd() override {}
-    void OnNull(const YAML::Mark &, YAML::anchor_t anchor) override { append({}, anchor); }
+    void OnNull(const YAML::Mark &mark, YAML::anchor_t anchor) override
+    {
+        if (mark.pos == m_blockKeyAt) // yaml-cpp takes the last line of a file for a key, also without a colon
+            throw YamlSyntaxError(m_firstLine + mark.line, yamlColonMissing());
+        append({}, anchor);
+    }
     void OnAlias(const YAML::Mark &, YAML::anchor_t anchor) override
     {
         append({}, YAML::NullAnchor); // charged as a node, since it is read as one
@@ -112,18 +128,35 @@ private:
     }
     void OnScalar(const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor, const std::string &value) override
     {
-        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = m_firstLine + mark.line, .text = value}, anchor);
+        const int line = m_firstLine + mark.line;
+        requireFirstDocument(mark);
+        m_blockKeyAt = m_open.back()->isBlockMapping && m_open.back()->children.size() % 2 == 0 ? mark.pos : -1;
+        const std::string_view written = quotedYamlAt(m_text, static_cast<std::size_t>(mark.pos), line);
+        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = line, .text = withYamlEscapesInUtf8(value, written)},
+               anchor);
     }
-    void OnSequenceStart(const YAML::Mark &, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
+    void OnSequenceStart(const YAML::Mark &mark, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
     {
+        requireFirstDocument(mark);
         m_open.push_back(append({YamlNode::Kind::List}, anchor));
     }
     void OnSequenceEnd() override { m_open.pop_back(); }
-    void OnMapStart(const YAML::Mark &, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
+    void OnMapStart(const YAML::Mark &mark, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value style) override
     {
-        m_open.push_back(append({YamlNode::Kind::Mapping}, anchor));
+        requireFirstDocument(mark);
+        m_open.push_back(append({.kind = YamlNode::Kind::Mapping, .isBlockMapping = style == YAML::EmitterStyle::Block}, anchor));
     }
-    void OnMapEnd() override { m_open.pop_back(); }
+    void OnMapEnd() override
+    {
+        requireDistinctYamlKeys(*m_open.back());
+        m_open.pop_back();
+    }
+
+    void requireFirstDocument(const YAML::Mark &mark) const
+    {
+        if (m_open.size() == 1 && !m_document.children.empty())
+            throw YamlSyntaxError(m_firstLine + mark.line, textAfterYamlDocument());
+    }
 
     YamlNode *append(YamlNode node, YAML::anchor_t anchor)
     {
@@ -144,9 +177,11 @@ private:
     }
 
     YamlTree &m_tree;
+    const std::string_view m_text;
     const int m_firstLine;
     Result<void> m_charged;
     ChargedYamlInput m_input;
+    int m_blockKeyAt = -1; // the position of the last scalar, if that is a key outside braces
     YamlNode m_document;
     std::vector<YamlNode *> m_open{&m_document};
     std::map<YAML::anchor_t, const YamlNode *> m_anchors;

@@ -4,6 +4,7 @@
 #include "base/memorybudget.h"
 
 #include <deque>
+#include <map>
 #include <set>
 #include <unordered_map>
 
@@ -17,9 +18,18 @@ struct YamlNode
     Kind kind = Kind::Null;
     bool isQuoted = false; // a quoted scalar is always a string
     bool hasAnchor = false; // on itself or below
-    int line = 0; // of a key, from 1; 0 in JSON that has only one line
+    bool isBlockMapping = false; // written without braces
+    int line = 0; // of a scalar, from 1; in JSON only of a key, and 0 if there is only one line
     std::string text{}; // of a scalar
     std::vector<const YamlNode *> children{}; // for a mapping: key, value, key, value, …
+};
+
+struct YamlSyntaxError : std::exception
+{
+    YamlSyntaxError(int at, UserText cause) : line(at), reason(std::move(cause)) {}
+
+    int line;
+    UserText reason;
 };
 
 /// Owns the nodes of one file. They take a sixth of the memory of yaml-cpp's own nodes, and are charged to a budget while they are parsed.
@@ -28,8 +38,8 @@ class YamlTree
 public:
     explicit YamlTree(const MemoryBudget &budget) : m_budget(budget), m_memory(budget) {}
 
-    /// The root of the first document in @p text, which may also be JSON. Fails if the budget is exceeded. Throws YAML::Exception for a
-    /// syntax error.
+    /// The root of the one document in @p text, which may also be JSON. Fails if the budget is exceeded. Throws YamlSyntaxError, also for
+    /// what yaml-cpp would accept although a part of the text is lost.
     [[nodiscard]] Result<const YamlNode *> parse(std::string_view text, int firstLine);
     /// Ends parsing. Until then, each node is also charged for the memory that its readers will need, which limits the number of nodes.
     void finish();
@@ -37,6 +47,8 @@ public:
     /// Records that a reader has asked @p mapping for @p key.
     void recordKey(const YamlNode &mapping, std::string_view key);
     [[nodiscard]] QStringList recordedKeys(const YamlNode &mapping) const;
+
+    std::map<QString, UserText> warnings; // by field; see YamlValue::warn()
 
 private:
     class Builder;

@@ -12,25 +12,12 @@
 #include <QRegularExpression>
 
 #include <set>
-#include <yaml-cpp/exceptions.h>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
-
-/// Appends a likely cause to the parser's @p message if @p text has a common copy-and-paste mistake.
-UserText withLikelyCause(const QString &message, const std::string &text)
-{
-    if (text.starts_with("```"))
-        return userText("yaml.markdownFence", u"%1; the file starts with a Markdown code fence (```)"_s, message);
-    if (text.find("\n\t") != std::string::npos)
-        return userText("yaml.tabIndentation", u"%1; lines are indented with tabs, expected spaces"_s, message);
-    return text.find("\u00a0") != std::string::npos
-               ? userText("yaml.noBreakSpaces", u"%1; the file contains no-break spaces (U+00A0), expected ordinary spaces"_s, message)
-               : UserText(message);
-}
 
 const YamlNode absentYamlNode;
 
@@ -45,6 +32,21 @@ const YamlNode *findYamlKey(const YamlNode &node, IsWanted isWanted)
     return nullptr;
 }
 
+/// The mappings that @p node merges in, of which the first takes precedence. As in Prometheus, that is the one of the last `<<`.
+std::vector<const YamlNode *> mergedYamlOf(const YamlNode &node)
+{
+    std::vector<const YamlNode *> merged;
+    for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        const YamlNode *value = node.children[i + 1];
+        if (node.children[i]->text == "<<" && value->kind == YamlNode::Kind::List)
+            merged.insert(merged.end(), value->children.rbegin(), value->children.rend());
+        else if (node.children[i]->text == "<<")
+            merged.push_back(value);
+    }
+    std::ranges::reverse(merged);
+    return merged;
+}
+
 /// @p visits bounds the search: aliases can merge a mapping into itself.
 const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
 {
@@ -54,10 +56,7 @@ const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
         return exact;
     if (const YamlNode *alike = findYamlKey(node, [key](const std::string &name) { return qstricmp(name.c_str(), key) == 0; }))
         return alike;
-    const YamlNode *merged = findYamlKey(node, [](const std::string &name) { return name == "<<"; });
-    if (!merged || merged->kind != YamlNode::Kind::List)
-        return merged ? yamlMember(*merged, key, visits) : nullptr;
-    for (const YamlNode *each : merged->children) {
+    for (const YamlNode *each : mergedYamlOf(node)) {
         if (const YamlNode *found = yamlMember(*each, key, visits))
             return found;
     }
@@ -66,28 +65,20 @@ const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
 
 using YamlMembers = std::vector<std::pair<const YamlNode *, const YamlNode *>>; // key and value
 
-/// Adds the entries of @p node, a mapping or a list of mappings, whose keys are not in @p taken. Then adds the entries that they merge in.
+/// Adds the entries of the mapping @p node whose keys are not in @p taken. Then adds the entries that it merges in.
 void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, const YamlNode &node, int &visits)
 {
-    if (--visits < 0)
+    if (node.kind != YamlNode::Kind::Mapping || --visits < 0)
         return;
-    if (node.kind == YamlNode::Kind::List) {
-        for (const YamlNode *each : node.children)
-            addYamlMembers(members, taken, *each, visits);
-        return;
-    }
     const std::size_t first = members.size();
-    std::vector<const YamlNode *> merged;
     for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
         const std::string &key = node.children[i]->text;
-        if (key == "<<" && node.children[i + 1]->kind != YamlNode::Kind::Scalar)
-            merged.push_back(node.children[i + 1]);
-        else if (!taken.contains(key))
+        if ((key != "<<" || node.children[i + 1]->kind == YamlNode::Kind::Scalar) && !taken.contains(key))
             members.emplace_back(node.children[i], node.children[i + 1]);
     }
     for (std::size_t i = first; i < members.size(); ++i)
         taken.insert(members[i].first->text);
-    for (const YamlNode *each : merged)
+    for (const YamlNode *each : mergedYamlOf(node))
         addYamlMembers(members, taken, *each, visits);
 }
 
@@ -96,8 +87,7 @@ YamlMembers yamlMembersOf(const YamlNode &node)
     YamlMembers all;
     std::set<std::string_view> taken;
     int visits = 64;
-    if (node.kind == YamlNode::Kind::Mapping)
-        addYamlMembers(all, taken, node, visits);
+    addYamlMembers(all, taken, node, visits);
     return all;
 }
 
@@ -132,11 +122,12 @@ std::size_t endOfYamlDocument(const std::string &text, std::size_t begin)
 struct YamlValue::Document
 {
     enum class Dollars { Expanded, Unescaped, Verbatim };
+    enum class Scalars { Typed, Exact, Textual };
 
     QString path; // empty for text from a request
     QMap<QString, QString> environment;
     Dollars dollars = Dollars::Expanded;
-    bool isTextual = false;
+    Scalars scalars = Scalars::Typed;
     std::shared_ptr<YamlTree> tree{};
 };
 
@@ -186,12 +177,11 @@ Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, Docu
                             node.error().messageId);
             if ((*node)->kind != YamlNode::Kind::Null)
                 all.push_back({shared, **node, {}});
-        } catch (const YAML::Exception &error) {
-            const auto line = firstLine + error.mark.line;
-            const UserText reason = withLikelyCause(QString::fromStdString(error.msg), text);
-            return fail(ErrorCode::InvalidInput, document.path.isEmpty()
-                                                     ? userText("templates.errorAtLine", u"%1line %2: %3"_s, QString(), line, reason)
-                                                     : userText("yaml.errorAtLine", u"%1 line %2: %3"_s, document.path, line, reason));
+        } catch (const YamlSyntaxError &error) {
+            return fail(ErrorCode::InvalidInput,
+                        document.path.isEmpty()
+                            ? userText("templates.errorAtLine", u"%1line %2: %3"_s, QString(), error.line, error.reason)
+                            : userText("yaml.errorAtLine", u"%1 line %2: %3"_s, document.path, error.line, error.reason));
         }
     }
     document.tree->finish();
@@ -225,6 +215,34 @@ tl::unexpected<Error> YamlValue::failExpecting(const UserText &what, const UserT
                                   : withLabel(file + m_field, userText("validation.expectedGot", u"expected %1, got %2"_s, what, got)));
 }
 
+tl::unexpected<Error> YamlValue::failWith(const UserText &problem) const
+{
+    const QString file = m_document->path.isEmpty() ? QString() : m_document->path + u": "_s;
+    return fail(ErrorCode::InvalidInput, withLabel(file + m_field, UnreadKey{.line = m_node->line}.withDetails(problem)));
+}
+
+void YamlValue::warn(const UserText &problem) const
+{
+    if (constexpr std::size_t maxWarnings = 100; m_document->tree->warnings.size() < maxWarnings)
+        m_document->tree->warnings.try_emplace(m_field, UnreadKey{.line = m_node->line}.withDetails(problem));
+}
+
+void YamlValue::warnOfYesAndNo(int levels) const
+{
+    static const QStringList words{u"yes"_s, u"no"_s, u"on"_s, u"off"_s};
+    for (const auto &[name, value] : levels > 0 ? members() : decltype(members())()) {
+        const std::string &word = value.m_node->text;
+        if (!value.m_node->isQuoted && word.size() <= 3 && words.contains(fromUtf8(word), Qt::CaseInsensitive))
+            value.warn(userText("yaml.booleanWord", u"%1 is read as text: write true or false, or put it in quotes"_s, word));
+        value.warnOfYesAndNo(levels - 1);
+    }
+}
+
+std::map<QString, UserText> YamlValue::takeWarnings() const
+{
+    return m_document->tree ? std::exchange(m_document->tree->warnings, {}) : std::map<QString, UserText>();
+}
+
 bool YamlValue::exists() const
 {
     return m_node->kind != YamlNode::Kind::Null;
@@ -256,7 +274,14 @@ YamlValue YamlValue::unescaped() const
 YamlValue YamlValue::textual() const
 {
     Document document = *m_document;
-    document.isTextual = true;
+    document.scalars = Document::Scalars::Textual;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+YamlValue YamlValue::exact() const
+{
+    Document document = *m_document;
+    document.scalars = Document::Scalars::Exact;
     return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
 }
 
@@ -358,8 +383,12 @@ Result<void> YamlValue::writeScalar(std::string &out) const
     const QString text = QString::fromStdString(value);
     static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
     static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
-    const bool isQuoted = m_document->isTextual || m_node->isQuoted;
-    if (!isQuoted && jsonNumber.match(text).hasMatch())
+    const bool isQuoted = m_document->scalars == Document::Scalars::Textual || m_node->isQuoted;
+    const auto keepsSpelling = [&] {
+        const auto parsed = JsonDocument::parse(value);
+        return parsed && parsed->root().json() == value;
+    };
+    if (!isQuoted && jsonNumber.match(text).hasMatch() && (m_document->scalars == Document::Scalars::Typed || keepsSpelling()))
         out += value; // verbatim, so long ids keep all their digits
     else if (!isQuoted && truths.contains(text))
         out += text.toLower().toStdString();

@@ -5,6 +5,7 @@
 #include <QMap>
 #include <QString>
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -19,9 +20,9 @@ struct UnreadKey
 {
     enum class Cause { Unknown, Repeated, NoSpaceAfterColon };
 
-    QString field; // its path
+    QString field{}; // its path
     int line = 0; // 0: unknown
-    QString nearest; // the known key that is probably meant, or empty
+    QString nearest{}; // the known key that is probably meant, or empty
     Cause cause = Cause::Unknown;
 
     /// What is wrong, without the field.
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] YamlValue unescaped() const;
     /// The same value, but json() returns numbers and booleans as strings, exactly as written.
     [[nodiscard]] YamlValue textual() const;
+    /// The same, but only for numbers that JSON would spell differently, such as the password 1234.50.
+    [[nodiscard]] YamlValue exact() const;
     /// Empty unless it is a list.
     [[nodiscard]] std::vector<YamlValue> elements() const;
     /// Includes the entries merged in with `<<`. Empty unless the value is a mapping.
@@ -83,6 +86,14 @@ public:
     [[nodiscard]] Result<std::string> json(std::size_t largest = 1 << 20) const;
 
     [[nodiscard]] tl::unexpected<Error> failExpecting(const UserText &what) const;
+    [[nodiscard]] tl::unexpected<Error> failWith(const UserText &problem) const;
+
+    /// Notes that this value is accepted, but may not be what its writer meant.
+    void warn(const UserText &problem) const;
+    /// For a mapping whose types no reader knows, and whose size json() has checked. In it, only `true` and `false` are booleans.
+    void warnOfYesAndNo(int levels = 3) const;
+    /// Those of the whole file since the last call, by field.
+    [[nodiscard]] std::map<QString, UserText> takeWarnings() const;
 
 private:
     struct Document;

@@ -9,6 +9,8 @@ namespace mdash {
 /// The report for the heartbeat, about those of @p rules whose states this node stores.
 [[nodiscard]] EvaluationReport evaluationReportOf(const RuleRegistry::Rules &rules, TimePoint now);
 
-void warnOfUnstoredRules(const EvaluationReport &report, OwnFindings &warnings);
+// Each @p node has a warning of its own, because it names other rules.
+void warnOfUnstoredRules(const EvaluationReport &report, OwnFindings &warnings, const QString &node = {});
+void warnOfWaitsInMonths(const RuleRegistry::Rules &rules, OwnFindings &warnings, const QString &node);
 
 } // namespace mdash

@@ -5,6 +5,8 @@
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
+#include "features/alerting/routing/waits.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/operations/provisioning/yamlfields.h"
 #include "platform/crypto/digest.h"
@@ -37,6 +39,39 @@ std::string yamlLabelsJson(YamlFields &fields, const char *name, bool isVerbatim
     return text;
 }
 
+/// For the mistakes that need a line. The reader of the wait finds the others.
+Result<void> checkYamlWait(const YamlValue &yaml)
+{
+    const QString text = yaml.text().value_or(QString());
+    if (text.toDouble() > 0)
+        yaml.warn(userText("yaml.waitWithoutUnit", u"%1 has no unit, and is read as seconds"_s, text));
+    const UserText problem = problemWithMonths(text);
+    return problem.isEmpty() ? Result<void>() : yaml.failWith(problem);
+}
+
+Result<void> checkYamlRouteWaits(const YamlValue &route)
+{
+    for (const char *name : routeWaitNames)
+        TRY(checkYamlWait(route[name]));
+    return {};
+}
+
+std::vector<YamlValue> yamlRoutesOf(const YamlValue &rule)
+{
+    std::vector<YamlValue> routes = rule["notification_routes"].elements();
+    routes.push_back(rule[rule["notificationSettings"].exists() ? "notificationSettings" : "notification_settings"]);
+    return routes;
+}
+
+Result<void> checkYamlRuleWaits(const YamlValue &rule)
+{
+    for (const char *name : {"for", "keepFiringFor", "keep_firing_for"})
+        TRY(checkYamlWait(rule[name]));
+    for (const YamlValue &route : yamlRoutesOf(rule))
+        TRY(checkYamlRouteWaits(route));
+    return {};
+}
+
 /// The keys that readProvisionedRule() takes from the JSON, and those that the API only returns.
 void acceptRuleKeys(const YamlValue &rule)
 {
@@ -47,9 +82,7 @@ void acceptRuleKeys(const YamlValue &rule)
         query.accept("refId queryType");
         query["relativeTimeRange"].accept("from to");
     }
-    std::vector<YamlValue> routes = rule["notification_routes"].elements();
-    routes.push_back(rule[rule["notificationSettings"].exists() ? "notificationSettings" : "notification_settings"]);
-    for (const YamlValue &route : routes)
+    for (const YamlValue &route : yamlRoutesOf(rule))
         route.accept("policy receiver group_by group_wait group_interval repeat_interval mute_time_intervals active_time_intervals");
 }
 
@@ -91,6 +124,7 @@ Result<std::string> yamlPolicyJson(const YamlValue &route)
 {
     const auto whole = TRY(yamlObjectWith(route.textual(), {})); // bounds the depth
     route.accept(yamlPolicyKeys);
+    TRY(checkYamlRouteWaits(route));
     YamlFields fields(route);
     std::string routes;
     JsonWriter json(routes);
@@ -114,9 +148,13 @@ std::optional<YamlValue> yamlSettingAt(const YamlValue &settings, const QString 
 
 Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
 {
-    if (replaced.empty())
+    if (replaced.empty()) {
         acceptRuleKeys(yaml);
+        TRY(checkYamlRuleWaits(yaml));
+    }
     const std::string json = TRY(yamlRuleJson(yaml, behaviour));
+    for (const YamlValue &query : yaml["data"].elements())
+        query["model"].warnOfYesAndNo();
     const auto document = TRY(JsonDocument::parse(withMembersOfObject(json, replaced)));
     auto rule = TRY(readProvisionedRule(document.root()));
     rule.group = group;
@@ -133,6 +171,20 @@ Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml)
 {
     const JsonDocument json = TRY(yamlPolicyJson(yaml).and_then(parsedYamlJson));
     return readPolicy(json.root());
+}
+
+Result<NotificationPolicy> readYamlNamedTree(const YamlValue &yaml)
+{
+    YamlFields fields(yaml);
+    const QString name = fields.required("name");
+    static_cast<void>(fields.required("receiver"));
+    NotificationPolicy tree = TRY(fields.finish(yaml).and_then(readYamlPolicy));
+    if (isDefaultTreeName(name)) // other names are accepted, because Grafana once stored any
+        return yaml["name"].failWith(checkTreeName(name).error().detail);
+    if (!tree.matchers.empty())
+        return yaml.failWith(
+            userText("provisioning.treeHasMatchers", u"the root of a tree has no matchers, because rules choose it by name"_s));
+    return asNamedTree(name, std::move(tree));
 }
 
 Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml)
@@ -161,8 +213,24 @@ Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml)
     YamlFields fields(yaml);
     yaml.accept("type settings secureSettings secureFields name provenance version");
     const RawMembers members{{"uid", fields.take(yaml["uid"].textual().json(), std::string("null"))},
-                             {"disableResolveMessage", fields.boolean("disableResolveMessage") ? "true" : "false"}};
-    return fields.finish(fields.take(yamlObjectWith(yaml, members), std::string())).and_then(readIntegrationText);
+                             {"disableResolveMessage", fields.boolean("disableResolveMessage") ? "true" : "false"},
+                             {"settings", fields.take(yamlIntegrationSettings(yaml), std::string("null"))}};
+    return fields.finish(fields.take(yamlObjectWith(yaml.exact(), members), std::string())).and_then(readIntegrationText);
+}
+
+Result<std::string> yamlIntegrationSettings(const YamlValue &yaml)
+{
+    const IntegrationType &type = integrationTypeOf(yaml["type"].text().value_or(QString()).toStdString());
+    const YamlValue settings = yaml["settings"];
+    std::string json = TRY(settings.exact().json());
+    for (const auto &[name, value] : settings.members()) {
+        if (const IntegrationOption *option = type.option(name.toStdString());
+            option && option->kind == IntegrationOption::Kind::TemplateJson) {
+            const std::string typed = TRY(value.json());
+            json = withMembersOfObject(json, {{name.toStdString(), typed}});
+        }
+    }
+    return json;
 }
 
 UserTextList yamlIntegrationWarnings(const IntegrationDraft &draft, const YamlValue &yaml)
@@ -191,10 +259,12 @@ Result<IntegrationDraft> readIntegrationText(const std::string &json)
     return draft;
 }
 
-Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback)
+Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback, DurationUse use)
 {
     if (!yaml.exists())
         return fallback;
+    if (use == DurationUse::Wait)
+        TRY(checkYamlWait(yaml));
     const auto duration = yaml.text().and_then([](const QString &text) { return parseDuration(text.toStdString()); });
     return duration ? duration : yaml.failExpecting(userText("expected.duration1m", u"a duration such as 1m"_s));
 }
@@ -208,7 +278,7 @@ void keepListedSecrets(IntegrationDraft &draft, const YamlValue &yaml)
 {
     for (const auto &[name, isSet] : yaml["secureFields"].members()) {
         if (isSet.boolean(false).value_or(false) && !draft.secrets.contains(name.toStdString()))
-            draft.kept.insert(name.toStdString());
+            draft.redacted.insert(*draft.kept.insert(name.toStdString()).first);
     }
 }
 

@@ -19,15 +19,20 @@ inline constexpr std::string_view yamlPolicyKeys =
 [[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour,
                                              const RawMembers &replaced = {});
 [[nodiscard]] Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml);
+/// An item of `policyTrees`, as asNamedTree() returns it.
+[[nodiscard]] Result<NotificationPolicy> readYamlNamedTree(const YamlValue &yaml);
 [[nodiscard]] Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml);
 [[nodiscard]] Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml);
 [[nodiscard]] Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml);
+/// The `settings` of an integration as JSON, in which texts that look like numbers stay as they are written.
+[[nodiscard]] Result<std::string> yamlIntegrationSettings(const YamlValue &yaml);
 /// The secrets in `secureFields` keep their stored values.
 void keepListedSecrets(IntegrationDraft &draft, const YamlValue &yaml);
 /// integrationWarnings(), with the line and the nearest name of each unknown setting.
 [[nodiscard]] UserTextList yamlIntegrationWarnings(const IntegrationDraft &draft, const YamlValue &yaml);
 [[nodiscard]] Result<IntegrationDraft> readIntegrationText(const std::string &json);
-[[nodiscard]] Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback);
+enum class DurationUse { Wait, TimeRange };
+[[nodiscard]] Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback, DurationUse use = DurationUse::Wait);
 
 /// 24 hex digits derived from @p parts, the same on every node and at any time.
 [[nodiscard]] QString derivedUid(const QStringList &parts);

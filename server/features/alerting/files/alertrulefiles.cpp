@@ -37,7 +37,7 @@ public:
     {
         for (const YamlValue &each : m_unread.list(file.path, file.content["deleteRules"])) {
             YamlFields fields(each);
-            const RuleName name{OrgId{fields.integer("orgId", 1)}, fields.required("uid")};
+            const RuleName name{OrgId{fields.orgId()}, fields.required("uid")};
             if (m_unread.take(fields.finish(true), file.path, each, "uid"))
                 deleted.insert(name);
         }
@@ -60,11 +60,8 @@ private:
     {
         YamlFields fields(yaml);
         const QString folderUid = m_behaviour == Behaviour::Current ? fields.text("folderUid") : QString();
-        Group group{OrgId{fields.integer("orgId", 1)},
-                    path,
-                    folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid),
-                    folderUid,
-                    {}};
+        Group group{
+            OrgId{fields.orgId()}, path, folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid), folderUid, {}};
         group.group.name = fields.required("name");
         const Millis interval = fields.take(readYamlDuration(yaml["interval"], std::chrono::minutes(1)), Millis(0));
         group.group.interval = std::chrono::duration_cast<std::chrono::seconds>(interval);

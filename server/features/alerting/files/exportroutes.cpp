@@ -1,5 +1,6 @@
 #include "features/alerting/files/exportroutes.h"
 
+#include "api/describedjson.h"
 #include "base/commontexts.h"
 #include "base/prometheusduration.h"
 #include "base/try.h"
@@ -158,8 +159,22 @@ Result<Response> ExportRoutes::policies(const Request &request, const Principal 
 {
     const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
     ExportedFile file(request, "policies");
-    const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, defaultTreeOf(document.policies)); });
-    file.json().raw(withMembersOfObject(file.escaped(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
+    const auto write = [&](const NotificationPolicy &tree, const QString &name) {
+        std::string text = jsonBody([&](JsonWriter &json) { writePolicy(json, tree); });
+        if (!name.isEmpty())
+            text = withMembersOfObject(text, {{"name", jsonOf(name)}});
+        file.json().raw(withMembersOfObject(file.escaped(text), {{"orgId", std::to_string(caller.orgId.value)}}));
+    };
+    write(defaultTreeOf(document.policies), {});
+    for (bool isFirst = true; NotificationPolicy tree : document.policies.routes) {
+        const QString name = treeNameOf(tree);
+        if (name.isEmpty())
+            continue;
+        if (std::exchange(isFirst, false))
+            file.json().endArray().key("policyTrees").beginArray();
+        tree.matchers.clear();
+        write(tree, name);
+    }
     return file.finish();
 }
 

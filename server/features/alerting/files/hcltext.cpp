@@ -184,6 +184,8 @@ std::string hclText(const JsonValue &file)
             writer.block(kind, each, "resource \"grafana_" + kind + "\" \"" + label + '"');
         }
     }
+    for (const JsonValue &tree : file["policyTrees"].elements())
+        writer.text += "# Not exported: the policy tree " + tree["name"].json() + ", because grafana_notification_policy has no name.\n";
     return writer.text;
 }
 

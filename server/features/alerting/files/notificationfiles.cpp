@@ -27,6 +27,7 @@ struct FileNotifications
     QStringList contactPoints; // includes those without an integration, which send no notifications
     QStringList sendingContactPoints; // those that list an integration, even an invalid one
     std::optional<NotificationPolicy> policies;
+    std::vector<NotificationPolicy> namedTrees;
     bool resetsPolicies = false, hasUnreadPolicies = false, hasUnnamedPolicies = false;
     std::vector<MuteTiming> muteTimings;
     std::vector<NotificationTemplate> templates;
@@ -48,6 +49,8 @@ public:
             readContactPoint(*wanted, yaml);
         for (const auto &[wanted, yaml] : items("policies"))
             readPolicies(*wanted, yaml);
+        for (const auto &[wanted, yaml] : items("policyTrees"))
+            readNamedTree(*wanted, yaml);
         for (const auto &[wanted, yaml] : items("muteTimes"))
             append(wanted->muteTimings, take(readYamlMuteTiming(yaml), yaml));
         for (const auto &[wanted, yaml] : items("templates"))
@@ -112,6 +115,16 @@ private:
         wanted.policies = std::move(tree);
     }
 
+    void readNamedTree(FileNotifications &wanted, const YamlValue &yaml)
+    {
+        auto tree = readYamlNamedTree(yaml);
+        if (tree && std::ranges::count(wanted.namedTrees, treeNameOf(*tree), treeNameOf) > 0)
+            tree = yaml["name"].failWith(userText("provisioning.duplicateTree", u"an earlier policy tree already has this name"_s));
+        if (tree)
+            reportLostMatchers(yaml, *tree);
+        append(wanted.namedTrees, take(std::move(tree), yaml));
+    }
+
     void reportLostMatchers(const YamlValue &yaml, const NotificationPolicy &policy)
     {
         for (std::size_t i = 0; const YamlValue &route : yaml["routes"].elements()) {
@@ -154,15 +167,26 @@ private:
 };
 
 /// Creates missing contact points, even one whose integrations are all invalid, so that policies that refer to it can be applied.
-Result<void> addEmptyContactPoints(NotificationsService &notifications, const Principal &caller, const QStringList &names)
+Result<void> addEmptyContactPoints(NotificationsService &notifications, const Principal &caller, const FileNotifications &wanted)
 {
-    if (names.isEmpty())
+    if (wanted.contactPoints.isEmpty())
         return {};
     return notifications.change(caller, [&](NotificationDocument &document) {
-        for (const QString &name : names) {
+        for (const QString &name : wanted.contactPoints) {
             if (!name.isEmpty() && !document.contactPoint(name))
                 document.contactPoints.push_back({name, {}});
+            if (StoredContactPoint *point = document.contactPoint(name))
+                point->isEmptied = wanted.sendingContactPoints.contains(name);
         }
+        return Result<void>();
+    });
+}
+
+Result<void> applyFileTree(NotificationsService &notifications, const Principal &caller, const NotificationPolicy &tree)
+{
+    return notifications.change(caller, [&](NotificationDocument &document) {
+        putNamedTree(document.policies, tree);
+        document.treeProvenances[treeNameOf(tree)] = provenanceOf(ChangedBy::File);
         return Result<void>();
     });
 }
@@ -206,7 +230,11 @@ Result<void> applyFilePolicies(NotificationsService &notifications, const Princi
 void warnAboutFileIntegration(const QString &path, const QString &pointName, const IntegrationDraft &draft, const YamlValue &yaml,
                               const ProvisioningRules &rules)
 {
-    for (const UserText &warning : yamlIntegrationWarnings(draft, yaml)) {
+    UserTextList warnings = yamlIntegrationWarnings(draft, yaml);
+    for (const std::string &name : draft.redacted)
+        warnings.append(userText("provisioning.secretRedacted",
+                                 u"the secret %1 is redacted, so it is missing on a new server: export with decrypt=true"_s, name));
+    for (const UserText &warning : warnings) {
         const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
         (isSent ? rules.publish
                 : rules.report)(withLabel(path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
@@ -215,7 +243,7 @@ void warnAboutFileIntegration(const QString &path, const QString &pointName, con
 
 QStringList NotificationFiles::sections()
 {
-    return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s,  u"resetPolicies"_s,
+    return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s,  u"resetPolicies"_s,  u"policyTrees"_s,
             u"muteTimes"_s,     u"deleteMuteTimes"_s,     u"templates"_s, u"deleteTemplates"_s};
 }
 
@@ -235,7 +263,8 @@ Result<bool> NotificationFiles::hasProvisioned()
     const auto known = TRY(m_notifications.organisations());
     return std::ranges::any_of(known, [&](OrgId orgId) {
         const NotificationDocument document = m_notifications.document(orgId).value_or(NotificationDocument());
-        return document.policiesProvenance == file || hasAny(document.muteTimings) || hasAny(document.templates) ||
+        const bool hasTree = std::ranges::any_of(document.treeProvenances, [&](const auto &each) { return each.second == file; });
+        return document.policiesProvenance == file || hasTree || hasAny(document.muteTimings) || hasAny(document.templates) ||
                std::ranges::any_of(document.contactPoints, hasAny, &StoredContactPoint::integrations);
     });
 }
@@ -276,8 +305,11 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             note(userText("provisioning.contactPoint", u"contact point %1"_s, name),
                  m_notifications.putIntegration(caller, name, draft, file));
         }
-        note(userText("provisioning.contactPoints", u"contact points"_s),
-             addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
+        note(userText("provisioning.contactPoints", u"contact points"_s), addEmptyContactPoints(m_notifications, caller, wanted));
+        for (const NotificationPolicy &tree : wanted.namedTrees) {
+            marks.trees.append(treeNameOf(tree));
+            note(userText("routing.namedTree", u"policy tree \"%1\""_s, treeNameOf(tree)), applyFileTree(m_notifications, caller, tree));
+        }
         if (wanted.policies && !wanted.policies->matchers.empty())
             rules.publish(
                 withLabel(u"policies"_s, userText("provisioning.rootMatchersIgnored",

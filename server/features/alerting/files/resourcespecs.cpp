@@ -38,8 +38,10 @@ std::string resourceQueriesJson(YamlFields &fields, const YamlValue &expressions
         json.beginObject().member("refId", refId).member("queryType", fields.take(query["queryType"].text(), QString()));
         json.member("datasourceUid", fields.take(query["datasourceUID"].text(u"__expr__"_s), QString()));
         json.rawMember("model", fields.take(query["model"].json(), std::string("{}"))).key("relativeTimeRange").beginObject();
-        for (const char *end : {"from", "to"})
-            json.member(end, qint64{fields.take(readYamlDuration(query["relativeTimeRange"][end], Millis(0)), Millis(0)).count() / 1'000});
+        for (const char *end : {"from", "to"}) {
+            const auto ago = readYamlDuration(query["relativeTimeRange"][end], Millis(0), DurationUse::TimeRange);
+            json.member(end, qint64{fields.take(ago, Millis(0)).count() / 1'000});
+        }
         json.endObject().endObject();
         if (fields.take(query["source"].boolean(false), false) && !std::exchange(source, refId).isEmpty())
             fields.take(Result<bool>(query["source"].failExpecting(userText("expected.oneSource", u"true for only one expression"_s))),

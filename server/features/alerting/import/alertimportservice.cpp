@@ -99,12 +99,13 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
                                                                             maxImportedNames, request.files.size())));
     const auto join = TRY(routeJoinOf(request.routes));
     const auto behaviour = TRY(CompatibilityStore(m_deps.database).behaviour());
-    ImportedAlerting all = readImportFiles(request.files, behaviour);
+    ImportedAlerting all = readImportFiles(request.files, behaviour, purpose == Purpose::ImportWithLocalFiles);
     all.routeJoin = join;
     AlertOriginStore store(m_deps.database);
     const auto origins = TRY(store.find(caller.orgId));
     auto marks = TRY(store.marks(caller.orgId));
-    const bool isNewShadow = purpose != Purpose::Import, isShadowed = isNewShadow || origins.isShadowRunning();
+    const bool isNewShadow = purpose == Purpose::NewShadowRun || purpose == Purpose::NewShadowOfInstallation;
+    const bool isShadowed = isNewShadow || origins.isShadowRunning();
     if (isNewShadow && origins.hasShadowRun())
         return fail(ErrorCode::Conflict,
                     userText("import.shadowAlreadyStarted", u"shadow mode has already been started: import into it, or end it first"_s));

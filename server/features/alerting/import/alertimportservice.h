@@ -20,6 +20,7 @@ public:
 
     enum class Purpose {
         Import, // joins the shadow run if there is one
+        ImportWithLocalFiles, // the same, but settings such as `url_file` are read; never for a request
         NewShadowRun,
         NewShadowOfInstallation, // see ImportOrigin::isInstallation()
     };

@@ -5,6 +5,7 @@
 #include "features/alerting/import/alertmanagerreceivers.h"
 #include "features/alerting/import/alertorigin.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policytrees.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -50,6 +51,7 @@ void readImportedReceiver(const ImportReader &reader, const YamlValue &receiver,
     for (const auto &[member, configs] : receiver.members()) {
         if (member == "name"_L1)
             continue;
+        point.listsIntegrations |= configs.exists() && (!configs.isList() || !configs.elements().empty());
         for (const YamlValue &config : reader.list(configs)) {
             if (member == "grafana_managed_receiver_configs"_L1)
                 readImportedIntegration(reader, point, config);
@@ -64,6 +66,7 @@ void readImportedReceiver(const ImportReader &reader, const YamlValue &receiver,
 
 void readImportedIntegration(const ImportReader &reader, ImportedContactPoint &point, const YamlValue &yaml)
 {
+    point.listsIntegrations = true;
     reader.recordVariables(yaml);
     auto draft = readYamlIntegration(yaml);
     if (draft)
@@ -80,6 +83,10 @@ void readImportedIntegration(const ImportReader &reader, ImportedContactPoint &p
 
 void readImportedTree(const ImportReader &reader, const YamlValue &route, TreeDialect dialect)
 {
+    if (auto &named = reader.all.tree; named && !reader.all.treeName.isEmpty()) {
+        reader.all.namedTrees.push_back({named->place, asNamedTree(std::exchange(reader.all.treeName, {}), named->value)});
+        named.reset();
+    }
     if (const auto &first = reader.all.tree)
         return reader.skip(route, userText("import.secondPolicyTree", u"only one policy tree can be imported, and the one in %1 is used"_s,
                                            reader.all.report.files.at(first->place.file).name));

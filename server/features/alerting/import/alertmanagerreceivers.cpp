@@ -1,11 +1,14 @@
 #include "features/alerting/import/alertmanagerreceivers.h"
 
 #include "api/describedjson.h"
+#include "base/textfile.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "features/operations/provisioning/yamlfields.h"
 #include "platform/config/spelling.h"
+
+#include <QDir>
 
 #include <algorithm>
 
@@ -47,6 +50,24 @@ void addReceiverLeaves(ReceiverLeaves &leaves, const YamlValue &yaml, const QStr
     }
 }
 
+/// Replaces each setting such as `url_file` by `url` with the file's text, if the import may read files and @p isKnown accepts that name.
+void readNamedFiles(const ImportReader &reader, ReceiverLeaves &leaves, const std::function<bool(const QString &)> &isKnown)
+{
+    const QDir folder = QFileInfo(reader.all.report.files.at(reader.file).name).dir();
+    for (const auto &[path, value] : reader.all.readsLocalFiles ? leaves : ReceiverLeaves()) {
+        if (!path.endsWith("_file"_L1) || !isKnown(path.chopped(5)))
+            continue;
+        const auto content = readTextFile(folder.filePath(reader.text(value)), 1).and_then([](const std::string &text) {
+            return YamlValue::parseSent(jsonOf(fromUtf8(text).trimmed()));
+        });
+        if (content)
+            leaves.try_emplace(path.chopped(5), content->front());
+        else
+            reader.skip(value, content.error().detail);
+        leaves.erase(path);
+    }
+}
+
 /// A global setting such as `slack_api_url` applies if a receiver of that kind has no `api_url`.
 QString globalPathOf(const ReceiverKind &kind, const QString &path)
 {
@@ -60,7 +81,7 @@ UserText skipReasonOfSetting(const QString &path, const YamlValue &value, const 
     if (isOfMailServer)
         return userText("import.smtpIgnored", u"e-mail is sent with the [smtp] settings of this server"_s);
     if (path.endsWith("_file"_L1))
-        return userText("import.fileReferenceUnsupported", u"references to files are not supported: put the value itself in %1"_s,
+        return userText("import.fileNotRead", u"the file is not read: put the value itself in %1, or run import-alerts --read-files"_s,
                         path.chopped(5));
     UnreadKey key = value.asUnread({});
     key.nearest = nearestName(path, known);
@@ -111,7 +132,9 @@ struct MappedReceiver
             return value.textual().json().map(setJson);
         if (name == "retry"_L1 || name == "expire"_L1)
             return readYamlDuration(value, {}).map([&](Millis time) { setJson(std::to_string(time.count() / 1'000)); });
-        return value.text().map([&](const QString &text) { texts.insert(name, text); });
+        const QString text = TRY(value.text());
+        texts.insert(name, text.isEmpty() && option && option->mayBeEmpty ? uR"({{ "" }})"_s : text); // here, "" means the default
+        return {};
     }
 
     /// Alertmanager's paths that take effect. A Slack webhook gets no token.
@@ -161,6 +184,7 @@ AlertmanagerReceivers::AlertmanagerReceivers(const ImportReader &reader, const Y
     }
     ReceiverLeaves leaves;
     addReceiverLeaves(leaves, global, {});
+    readNamedFiles(reader, leaves, [&](const QString &path) { return known.contains(path); });
     for (const auto &[path, value] : leaves) {
         if (!known.contains(path))
             reader.skip(value, skipReasonOfSetting(path, value, {known.begin(), known.end()}));
@@ -198,6 +222,7 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
         if (const auto global = m_global.find(globalPathOf(*kind, path)); global != m_global.end() && !isOwn)
             leaves.emplace(path, global->second);
     }
+    readNamedFiles(m_reader, leaves, [&](const QString &path) { return names.contains(path) || type->option(path.toStdString()); });
     MappedReceiver mapped{*type};
     for (const auto &[path, value] : leaves) {
         if (path == "send_resolved"_L1 || path == proxyFromEnvironment ||

@@ -79,18 +79,28 @@ void addImportedTree(const ImportReader &reader, const YamlValue &yaml, const QS
         reader.add(reader.all.namedTrees, yaml, tree.map(std::bind_front(asNamedTree, name)));
 }
 
+void readProvisionedPolicy(const ImportReader &reader, const YamlValue &yaml, bool isAlone)
+{
+    const QString name = reader.text(yaml["name"]);
+    if (!isDefaultTreeName(name) && (!isAlone || reader.all.tree))
+        return addImportedTree(reader, yaml, name, readYamlPolicy(yaml));
+    readImportedTree(reader, yaml);
+    if (!isDefaultTreeName(name) && reader.all.tree)
+        reader.all.treeName = name;
+}
+
 bool isProvisioningDocument(const YamlValue &root)
 {
     const auto groups = root["groups"].elements();
     if (std::ranges::any_of(groups, [](const YamlValue &group) { return anyRuleHas(group, "data") || anyRuleHas(group, "condition"); }))
         return true;
     return groups.empty() && (root["apiVersion"].integer(0).value_or(0) > 0 || root["contactPoints"].exists() ||
-                              root["policies"].exists() || root["muteTimes"].exists());
+                              root["policies"].exists() || root["policyTrees"].exists() || root["muteTimes"].exists());
 }
 
 void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
 {
-    const QStringList sections{u"groups"_s, u"contactPoints"_s, u"policies"_s, u"muteTimes"_s, u"templates"_s};
+    const QStringList sections{u"groups"_s, u"contactPoints"_s, u"policies"_s, u"policyTrees"_s, u"muteTimes"_s, u"templates"_s};
     for (const auto &[member, value] : root.members()) {
         if (member == "apiVersion"_L1)
             continue;
@@ -104,10 +114,10 @@ void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
                 readGrafanaGroup(reader, each, each["title"]);
             else if (member == "contactPoints"_L1)
                 readGrafanaContactPoint(reader, each, reader.text(each["name"]));
-            else if (member == "policies"_L1 && value.elements().size() > 1 && !isDefaultTreeName(reader.text(each["name"])))
-                addImportedTree(reader, each, reader.text(each["name"]), readYamlPolicy(each));
             else if (member == "policies"_L1)
-                readImportedTree(reader, each);
+                readProvisionedPolicy(reader, each, value.elements().size() == 1);
+            else if (member == "policyTrees"_L1)
+                reader.add(reader.all.namedTrees, each, readYamlNamedTree(each));
             else if (member == "muteTimes"_L1)
                 reader.add(reader.all.muteTimings, each, readYamlMuteTiming(each));
             else if (member == "templates"_L1)

@@ -66,9 +66,17 @@ void ImportReader::skipOthers(const YamlValue &yaml, const QString &known) const
 {
     const QStringList names = known.split(u' ');
     skipUnlessMapping(yaml);
+    std::map<QString, YamlValue> seen; // the parser accepts a repeated key in JSON, or in another letter case
     for (const auto &[name, value] : yaml.members()) {
-        if (value.exists() && !names.contains(name, Qt::CaseInsensitive))
-            skip(value, value.asUnread(names).withDetails(userText("import.unsupportedSetting", u"this setting is not supported"_s)));
+        UnreadKey key = value.exists() && !names.contains(name, Qt::CaseInsensitive) ? value.asUnread(names) : UnreadKey();
+        if (!key.field.isEmpty()) {
+            skip(value, key.withDetails(userText("import.unsupportedSetting", u"this setting is not supported"_s)));
+        } else if (const auto [first, isNew] = seen.try_emplace(name.toLower(), value);
+                   !isNew && first->second.json().value_or("") != value.json().value_or("?")) {
+            key = value.asUnread({});
+            key.cause = UnreadKey::Cause::Repeated;
+            skip(value, key.text());
+        }
     }
 }
 

@@ -35,6 +35,7 @@ struct ImportedContactPoint
 {
     QString name;
     std::vector<Imported<IntegrationDraft>> integrations{};
+    bool listsIntegrations = false; // also unreadable ones
 };
 
 /// How imported routes join a policy tree that users have edited.
@@ -51,6 +52,7 @@ struct ImportedAlerting
     std::vector<Imported<ImportedContactPoint>> contactPoints;
     std::size_t integrations = 0; // count read from Alertmanager receivers
     std::optional<Imported<NotificationPolicy>> tree;
+    QString treeName; // if its file names it; it is then the default tree only if there is no other
     std::vector<Imported<NotificationPolicy>> namedTrees; // see asNamedTree()
     RouteJoin routeJoin = RouteJoin::Separate;
     std::vector<Imported<MuteTiming>> muteTimings;
@@ -62,6 +64,7 @@ struct ImportedAlerting
     Labels externalLabels;
     AlertImportReport report;
     Behaviour behaviour = Behaviour::Current;
+    bool readsLocalFiles = false; // those that settings such as `url_file` name
     std::set<std::pair<std::size_t, QString>> skippedFields; // by file
     MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // for all files
 

@@ -80,16 +80,24 @@ Result<QString> readImportDocument(const ImportReader &reader, const YamlValue &
                   resource.left(100)));
 }
 
+Result<QString> readImportDocumentWithWarnings(const ImportReader &reader, const YamlValue &root, bool isPacked)
+{
+    auto kind = readImportDocument(reader, root, isPacked);
+    for (const auto &[field, warning] : root.takeWarnings())
+        reader.all.record({reader.file, reader.prefix + field}, warning);
+    return kind;
+}
+
 Result<QString> readImportDocuments(const ImportReader &reader, const std::vector<YamlValue> &documents, bool isPacked)
 {
     for (const YamlValue &document : documents)
         TRY(chargeImported(reader.all.memory, document));
     if (documents.size() == 1)
-        return readImportDocument(reader, documents.front(), isPacked);
+        return readImportDocumentWithWarnings(reader, documents.front(), isPacked);
     Result<QString> kind = fail(ErrorCode::InvalidInput, userText("import.emptyFile", u"the file contains no alerting configuration"_s));
     for (int number = 0; const YamlValue &document : documents) {
         const QString place = reader.prefix + u"document %1"_s.arg(++number);
-        if (const auto read = readImportDocument({reader.all, reader.file, place + u": "_s}, document, isPacked); read)
+        if (const auto read = readImportDocumentWithWarnings({reader.all, reader.file, place + u": "_s}, document, isPacked); read)
             kind = read;
         else
             reader.all.skip({reader.file, place}, read.error().detail);
@@ -128,10 +136,11 @@ Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
     return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
 }
 
-ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour)
+ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour, bool readsLocalFiles)
 {
     ImportedAlerting all;
     all.behaviour = behaviour;
+    all.readsLocalFiles = readsLocalFiles;
     for (const AlertImportFile &file : files) {
         const ImportReader reader{all, all.report.files.size(), {}};
         AlertImportFileReport &report = all.report.files.emplace_back(AlertImportFileReport{file.name, {}, {}, {}});

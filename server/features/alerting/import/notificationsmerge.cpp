@@ -175,7 +175,7 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
 
 Result<void> NotificationsMerge::addContactPoint(const Imported<ImportedContactPoint> &point)
 {
-    StoredContactPoint wanted{point.value.name, {}};
+    StoredContactPoint wanted{point.value.name, {}, point.value.listsIntegrations};
     std::map<std::string, int> byType;
     for (const auto &each : point.value.integrations)
         TRY(addIntegration(wanted, each, byType[each.value.integration.type]++));

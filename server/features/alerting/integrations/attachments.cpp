@@ -34,9 +34,9 @@ IntegrationOption buttonsOption()
             "type text url style msg name value confirm"};
 }
 
-void writeAttachmentFields(JsonWriter &json, const JsonValue &fields, std::optional<bool> isShort)
+void writeAttachmentFields(JsonWriter &json, const std::vector<JsonValue> &fields, std::optional<bool> isShort)
 {
-    writeSome(json, "fields", fields.elements(), [isShort](JsonWriter &writer, const JsonValue &field) {
+    writeSome(json, "fields", fields, [isShort](JsonWriter &writer, const JsonValue &field) {
         writer.beginObject();
         for (const char *name : {"title", "value"})
             writeText(writer, name, asText(field[name]).value_or(QString()).toStdString());

@@ -14,7 +14,7 @@ namespace mdash {
 [[nodiscard]] IntegrationOption buttonsOption();
 
 /// @p isShort applies to the fields that do not say.
-void writeAttachmentFields(JsonWriter &json, const JsonValue &fields, std::optional<bool> isShort);
+void writeAttachmentFields(JsonWriter &json, const std::vector<JsonValue> &fields, std::optional<bool> isShort);
 /// Omits a button that would do nothing, such as that of a runbook which the alert lacks.
 void writeAttachmentButtons(JsonWriter &json, const JsonValue &actions);
 

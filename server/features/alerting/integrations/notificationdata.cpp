@@ -115,6 +115,8 @@ tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
 NotificationAlert::NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
     : instance(of), isFiring(fires), labels(withoutInternal(of.labels)), annotations(withoutInternal(of.annotations))
 {
+    if (isMoved())
+        annotations["grafana_state_reason"] = "Moved";
     const std::string org = "?orgId=" + std::to_string(orgId.value);
     generatorUrl = of.ruleUid.startsWith(u'(') ? annotationOf(of, "__generatorURL__")
                                                : rootUrl + "alerting/grafana/" + percentEncode(of.ruleUid.toStdString()) + "/view" + org;

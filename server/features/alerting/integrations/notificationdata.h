@@ -14,6 +14,9 @@ struct NotificationAlert
     /// 0 while it fires.
     [[nodiscard]] TimePoint endsAt() const { return isFiring ? TimePoint() : instance.resolvedAt.value_or(instance.since); }
 
+    /// It still fires, but is resolved for a receiver that no longer gets it.
+    [[nodiscard]] bool isMoved() const { return !isFiring && instance.isFiring(); }
+
     const AlertInstance &instance;
     bool isFiring;
     Labels labels, annotations;

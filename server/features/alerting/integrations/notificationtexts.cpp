@@ -64,7 +64,13 @@ private:
         return m_data.dot(alertCount, {variables.begin(), variables.end()});
     }
 
-    [[nodiscard]] QStringList notes() const { return m_data.subject.notes + englishOf(m_failures); }
+    [[nodiscard]] QStringList notes() const
+    {
+        QStringList all = m_data.subject.notes + englishOf(m_failures);
+        if (std::ranges::any_of(m_data.alerts, &NotificationAlert::isMoved))
+            all.prepend(u"Moved, not recovered: what is shown as resolved may still be firing, but is no longer routed here."_s);
+        return all;
+    }
 
     [[nodiscard]] std::string withNotes(const std::string &message, tmpl::Escape escape) const
     {
@@ -83,7 +89,8 @@ private:
             if (option.kind == TemplatePairs) {
                 json.key(option.name).beginArray();
                 for (const auto &[name, source] : m_settings.pairs(option.name)) {
-                    json.beginArray().value(option.name == "responders" ? textOf({option.name, {}, maxLineTextLength}, name) : name);
+                    const bool hasTemplateNames = option.name == "responders" || option.name == "attributes";
+                    json.beginArray().value(hasTemplateNames ? textOf({option.name, {}, maxLineTextLength}, name) : name);
                     json.value(textOf({option.name, {}, maxMessageTextLength}, source)).endArray();
                 }
                 json.endArray();
@@ -153,7 +160,7 @@ private:
         if (!text)
             recordFailure(field, text.error());
         // Services reject a notification if its text, or another field that has a default, is empty.
-        if (!text || isReplaced || (text->empty() && !m_settings.type().allowsEmptyTexts)) {
+        if (!text || isReplaced || (text->empty() && !m_settings.type().allowsEmptyTexts && !m_settings.mayBeEmpty(field.name))) {
             options.steps = m_bounds.steps;
             options.definitions = &tmpl::builtInDefinitions();
             text = expand(field, std::string(field.standard), options);

@@ -122,7 +122,8 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
                             .settings = whole.settings,
                             .secrets = draft.secrets,
                             .origin = whole.origin,
-                            .isProxyApproved = whole.isProxyApproved};
+                            .isProxyApproved = whole.isProxyApproved,
+                            .keepsEmptyTexts = whole.keepsEmptyTexts};
     for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;

@@ -36,7 +36,8 @@ AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &nod
 {
     AlertInstance alert{.orgId = orgId, .ruleUid = u"(test)"_s, .state = AlertState::Alerting};
     alert.since = node.clock.now() + node.clockOffset();
-    alert.labels = readSampleTexts(body, "labels", {{"alertname", "TestAlert"}, {"instance", "Metrics Dashboard"}});
+    alert.labels =
+        readSampleTexts(body, "labels", {{"alertname", "TestAlert"}, {"instance", "Metrics Dashboard"}, {"severity", "critical"}});
     alert.annotations = readSampleTexts(body, "annotations", {{"summary", "Notification test"}});
     alert.annotations.emplace("__generatorURL__", body.text("generatorURL").toStdString());
     alert.labelsHash = labelsHashOf(alert.labels);

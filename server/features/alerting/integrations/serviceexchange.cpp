@@ -92,7 +92,7 @@ SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<
     const JsonValue json = document ? document->root() : JsonValue();
     SendOutcome outcome{{.result = resultOfStatus(*response)}};
     if (read)
-        read({message, response->body, json, response->status, hasStarted}, outcome);
+        read({message, response->body, json, response->status, hasStarted, *response}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
     if (const QString text = responseExcerpt(message, response->body); outcome.report.detail.isEmpty())
@@ -106,6 +106,11 @@ SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<
 }
 
 } // namespace
+
+QString ServiceResponse::header(std::string_view name) const
+{
+    return responseHeader(whole, name);
+}
 
 std::string rateLimitKey(const OutgoingNotification &message)
 {

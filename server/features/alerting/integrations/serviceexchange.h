@@ -11,6 +11,10 @@ struct ServiceResponse
     JsonValue json; // the parsed body, if it is JSON
     int status = 0;
     bool hasStarted = false; // the request was no lookup, and its body was released
+    const EgressResponse &whole;
+
+    /// By its name in lower case. Empty if there is none.
+    [[nodiscard]] QString header(std::string_view name) const;
 };
 /// Corrects the outcome that follows from the status. A failure without a detail gets an excerpt of the response.
 using ResponseReader = std::function<void(const ServiceResponse &, SendOutcome &)>;

@@ -38,7 +38,8 @@ Result<NotifierEntry> readNotifier(const QString &path, const YamlValue &yaml)
     std::string integration;
     JsonWriter json(integration);
     json.beginObject().member("uid", entry.uid).member("type", fields.required("type"));
-    json.member("disableResolveMessage", fields.boolean("disable_resolve_message")).rawMember("settings", fields.object("settings"));
+    json.member("disableResolveMessage", fields.boolean("disable_resolve_message"));
+    json.rawMember("settings", fields.mapping("settings").empty() ? "{}" : fields.take(yamlIntegrationSettings(yaml), std::string("{}")));
     json.key("secureSettings").beginObject();
     for (const auto &[name, secret] : fields.mapping("secure_settings"))
         json.member(name.toStdString(), fields.take(secret.text(), QString()));

@@ -3,7 +3,7 @@ mdash_add_feature(
         affectedrouting.cpp matchertext.cpp plainsecretsstore.cpp
         integrationcheck.cpp integrationtree.cpp integrationview.cpp matcherpattern.cpp routingproblems.cpp
         notificationconfig.cpp notificationconfigstore.cpp notificationdocument.cpp policyjson.cpp policyroutes.cpp
-        notificationcheck.cpp originbranches.cpp policytrees.cpp suppression.cpp timeinterval.cpp
+        notificationcheck.cpp originbranches.cpp policytrees.cpp suppression.cpp timeinterval.cpp waits.cpp
     SERVICE alertmanagerconfigjson.cpp integrationdraft.cpp notificationsservice.cpp
         inhibitrules.cpp provenance.cpp renaming.cpp templatewarnings.cpp
     ROUTES alertmanagerconfigroutes.cpp notificationsroutes.cpp)

@@ -98,8 +98,12 @@ Result<Response> AlertmanagerConfigRoutes::activate(const Request &request, cons
     const auto entries = TRY(m_history.list(caller.orgId, 1, version));
     if (entries.empty() || entries.front().document.version != version)
         return fail(ErrorCode::NotFound, userText("routing.versionNotFound", u"the configuration has no version %1"_s, version));
-    TRY(m_notifications.rollBackTo(caller, entries.front().document));
-    return Response::json(R"({"message":"configuration activated"})", 202);
+    const QStringList left = TRY(m_notifications.rollBackTo(caller, entries.front().document, namedTreesOf(request)));
+    UserTextList warnings;
+    if (!left.isEmpty())
+        warnings.append(userText("routing.treesNotRestored", u"these policy trees were not restored, which needs namedTrees=true: %1"_s,
+                                 left.join(u", "_s)));
+    return Response::json(messageWithWarnings("configuration activated", warnings), 202);
 }
 
 } // namespace mdash

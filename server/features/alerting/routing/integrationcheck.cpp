@@ -96,7 +96,9 @@ UserText problemOfOption(const IntegrationSettings &settings, const IntegrationO
     if (option.name == "httpMethod" && text != "POST" && text != "PUT")
         return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
     const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);
-    if (!option.isUrl() || isExpanded || isProxySetting(option.name) || text == option.words)
+    if (!option.isUrl() || isExpanded || isProxySetting(option.name) || (text == option.words && !text.ends_with('/')))
+        return {};
+    if (option.words == "https://" && text.find("://") == text.npos && isHttpUrl("https://" + text))
         return {};
     const auto addresses = settings.type().isAlertmanager ? commaSeparated(text) : std::vector{text};
     return !addresses.empty() && std::ranges::all_of(addresses, isHttpUrl)

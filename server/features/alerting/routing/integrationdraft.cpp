@@ -27,7 +27,7 @@ QStringList typeNames()
 void takeSecret(IntegrationDraft &draft, std::string_view name, std::string_view value)
 {
     if (value == redacted)
-        draft.kept.emplace(name);
+        draft.redacted.insert(*draft.kept.emplace(name).first);
     else if (!value.empty())
         draft.secrets.emplace(name, Secret(QByteArray(value.data(), static_cast<qsizetype>(value.size()))));
 }
@@ -162,6 +162,14 @@ Result<void> checkProxyIsKept(const StoredIntegration &integration, const Stored
         return {};
     return fail(ErrorCode::Forbidden,
                 withLabel(wanted.rbegin()->first, userText("routing.proxyNeedsAdmin", u"only administrators may set a proxy"_s)));
+}
+
+bool changesOptionalText(const StoredIntegration &integration, const StoredIntegration *stored)
+{
+    const IntegrationSettings after = settingsOfStored(integration), before = settingsOfStored(stored ? *stored : StoredIntegration());
+    return std::ranges::any_of(after.type().options, [&](const IntegrationOption &option) {
+        return option.mayBeEmpty && after.value(option.name).string() != before.value(option.name).string();
+    });
 }
 
 /// Empty if nothing is missing.
@@ -300,6 +308,11 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
     const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
     if (!isChanged)
         integration.settings = stored->settings;
+    integration.keepsEmptyTexts =
+        (isSameType && stored->keepsEmptyTexts) || changesOptionalText(integration, isSameType ? stored : nullptr);
+    integration.lostSecrets = draft.isOneOfAll && !isChanged ? stored->lostSecrets : draft.redacted;
+    for (const std::string &name : secretNamesOf(integration))
+        integration.lostSecrets.erase(name);
     const bool approvesProxy = permissions.isAdministrator && (isChanged || !draft.isOneOfAll || !draft.secrets.empty());
     integration.isProxyApproved = integrationTypeOf(integration.type).wasOnlyStored() && !proxySettingsOf(integration).empty() &&
                                   (approvesProxy || (isSameType && stored->isProxyApproved));

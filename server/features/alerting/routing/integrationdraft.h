@@ -15,6 +15,7 @@ struct IntegrationDraft
     std::set<std::string> kept; // secrets that keep their stored value
     bool mayHaveAnyType = false; // for files, which must not fail over a type that only a newer Grafana has
     bool isOneOfAll = false; // sent with the whole configuration, so the user may not have looked at it
+    std::set<std::string> redacted{}; // those of `kept` of which the sender says that they are set
 };
 
 /// The permissions of the user who saves or tests an integration.

@@ -85,8 +85,14 @@ bool hasCredentialPair(const SettingPairs &pairs)
 
 IntegrationSettings::IntegrationSettings(const Integration &integration)
     : m_type(&integrationTypeOf(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets),
-      m_origin(integration.origin), m_isProxyApproved(integration.isProxyApproved)
+      m_origin(integration.origin), m_isProxyApproved(integration.isProxyApproved), m_keepsEmptyTexts(integration.keepsEmptyTexts)
 {}
+
+bool IntegrationSettings::mayBeEmpty(std::string_view name) const
+{
+    const IntegrationOption *option = m_keepsEmptyTexts ? m_type->option(name) : nullptr;
+    return option && option->mayBeEmpty;
+}
 
 JsonValue IntegrationSettings::value(std::string_view name) const
 {
@@ -142,7 +148,8 @@ std::string IntegrationSettings::text(std::string_view name) const
         if (lowered(choice) == lowered(set))
             return std::string(choice);
     }
-    return set.empty() ? std::string(option->standard) : set;
+    const bool isBlankOnPurpose = mayBeEmpty(name) && !value(name).string().empty();
+    return set.empty() && !isBlankOnPurpose ? std::string(option->standard) : set;
 }
 
 bool IntegrationSettings::isOn(std::string_view name) const

@@ -33,6 +33,9 @@ public:
     }
     /// False for a proxy that any Editor could have stored while its type sent nothing.
     [[nodiscard]] bool mayUseProxy() const { return m_isProxyApproved || !m_type->wasOnlyStored(); }
+    /// Whether the text of that setting is left out if it is blank or renders as nothing. Up to 0.4.0 the default replaced it, and still
+    /// does until such a setting of the integration is changed.
+    [[nodiscard]] bool mayBeEmpty(std::string_view name) const;
     /// For a setting of the kind TemplateJson. Fails with InvalidInput unless it is a list or an object.
     [[nodiscard]] Result<JsonDocument> structure(std::string_view name) const;
     /// Also reads secrets. Trims white space, and returns a choice in its canonical spelling.
@@ -59,7 +62,7 @@ private:
     Result<JsonDocument> m_document;
     std::map<std::string, Secret> m_secrets;
     IntegrationOrigin m_origin;
-    bool m_isProxyApproved;
+    bool m_isProxyApproved, m_keepsEmptyTexts;
 };
 
 /// Splits at commas, trims the parts and drops empty ones.

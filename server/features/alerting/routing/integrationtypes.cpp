@@ -85,6 +85,7 @@ IntegrationType completedType(IntegrationType descriptor)
     for (IntegrationOption &option : descriptor.options) {
         option.isRequired = std::erase(option.name, '!') > 0;
         option.isSecret = std::erase(option.name, '*') > 0;
+        option.mayBeEmpty = std::erase(option.name, '?') > 0;
         if (option.kind == IntegrationOption::Kind::Choice)
             option.choices = wordsIn(option.words);
         for (const QString &alias : aliases.keys(fromUtf8(option.name)))

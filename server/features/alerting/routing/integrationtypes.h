@@ -36,18 +36,19 @@ struct IntegrationOption
         TemplateJson, // a list or object whose strings are templates; also as JSON text
     };
 
-    std::string name; // a descriptor appends ! if it is required, and * if it is a secret
+    std::string name; // a descriptor appends ! if it is required, * if it is a secret, and ? if it may be empty
     Kind kind = Kind::Text;
     UserText label;
     std::string_view standard; // the default value
     UserText description;
     /// Separated by spaces: the values of a Choice or Template, the members of numbered TemplatePairs or of the objects in a
-    /// TemplateJson, or a special value of a URL.
+    /// TemplateJson, or a special value of a URL. `https://` means that a URL may lack its scheme.
     std::string_view words;
 
     // Derived by completedType():
     bool isRequired = false;
     bool isSecret = false;
+    bool mayBeEmpty = false; // a template with a default that the service does not need
     std::vector<std::string_view> choices;
     std::vector<std::string> aliases; // other names under which it may be stored
 

@@ -155,6 +155,9 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     }
     const IntegrationSettings settings(checked);
     UserTextList warnings = type.wasOnlyStored() ? uncheckedSettingWarnings(settings) : UserTextList();
+    for (const std::string &name : integration.lostSecrets)
+        warnings.append(userText("routing.secretLost", u"the secret %1 is missing, because it was redacted in the export: enter it again"_s,
+                                 fromUtf8(name).left(maxNameLength)));
     if (const UserText own = settings.ask(&IntegrationType::warning); !own.isEmpty())
         warnings.append(own);
     std::set<std::string> unused = unusedListMembers(settings);
@@ -172,6 +175,23 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
                                      fromUtf8(name).left(maxNameLength)));
     }
     return warnings;
+}
+
+UserText whyNobodyIsNotified(const StoredContactPoint &point)
+{
+    if (point.integrations.empty())
+        return point.isEmptied ? userText("routing.pointEmptied", u"none of its integrations could be read from its file"_s) : UserText();
+    static const QStringList fatal{u"routing.integrationSendsNothing"_s, u"routing.cannotSend"_s, u"routing.secretLost"_s};
+    UserText reason;
+    for (const StoredIntegration &each : point.integrations) {
+        const UserTextList warnings = integrationWarnings(each);
+        const auto found = std::ranges::find_if(warnings, [](const UserText &warning) { return fatal.contains(warning.id()); });
+        if (found == warnings.end() && !isPlaceholder(each))
+            return {};
+        if (found != warnings.end())
+            reason = *found;
+    }
+    return reason;
 }
 
 } // namespace mdash

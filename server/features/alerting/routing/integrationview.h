@@ -29,5 +29,7 @@ enum class SettingsView {
 
 /// Warns about what is stored but has no effect: an unsupported type, or else unknown settings.
 [[nodiscard]] UserTextList integrationWarnings(const StoredIntegration &integration);
+/// Empty if an integration of @p point can send, if it is empty on purpose, or if it has only the placeholder: see findPlaceholderUse().
+[[nodiscard]] UserText whyNobodyIsNotified(const StoredContactPoint &point);
 
 } // namespace mdash

@@ -34,6 +34,7 @@ struct Integration
     QString fallbackTo; // the fallback contact point; empty: the next integration of this contact point
     IntegrationOrigin origin = IntegrationOrigin::Release2;
     bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
+    bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
 };
 
 struct ContactPoint

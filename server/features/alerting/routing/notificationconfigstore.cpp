@@ -51,6 +51,7 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.isShadowed = stored.isShadowed;
     integration.origin = stored.origin;
     integration.isProxyApproved = stored.isProxyApproved;
+    integration.keepsEmptyTexts = stored.keepsEmptyTexts;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
     integration.isAtLeastOnce = lowered(settings["delivery"].string()) != "at_most_once";

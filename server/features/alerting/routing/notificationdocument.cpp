@@ -1,5 +1,6 @@
 #include "features/alerting/routing/notificationdocument.h"
 
+#include "api/jsonmembers.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/timeinterval.h"
@@ -20,6 +21,9 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
         json.member("withheld", true);
     if (integration.isProxyApproved)
         json.member("proxyApproved", true);
+    if (integration.keepsEmptyTexts)
+        json.member("keepsEmptyTexts", true);
+    writeSome(json, "lostSecrets", std::vector(integration.lostSecrets.begin(), integration.lostSecrets.end()), writeValue<std::string>);
     if (integration.origin != IntegrationOrigin::Release2)
         json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
     json.endObject();
@@ -37,6 +41,9 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.provenance = object["provenance"].text();
     integration.isShadowed = object["withheld"].boolean();
     integration.isProxyApproved = object["proxyApproved"].boolean();
+    integration.keepsEmptyTexts = object["keepsEmptyTexts"].boolean();
+    for (const JsonValue &name : object["lostSecrets"].elements())
+        integration.lostSecrets.emplace(name.string());
     if (const std::string_view origin = object["origin"].string(); !origin.empty())
         integration.origin = origin == "imported" ? IntegrationOrigin::Imported : IntegrationOrigin::Created;
     return integration;
@@ -69,7 +76,8 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
     NotificationDocument document;
     document.version = version;
     for (const JsonValue &point : root["contactPoints"].elements()) {
-        StoredContactPoint &added = document.contactPoints.emplace_back(StoredContactPoint{point["name"].text(), {}});
+        StoredContactPoint &added =
+            document.contactPoints.emplace_back(StoredContactPoint{point["name"].text(), {}, point["emptied"].boolean()});
         for (const JsonValue &integration : point["integrations"].elements())
             added.integrations.push_back(readIntegration(integration));
     }
@@ -133,7 +141,10 @@ std::string notificationsText(const NotificationDocument &document)
         json.beginObject().member("name", point.name).key("integrations").beginArray();
         for (const StoredIntegration &integration : point.integrations)
             writeIntegration(json, integration);
-        json.endArray().endObject();
+        json.endArray();
+        if (point.isEmptied && point.integrations.empty())
+            json.member("emptied", true);
+        json.endObject();
     }
     json.endArray().key("policies");
     writeStoredPolicy(json, document.policies);

@@ -6,6 +6,8 @@
 
 #include <optional>
 
+#include <set>
+
 namespace mdash {
 
 /// A node of the policy tree as users wrote it. Empty fields are inherited from the parent.
@@ -32,6 +34,8 @@ struct StoredIntegration
     bool isShadowed = false; // shadow mode: notifications are created but not sent
     IntegrationOrigin origin = IntegrationOrigin::Release2;
     bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
+    bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
+    std::set<std::string> lostSecrets{}; // they were redacted where it came from
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
 };
@@ -40,6 +44,7 @@ struct StoredContactPoint
 {
     QString name;
     std::vector<StoredIntegration> integrations;
+    bool isEmptied = false; // if it has no integrations: because those of its file could not be read
 };
 
 struct MuteTiming

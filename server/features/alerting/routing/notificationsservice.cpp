@@ -68,11 +68,22 @@ Result<void> acceptMuteTiming(MuteTiming &muteTiming, const NotificationDocument
     return {};
 }
 
+QStringList differingTrees(const NotificationPolicy &a, const NotificationPolicy &b)
+{
+    QStringList names = treeNamesIn(a) + treeNamesIn(b);
+    names.removeDuplicates();
+    names.removeIf([&](const QString &name) {
+        const NotificationPolicy *first = findNamedTree(a, name), *second = findNamedTree(b, name);
+        return first && second ? policyText(*first) == policyText(*second) : first == second;
+    });
+    return names;
+}
+
 Result<void> checkMarkedTrees(const NotificationDocument &before, const NotificationPolicy &after)
 {
+    const QStringList changed = differingTrees(before.policies, after);
     for (const auto &[name, provenance] : before.treeProvenances) {
-        const NotificationPolicy *was = findNamedTree(before.policies, name), *is = findNamedTree(after, name);
-        if (was && (!is || policyText(*is) != policyText(*was)))
+        if (changed.contains(name))
             TRY(checkProvenance(provenance, ChangedBy::User, userText("routing.namedTree", u"policy tree \"%1\""_s, name)));
     }
     return {};
@@ -134,6 +145,8 @@ void keepMarksOf(const std::vector<Named> &before, std::vector<Named> &after)
 Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument next, NamedTrees trees)
 {
     for (StoredContactPoint &point : next.contactPoints) {
+        if (const StoredContactPoint *known = document.contactPoint(point.name))
+            point.isEmptied |= known->isEmptied;
         for (StoredIntegration &each : point.integrations) {
             const StoredIntegration *stored = document.integration(each.uid).second;
             each.provenance = stored ? stored->provenance : QString();
@@ -356,13 +369,18 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
     });
 }
 
-Result<void> NotificationsService::rollBackTo(const Principal &caller, const NotificationDocument &earlier)
+Result<QStringList> NotificationsService::rollBackTo(const Principal &caller, const NotificationDocument &earlier, NamedTrees trees)
 {
-    return overwrite(caller, [&](NotificationDocument &document) {
+    QStringList differing;
+    TRY(overwrite(caller, [&](NotificationDocument &document) {
         NotificationDocument next = earlier;
-        next.policies = defaultTreeOf(earlier.policies);
-        return replaceAsUser(document, std::move(next), NamedTrees::Omitted);
-    });
+        if (trees == NamedTrees::Omitted) {
+            next.policies = defaultTreeOf(earlier.policies);
+            differing = differingTrees(document.policies, earlier.policies);
+        }
+        return replaceAsUser(document, std::move(next), trees);
+    }));
+    return differing;
 }
 
 Result<void> NotificationsService::release(const Principal &caller, const ProvisionedNotifications &provided)
@@ -380,6 +398,8 @@ Result<void> NotificationsService::release(const Principal &caller, const Provis
             free(each.provenance, provided.muteTimings.contains(each.name));
         for (NotificationTemplate &each : document.templates)
             free(each.provenance, provided.templates.contains(each.name));
+        for (auto &[name, provenance] : document.treeProvenances)
+            free(provenance, provided.trees.contains(name));
         free(document.policiesProvenance, provided.hasPolicies);
         return {};
     });

@@ -16,6 +16,7 @@ struct ProvisionedNotifications
 {
     QStringList integrations, muteTimings, templates;
     bool hasPolicies = false;
+    QStringList trees{};
 };
 
 /// Whether a whole configuration lists the named trees. If not, the stored ones are kept.
@@ -67,8 +68,8 @@ public:
     Result<void> replaceAll(const Principal &caller, const NotificationDocument &wanted,
                             std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts, std::optional<qint64> knownVersion = {},
                             NamedTrees trees = NamedTrees::Omitted);
-    /// Stores an @p earlier version as the next one, with the restrictions of a user edit.
-    Result<void> rollBackTo(const Principal &caller, const NotificationDocument &earlier);
+    /// Stores an @p earlier version as the next one, with the restrictions of a user edit. Returns the named trees that still differ.
+    Result<QStringList> rollBackTo(const Principal &caller, const NotificationDocument &earlier, NamedTrees trees);
     Result<void> resetAll(const Principal &caller);
     /// Makes objects editable that came from files and are no longer in @p provided.
     Result<void> release(const Principal &caller, const ProvisionedNotifications &provided);

@@ -8,6 +8,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
+#include "features/alerting/routing/waits.h"
 
 #include <algorithm>
 #include <tuple>
@@ -113,11 +114,13 @@ std::vector<std::string> readTexts(BodyReader &body, std::string_view name)
 }
 
 /// A minimum of 0 accepts any duration.
-std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name, Millis minimum)
+std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name, Millis minimum, ReadFrom source)
 {
     const QString text = body.text(name);
     if (text.isEmpty())
         return std::nullopt;
+    if (const UserText problem = problemWithMonths(text); !problem.isEmpty() && source == ReadFrom::Input)
+        body.note(name, problem);
     const auto duration = parseDuration(text.toStdString());
     if (!duration || *duration < minimum || !body.value(name).isString()) // a bare number has no unit
         body.refuse(name, minimum > Millis(0) ? userText("expected.positiveDuration", u"a duration above 0, such as 5m"_s)
@@ -132,9 +135,9 @@ Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString 
     policy.receiver = body.text("receiver");
     policy.groupBy = readTexts(body, "group_by");
     policy.continues = body.boolean("continue");
-    policy.groupWait = readPolicyDuration(body, "group_wait", Millis(0));
-    policy.groupInterval = readPolicyDuration(body, "group_interval", Millis(1));
-    policy.repeatInterval = readPolicyDuration(body, "repeat_interval", Millis(1));
+    policy.groupWait = readPolicyDuration(body, "group_wait", Millis(0), source);
+    policy.groupInterval = readPolicyDuration(body, "group_interval", Millis(1), source);
+    policy.repeatInterval = readPolicyDuration(body, "repeat_interval", Millis(1), source);
     policy.muteTimings = readTexts(body, "mute_time_intervals");
     policy.activeTimings = readTexts(body, "active_time_intervals");
     MatchersReader reader(body, source);

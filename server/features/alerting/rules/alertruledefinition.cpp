@@ -1,6 +1,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 
 #include "base/asciitext.h"
+#include "features/alerting/routing/waits.h"
 
 #include <array>
 
@@ -129,7 +130,7 @@ void readDefinition(std::string_view text, AlertRule &rule)
     rule.labels = definedLabels(root["labels"]);
     rule.annotations = definedLabels(root["annotations"]);
     if (root["other"].isObject())
-        rule.otherSettings = root["other"].json();
+        rule.otherSettings = withoutWaitsInMonths(root["other"].json());
 }
 
 } // namespace mdash

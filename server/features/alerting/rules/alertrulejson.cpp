@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/provenance.h"
+#include "features/alerting/routing/waits.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulesettings.h"
 
@@ -82,6 +83,8 @@ Millis readDuration(BodyReader &body, std::string_view name)
 {
     const QString text = body.text(name);
     const auto duration = text.isEmpty() ? Result<Millis>(Millis(0)) : parseDuration(text.toStdString());
+    if (const UserText problem = problemWithMonths(text); !problem.isEmpty())
+        body.note(name, problem);
     if (!duration || body.value(name).number() != 0)
         body.refuse(name, userText("expected.duration5m", u"a duration such as 5m"_s));
     return duration.value_or(Millis(0));

@@ -22,10 +22,9 @@ bool ruleLeadsTo(const AlertRule &rule, const QString &name, bool isDefaultRecei
 
 } // namespace
 
-Result<PlaceholderUse> findPlaceholderUse(NotificationConfigStore &configs, AlertRulesStore &rules, OrgId orgId)
+Result<PlaceholderUse> findPlaceholderUse(const NotificationDocument &document, AlertRulesStore &rules, OrgId orgId)
 {
     PlaceholderUse use{{.kind = u"alert-placeholder"_s, .key = u"org-%1"_s.arg(orgId.value)}};
-    const NotificationDocument document = TRY(configs.document(orgId));
     const std::vector<StoredContactPoint> &points = document.contactPoints;
     const auto isReal = [&](const StoredContactPoint &point) {
         return std::ranges::any_of(point.integrations, [&](const StoredIntegration &each) {

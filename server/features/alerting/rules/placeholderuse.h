@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/routing/notificationconfigstore.h"
+#include "features/alerting/routing/notificationdocument.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "platform/cluster/finding.h"
 
@@ -14,6 +14,6 @@ struct PlaceholderUse
 };
 
 /// Whether a policy or a running rule leads to the placeholder address although the organisation has real contact points.
-[[nodiscard]] Result<PlaceholderUse> findPlaceholderUse(NotificationConfigStore &configs, AlertRulesStore &rules, OrgId orgId);
+[[nodiscard]] Result<PlaceholderUse> findPlaceholderUse(const NotificationDocument &document, AlertRulesStore &rules, OrgId orgId);
 
 } // namespace mdash

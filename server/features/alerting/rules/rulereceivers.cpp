@@ -155,14 +155,15 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
     const auto document = TRY(m_configs.document(orgId));
     const DefinedNames defined(document);
     for (const AlertRule &rule : rules) {
-        if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !defined.trees.contains(tree))
+        const bool isFromFile = rule.provenance == provenanceOf(ChangedBy::File); // its group must not fail; a cluster warning names it
+        if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !defined.trees.contains(tree) && !isFromFile)
             return fail(ErrorCode::InvalidInput,
                         userText("rules.invalidNotificationSettings", u"invalid alert rule: \"%1\": notification_settings.%2"_s, rule.title,
                                  withLabel(u"policy"_s, userText("routing.treeNotFound", u"there is no policy tree \"%1\""_s, tree))));
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
             const auto problem = validateOwnRoute(route, defined);
             // files that an older release accepted must not prevent startup
-            if (problem && rule.provenance == provenanceOf(ChangedBy::File))
+            if (problem && isFromFile)
                 qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, *problem);
             else if (problem)
                 return fail(ErrorCode::InvalidInput,

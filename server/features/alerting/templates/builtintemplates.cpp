@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view builtInTexts = R"go(
 {{ define "__alertmanager" }}Metrics Dashboard{{ end }}
-{{ define "__alertmanagerURL" }}{{ externalURL }}alerting/list{{ end }}
+{{ define "__alertmanagerURL" }}{{ externalURL }}alerting/list{{ if ne tenantID "1" }}?orgId={{ tenantID }}{{ end }}{{ end }}
 {{ define "__description" }}{{ end }}
 
 {{ define "__subject" -}}

@@ -37,6 +37,8 @@ void UnreadItems::warnAboutKeys(const QString &path, const YamlValue &value, int
         if (!key.nearest.isEmpty() || std::ranges::none_of(m_places, [&](const QString &item) { return place.startsWith(item); }))
             m_rules.publish(withLabel(path, withLabel(key.field, key.text())));
     }
+    for (const auto &[field, warning] : value.takeWarnings())
+        m_rules.publish(withLabel(path, withLabel(field, warning)));
 }
 
 QStringList foldersOf(const ProvisionedKinds &kinds)

@@ -43,7 +43,7 @@ public:
     /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
     [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
     void addFile(const Error &error);
-    /// Warns about the keys of @p value that were not read, down to @p levels below it. Call after reading it.
+    /// Warns about the keys of @p value that were not read, down to @p levels below it, and about doubtful values. Call after reading it.
     void warnAboutKeys(const QString &path, const YamlValue &value, int levels = 128) const;
     [[nodiscard]] const ProvisioningRules &rules() const { return m_rules; }
 

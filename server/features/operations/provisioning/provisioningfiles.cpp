@@ -31,7 +31,7 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     YamlFields fields(value);
     ProvisionedSource provisioned;
     DataSource &source = provisioned.draft.source;
-    provisioned.orgId = OrgId{fields.integer("orgId", 1)};
+    provisioned.orgId = OrgId{fields.orgId()};
     source.name = fields.required("name");
     source.type = canonicalSourceType(fields.required("type"));
     source.uid = fields.text("uid");
@@ -44,6 +44,8 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     source.withCredentials = fields.boolean("withCredentials");
     source.isDefault = fields.boolean("isDefault");
     source.jsonData = fields.object("jsonData");
+    if (!source.jsonData.empty())
+        value["jsonData"].warnOfYesAndNo();
     value.accept("version"); // the file always wins
     for (const YamlValue &correlation : fields.list("correlations")) {
         correlation.accept("targetUID label description type config");
@@ -65,7 +67,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     provider.name = fields.text("name", u"default"_s);
     if (provider.name.size() > longestName)
         return value["name"].failExpecting(userText("expected.maxCharacters", u"at most %1 characters"_s, longestName));
-    provider.orgId = OrgId{fields.integer("orgId", 1)};
+    provider.orgId = OrgId{fields.orgId()};
     value.accept("type editable"); // Grafana has only one type, and ignores the other
     provider.folder = fields.text("folder");
     provider.folderUid = fields.text("folderUid");
@@ -74,7 +76,8 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     if (const qint64 seconds = value["updateIntervalSeconds"].integer(0).value_or(0); seconds > 0)
         provider.updateSeconds = seconds;
     YamlFields options(value["options"]);
-    const QString path = value["options"]["path"].exists() ? options.required("path") : options.required("folder"); // its name in old files
+    const bool isOldFile = !value["options"]["path"].exists() && value["options"]["folder"].exists();
+    const QString path = options.required(isOldFile ? "folder" : "path");
     provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
     provider.path = QDir::cleanPath(QFileInfo(file).dir().absoluteFilePath(path));
     auto checked = options.finish(std::move(provider));
@@ -125,7 +128,7 @@ DataSourcesFile readDataSources(const YamlValue &document, const QString &path, 
                          .prunes = unread.take(document["prune"].boolean(false), path, document["prune"], "").value_or(false)};
     for (const YamlValue &each : unread.list(path, document["deleteDatasources"])) {
         YamlFields fields(each);
-        const DeletedSource source{OrgId{fields.integer("orgId", 1)}, fields.required("name")};
+        const DeletedSource source{OrgId{fields.orgId()}, fields.required("name")};
         if (const auto read = unread.take(fields.finish(source), path, each, "name"))
             file.deleted.push_back(*read);
     }

@@ -15,6 +15,12 @@ public:
     QString text(const char *key, const QString &fallback = {}) { return take(m_value[key].text(fallback), fallback); }
     bool boolean(const char *key, bool fallback = false) { return take(m_value[key].boolean(fallback), fallback); }
     qint64 integer(const char *key, qint64 fallback) { return take(m_value[key].integer(fallback), fallback); }
+    /// As in Grafana, 0 also means the first organisation.
+    qint64 orgId()
+    {
+        const qint64 id = integer("orgId", 0);
+        return id == 0 ? 1 : id;
+    }
     /// Returns a mapping as JSON.
     std::string object(const char *key)
     {

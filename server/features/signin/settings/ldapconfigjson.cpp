@@ -2,6 +2,7 @@
 #include "base/commontexts.h"
 #include "base/textfile.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/signin/settings/ldapconfig.h"
 #include "platform/config/expander.h"
 
@@ -40,8 +41,10 @@ Result<std::string> ldapTomlToJson(const QString &text)
         return json.str();
     } catch (const toml::parse_error &error) { // its description may quote a password
         const auto &place = error.source().begin;
+        const QString cause = fromUtf8(error.description()).section(", saw"_L1, 0, 0);
         return fail(ErrorCode::InvalidInput,
-                    userText("ldap.invalidToml", u"invalid TOML in line %1, column %2"_s, place.line, place.column));
+                    withLabel(userText("ldap.invalidToml", u"invalid TOML in line %1, column %2"_s, place.line, place.column),
+                              cause.contains(": expected "_L1) ? cause : cause.section(u'\'', 0, 0).trimmed()));
     }
 }
 

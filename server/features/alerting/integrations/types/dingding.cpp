@@ -38,7 +38,7 @@ ServiceRequests dingDingRequests(const OutgoingNotification &message)
 
 void readDingDingResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
-    constexpr qint64 repeatable[] = {-1, 130'101, 410'100}; // busy, and two codes for "too fast"
+    constexpr qint64 repeatable[] = {-1, 130'101, 410'100, 660'026}; // busy, and three codes for "too fast"
     const qint64 code = result.json["errcode"].integer(1);
     requireConfirmation(outcome, code == 0);
     if (std::ranges::count(repeatable, code) > 0)

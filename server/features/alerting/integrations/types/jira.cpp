@@ -25,7 +25,7 @@ std::vector<IntegrationOption> jiraOptions()
         {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), R"({{ template "jira.default.summary" . }})"},
         {"description", LongTemplate, userText("integrationOptions.description", u"Description"_s),
          R"({{ template "jira.default.description" . }})"},
-        {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"},
+        {"priority?", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"},
         {"labels", TemplateJson, userText("integrationOptions.labels", u"Labels"_s), "",
          userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
                   uR"(["alert", "{{ .CommonLabels.team }}"])"_s)},
@@ -140,7 +140,7 @@ SettingPairs jiraCustomFields(const OutgoingNotification &message)
     for (const auto &[name, value] : message.renderedJson("fields").members()) {
         const auto inner = JsonDocument::parse(value.string());
         const bool isJson = inner && (inner->root().size() > 0 || (configured && !hasTemplate(configured->root()[name].string())));
-        if (name != "labels") // they identify the issue
+        if (name != "labels" && (name != "priority" || !value.isNull())) // the labels identify the issue
             fields.emplace_back(name, message.settings.isOn("typed_fields") ? typedJiraField(value)
                                       : isJson                              ? inner->root().json()
                                                                             : value.json());
@@ -159,7 +159,8 @@ std::string jiraIssueBody(const OutgoingNotification &message, bool isNew)
         json.member("summary", truncateToLength(fromUtf8(message.title()).simplified().toStdString(), maxSummaryLength));
     if (isNew || message.settings.isOn("update_description"))
         writeJiraDescription(json.key("description"), message);
-    if (const std::string_view priority = message.rendered("priority"); !priority.empty())
+    const JsonValue ownPriority = message.renderedJson("fields")["priority"];
+    if (const std::string_view priority = message.rendered("priority"); !priority.empty() && !ownPriority.exists())
         json.key("priority").beginObject().member("name", priority).endObject();
     std::vector<std::string> labels;
     for (const JsonValue &label : message.renderedJson("labels").elements()) // Jira rejects a label with a space
@@ -193,6 +194,8 @@ public:
 
     void readFirst(const ServiceResponse &result, SendOutcome &outcome)
     {
+        if (isAnonymous(result, outcome))
+            return;
         if (m_key.empty())
             return readSearch(result, outcome);
         const bool isFound = isAccepted(outcome) && result.json["fields"]["status"].isObject();
@@ -204,6 +207,18 @@ public:
     }
 
 private:
+    /// Jira treats a request with an expired token as anonymous, and then finds no issue.
+    static bool isAnonymous(const ServiceResponse &result, SendOutcome &outcome)
+    {
+        const QString reason = result.header("x-seraph-loginreason");
+        if (!reason.contains("AUTHENTICATED_FAILED"_L1) && !reason.contains("AUTHENTICATION_DENIED"_L1))
+            return false;
+        outcome.report = {.result = DeliveryResult::Rejected,
+                          .detail = userText("integrations.jiraSignInFailed",
+                                             u"Jira did not accept the credentials (%1): the token may have expired"_s, reason.left(60))};
+        return true;
+    }
+
     static bool isDone(const JsonValue &issue) { return issue["fields"]["status"]["statusCategory"]["key"].string() == "done"; }
     [[nodiscard]] std::string issuePath() const { return "issue/" + asPathSegment(m_key); }
 
@@ -262,6 +277,8 @@ private:
     void readSearch(const ServiceResponse &result, SendOutcome &outcome)
     {
         constexpr int maxRepeatedSearches = 10;
+        if (isAnonymous(result, outcome))
+            return;
         requireConfirmation(outcome, result.json["issues"].isArray());
         if (!isAccepted(outcome))
             return;

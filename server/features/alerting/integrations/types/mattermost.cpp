@@ -16,12 +16,12 @@ std::vector<IntegrationOption> mattermostOptions()
         {"webhook_url*!", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)},
         {"channel", Template, userText("integrationOptions.channel", u"Channel"_s)},
         titleOption(),
-        {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        {"title_link?", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
         {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
         {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
-        {"fallback", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate},
+        {"fallback?", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate},
         fieldsOption(),
-        {"color", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"},
+        {"color?", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"},
         {"username", Template, userText("integrationOptions.username", u"Username"_s), senderName},
         {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
@@ -63,7 +63,7 @@ void endMattermostAttachment(JsonWriter &json, const JsonValue &rendered)
     for (const char *name : {"title", "text", "fallback", "color", "pretext", "author_name", "author_link", "author_icon", "title_link",
                              "thumb_url", "footer", "footer_icon", "image_url"})
         writeText(json, name, std::string(rendered[name].string()));
-    writeAttachmentFields(json, rendered["fields"], std::nullopt);
+    writeAttachmentFields(json, rendered["fields"].elements(), std::nullopt);
     json.endObject();
 }
 

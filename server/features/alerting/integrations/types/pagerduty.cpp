@@ -1,3 +1,4 @@
+#include "api/jsonmembers.h"
 #include "base/asciitext.h"
 #include "features/alerting/integrations/typesupport.h"
 
@@ -15,12 +16,12 @@ std::vector<IntegrationOption> pagerDutyOptions()
         {"severity", Template, userText("integrationOptions.severity", u"Severity"_s), "critical",
          userText("integrationOptions.severityHelp", u"critical, error, warning or info."_s), "critical error warning info"},
         {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), defaultTitleTemplate},
-        {"class", Template, userText("integrationOptions.class", u"Class"_s), "default"},
-        {"component", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
-        {"group", Template, userText("integrationOptions.group", u"Group"_s), "default"},
+        {"class?", Template, userText("integrationOptions.class", u"Class"_s), "default"},
+        {"component?", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
+        {"group?", Template, userText("integrationOptions.group", u"Group"_s), "default"},
         {"source", Template, userText("integrationOptions.source", u"Source"_s), "{{ .ExternalURL }}"},
-        {"client", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
-        {"client_url", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
+        {"client?", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
+        {"client_url?", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
         {"details", TemplatePairs, userText("integrationOptions.details", u"Details"_s),
          "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
          "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
@@ -51,7 +52,7 @@ void writePagerDutyPayload(JsonWriter &json, const OutgoingNotification &message
     json.beginObject().member("summary", truncateToLength(lead + std::string(message.title()), maxSummaryLength));
     json.member("severity", severity == "error" || severity == "warning" || severity == "info" ? severity : "critical");
     for (const char *name : {"source", "class", "component", "group"})
-        json.member(name, truncateToLength(message.rendered(name), maxNameLength));
+        writeText(json, name, truncateToLength(message.rendered(name), maxNameLength));
     json.key("custom_details").beginObject();
     const SettingPairs details = message.renderedPairs("details");
     for (const auto &[name, text] : details)
@@ -104,7 +105,8 @@ ServiceRequests pagerDutyRequests(const OutgoingNotification &message)
         images.push_back({{"src", url}});
     writePagerDutyItems(json, "links", links);
     writePagerDutyItems(json, "images", images);
-    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).endObject();
+    writeRendered(json, message, {"client", "client_url"});
+    json.endObject();
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }
 

@@ -1,3 +1,4 @@
+#include "api/bodyreader.h"
 #include "api/jsonmembers.h"
 #include "features/alerting/integrations/attachments.h"
 #include "features/alerting/integrations/typesupport.h"
@@ -17,13 +18,13 @@ std::vector<IntegrationOption> rocketChatOptions()
         {"token_id*!", Text, userText("integrationOptions.userId", u"User ID"_s)},
         {"channel!", Template, userText("integrationOptions.channel", u"Channel"_s)},
         titleOption(),
-        {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        {"title_link?", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
         {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
         {"message_text", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
         fieldsOption(),
         shortFieldsOption(),
         buttonsOption(),
-        {"color", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"},
+        {"color?", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"},
         {"emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
         {"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)},
@@ -43,8 +44,10 @@ ServiceRequests rocketChatRequests(const OutgoingNotification &message)
     writeText(json, "avatar", std::string(message.rendered("icon_url")));
     writeText(json, "text", std::string(message.rendered("message_text")));
     json.key("attachments").beginArray().beginObject().member("title", truncateToLength(message.title(), maxTitleLength));
-    writeRendered(json.member("text", message.text()), message, {"title_link", "image_url", "thumb_url", "color"});
-    writeAttachmentFields(json, message.renderedJson("fields"), settings.isOn("short_fields"));
+    writeRendered(json.member("text", message.truncatedText()), message, {"title_link", "image_url", "thumb_url", "color"});
+    std::vector<JsonValue> fields = message.renderedJson("fields").elements();
+    std::erase_if(fields, [](const JsonValue &each) { return asText(each["value"]).value_or(QString()).isEmpty(); }); // they are refused
+    writeAttachmentFields(json, fields, settings.isOn("short_fields"));
     writeAttachmentButtons(json, message.renderedJson("actions"));
     json.endObject().endArray().endObject();
     return {std::move(request)};
@@ -68,6 +71,7 @@ IntegrationType rocketChatIntegration()
         .formerOptions = "api_url channel title text",
         .titleOption = "title",
         .messageOption = "text",
+        .maxLength = 5'000, // the default of Message_MaxAllowedSize
         .escape = always<escapedForChat>,
         .requests = rocketChatRequests,
         .readResponse = readRocketChatResponse,

@@ -31,7 +31,7 @@ std::vector<IntegrationOption> slackOptions()
         buttonsOption(),
         {"color", Template, userText("integrationOptions.colour", u"Colour"_s)},
         {"footer", Template, u"Footer"_s, R"({{ template "slack.default.footer" . }})"},
-        {"username", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
+        {"username?", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
         {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
         {"mentionUsers", Template, userText("integrationOptions.mentionUsers", u"Mention users"_s), "",
@@ -139,7 +139,7 @@ void writeSlackAttachment(JsonWriter &json, const OutgoingNotification &message)
     json.member("title", title).member("fallback", title).member("title_link", slackTitleLink(message));
     json.member("text", message.truncatedText()).rawMember("mrkdwn_in", R"(["pretext","text"])");
     writeText(json, "image_url", message.imageUrl());
-    writeAttachmentFields(json, message.renderedJson("fields"), message.settings.isOn("short_fields"));
+    writeAttachmentFields(json, message.renderedJson("fields").elements(), message.settings.isOn("short_fields"));
     writeAttachmentButtons(json, message.renderedJson("actions"));
     const std::string_view footer = message.rendered("footer");
     json.member("footer", truncateToLength(footer.empty() ? senderName : footer, maxFooterLength))

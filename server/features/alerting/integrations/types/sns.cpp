@@ -1,4 +1,5 @@
 #include "features/alerting/integrations/typesupport.h"
+#include "platform/net/awsresponse.h"
 #include "platform/net/awssignature.h"
 
 #include <QRegularExpression>
@@ -26,7 +27,7 @@ std::vector<IntegrationOption> snsOptions()
         messageOption(),
         {"attributes", TemplatePairs, userText("integrationOptions.attributes", u"Attributes"_s), "",
          userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
-        {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s)},
+        {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "", {}, "https://"},
         matchReOption(),
     };
 }
@@ -69,7 +70,7 @@ std::string truncatedForSns(const IntegrationSettings &settings, std::string_vie
 void addSnsAttributes(SettingPairs &form, const SettingPairs &attributes)
 {
     for (int number = 0; const auto &[name, value] : attributes) {
-        if (value.empty()) // SNS would reject the message
+        if (name.empty() || value.empty()) // SNS would reject the message
             continue;
         const std::string entry = "MessageAttributes.entry." + std::to_string(++number);
         form.insert(form.end(), {{entry + ".Name", name}, {entry + ".Value.DataType", "String"}, {entry + ".Value.StringValue", value}});
@@ -102,7 +103,8 @@ ServiceRequests snsRequests(const OutgoingNotification &message)
     const IntegrationSettings &settings = message.settings;
     const std::string region = snsRegion(settings);
     const std::string standardUrl = "https://sns." + region + (region.starts_with("cn-") ? ".amazonaws.com.cn/" : ".amazonaws.com/");
-    EgressRequest request = formPost(settings.isSet("api_url") ? settings.text("api_url") : standardUrl, snsForm(message));
+    const std::string url = settings.text("api_url");
+    EgressRequest request = formPost(url.empty() ? standardUrl : isHttpUrl(url) ? url : "https://" + url, snsForm(message));
     const auto key = [&](std::string_view name) { return Secret(QByteArray::fromStdString(settings.text(name))); };
     request.aws = std::make_shared<AwsCredentials>(AwsCredentials{region,
                                                                   "sns",
@@ -122,7 +124,7 @@ void readSnsResponse(const ServiceResponse &result, SendOutcome &outcome)
     };
     requireConfirmation(outcome, !element(u"MessageId"_s).isEmpty());
     const QString code = element(u"Code"_s);
-    if (code.contains("Throttl"_L1)) // with status 400
+    if (result.status < 500 && isTemporaryAwsError(result.whole)) // after a server's error, the message may have been published
         outcome.report.result = DeliveryResult::NotDelivered;
     if (!code.isEmpty())
         outcome.report.detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, result.status,

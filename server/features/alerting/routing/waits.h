@@ -1,0 +1,25 @@
+#pragma once
+
+#include "base/clock.h"
+#include "platform/cluster/finding.h"
+
+// The durations of rules and routes. Unlike time ranges, they have no unit for months, so `5M` is a typing mistake.
+namespace mdash {
+
+struct NotificationPolicy;
+
+/// The names of a route's waits.
+inline constexpr const char *routeWaitNames[] = {"group_wait", "group_interval", "repeat_interval"};
+
+/// Why @p text is refused if it is a duration with the unit M. Otherwise empty.
+[[nodiscard]] UserText problemWithMonths(const QString &text);
+/// @p json with the waits of its routes in days instead of months. Releases up to 0.4.0 stored a rule's routes as they were written.
+[[nodiscard]] std::string withoutWaitsInMonths(std::string json);
+
+/// Whether a stored wait was probably written in months. Only its length is known.
+[[nodiscard]] bool looksLikeMonths(Millis wait);
+/// The same for the waits of @p policy and its children.
+[[nodiscard]] bool hasWaitInMonths(const NotificationPolicy &policy);
+[[nodiscard]] Finding waitInMonthsWarning(const QString &key, const UserText &text);
+
+} // namespace mdash

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "features/alerting/routing/notificationconfigstore.h"
+#include "features/alerting/rules/alertrulesstore.h"
+#include "platform/cluster/finding.h"
+
+namespace mdash {
+
+struct RoutingWarnings
+{
+    std::vector<Finding> all; // one of each kind, with an empty text if it does not apply
+    qint64 rulesRead = 0;
+};
+
+/// The cluster warnings about the policies and running rules of an organisation that do not lead where their writer meant.
+[[nodiscard]] Result<RoutingWarnings> findRoutingWarnings(NotificationConfigStore &configs, AlertRulesStore &rules, OrgId orgId);
+
+} // namespace mdash
