@@ -32,12 +32,12 @@ std::optional<TimePoint> readSampleTime(BodyReader &body, std::string_view membe
 
 } // namespace
 
-AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &node)
+AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &node, Labels labels)
 {
     AlertInstance alert{.orgId = orgId, .ruleUid = u"(test)"_s, .state = AlertState::Alerting};
     alert.since = node.clock.now() + node.clockOffset();
-    alert.labels =
-        readSampleTexts(body, "labels", {{"alertname", "TestAlert"}, {"instance", "Metrics Dashboard"}, {"severity", "critical"}});
+    labels.insert({{"alertname", "TestAlert"}, {"instance", "Metrics Dashboard"}});
+    alert.labels = readSampleTexts(body, "labels", std::move(labels));
     alert.annotations = readSampleTexts(body, "annotations", {{"summary", "Notification test"}});
     alert.annotations.emplace("__generatorURL__", body.text("generatorURL").toStdString());
     alert.labelsHash = labelsHashOf(alert.labels);

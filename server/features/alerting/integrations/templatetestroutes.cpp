@@ -78,7 +78,7 @@ Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent,
     std::vector<AlertInstance> alerts;
     for (const JsonValue &each : sent) {
         BodyReader body(each, u"alerts[%1]"_s.arg(alerts.size()));
-        alerts.push_back(readSampleAlert(body, orgId, node));
+        alerts.push_back(readSampleAlert(body, orgId, node, {}));
         if (each.exists() && !body.problem().isEmpty())
             return fail(ErrorCode::InvalidInput, body.problem());
     }
