@@ -130,10 +130,12 @@ struct ListedContactPoint
 {
     QString name;
     std::vector<ListedIntegration> integrations;
+    QStringList warnings{}; // why it notifies nobody
 };
 template<>
 inline constexpr auto members<ListedContactPoint> =
-    MemberList{member("name", &ListedContactPoint::name), sparse("grafana_managed_receiver_configs", &ListedContactPoint::integrations)};
+    MemberList{member("name", &ListedContactPoint::name), sparse("grafana_managed_receiver_configs", &ListedContactPoint::integrations),
+               sparse("warnings", &ListedContactPoint::warnings)};
 
 struct ListedPolicy
 {

@@ -152,7 +152,7 @@ def test_the_built_in_mail_begins_with_the_summary_and_has_buttons(node, mailbox
         assert places == sorted(places) and "var='" not in body
     assert "Disk &lt;b&gt;full" in html and "<b>" not in html and "Disk <b>full</b>" in text
     links = {caption: url.replace("&amp;", "&") for url, caption in re.findall(r'<a href="([^"]*)"[^>]*>([^<]*)</a>', html)}
-    assert list(links) == ["View dashboard", "Acknowledge", "Silence", "View panel", "All active alerts"]
+    assert list(links) == ["View dashboard", "Acknowledge", "Silence", "View alert", "View panel", "All active alerts"]
     assert links["View panel"].endswith("/d/disks?orgId=1&var-host=db+1&var-a=%22%3C&viewPanel=2")
     assert all(f"{caption}: {url}" in text for caption, url in links.items())
     assert (tested["title"], tested["message"]) == (mail["Subject"], text.strip())

@@ -94,6 +94,24 @@ def test_a_locked_row_of_one_group_holds_back_no_other_group(make_outage):
 
 
 @pytest.mark.once_on("postgres")
+def test_a_locked_notification_or_checkpoint_holds_back_no_other_notification(make_outage):
+    outage = make_outage(count=2, has_links=False)
+    outage.wait_for_copies()
+    outage.receiver.behave(delay=4, times=1)
+    outage.post(outage.nodes[0], "locked")
+    outage.statuses("locked", 1)
+    [[key]] = outage.cluster.sql("SELECT nkey FROM alert_outbox")
+    checkpoints = [f"UPDATE alert_checkpoint SET written_at = written_at WHERE node_id = '{node}'"
+                   for (node,) in outage.cluster.sql("SELECT node_id FROM alert_checkpoint")]
+    with locked_rows(outage, f"UPDATE alert_outbox SET fence = fence WHERE nkey = '{key}'", *checkpoints):
+        for number in range(8):
+            outage.post(outage.nodes[number % 2], f"other-{number}")
+            assert outage.statuses(f"other-{number}", 1) == ["firing"]
+    wait_until(lambda: outage.cluster.sql("SELECT DISTINCT state FROM alert_outbox") == [["sent"]], 60, "all are stored as sent", 0.5)
+    assert (outage.statuses("locked"), outage.has_used_copies()) == (["firing"], False)
+
+
+@pytest.mark.once_on("postgres")
 def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_the_node_that_could_not_store_it(make_outage):
     outage = make_outage(count=2, rules=("locked", "other", "idle"), has_links=False)
     outage.wait_for_states(3)

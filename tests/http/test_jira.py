@@ -1,5 +1,6 @@
 """An incident has one Jira issue, whatever happens to the node that creates it."""
 import hashlib
+import re
 
 import pytest
 from httpmock import HttpMock
@@ -38,6 +39,61 @@ def test_an_issue_follows_its_alert_although_the_search_never_finds_it(make_node
             wait_for_sent(node, count)
             assert jira.states() == wanted
     assert jira.issues["OPS-1"]["fields"]["labels"] == ["ALERT{" + hashlib.sha256(b"{}:{}").hexdigest() + "}"]  # of the group key
+
+
+def regroup(node, *policies, **root):
+    """Changes the policies, and waits until the alert has a new group."""
+    def groups():
+        return str(request(node, "GET", "/api/alerting/groups"))
+
+    before = set(re.findall("[0-9a-f]{16,}", groups()))
+    request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "jira", "group_wait": "0s", "group_interval": "1s",
+                                                           "routes": policies, **root})
+    wait_until(lambda: set(re.findall("[0-9a-f]{16,}", groups())) - before, 60, "the alert has moved", 0.2)
+
+
+@pytest.mark.on_each_database
+@pytest.mark.parametrize("has_lost_its_route", [False, True])
+def test_an_issue_is_closed_when_its_alert_resolves_in_another_group(make_node, has_lost_its_route):
+    node, jira = make_node().start(), Jira()
+    with HttpMock(jira) as mock:
+        connect(node, mock)
+        request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "jira", "group_wait": "0s", "group_interval": "1s",
+                                                               "routes": [{"matchers": ["alertname=Disk"]}] * has_lost_its_route})
+        post_alert(node, True)
+        wait_for_sent(node, 1)
+        regroup(node, group_by=["alertname"])
+        assert (states(node, "jira"), jira.states()) == (["sent"], ["new"])
+        post_alert(node, False)
+        wait_until(lambda: jira.states() == ["done"], 60, "the issue is closed", 0.2)
+
+
+def test_an_issue_is_closed_as_moved_when_its_alert_goes_to_another_receiver(make_node):
+    node, jira = make_node().start(), Jira()
+    with HttpMock(jira) as mock, HttpMock() as other:
+        connect(node, mock)
+        request(node, "POST", POINTS, {"name": "other", "type": "webhook", "settings": {"url": other.url}})
+        post_alert(node, True)
+        wait_for_sent(node, 1)
+        regroup(node, {"matchers": ["alertname=Disk"], "receiver": "other"})
+        wait_until(lambda: jira.states() == ["done"] and other.requests, 60, "both are notified", 0.2)
+        assert "Moved, not recovered" in str(jira.issues["OPS-1"]["fields"]["description"])
+        request(node, "PUT", "/api/v1/provisioning/policies", {"receiver": "jira", "group_wait": "0s", "group_interval": "1s"})
+        wait_until(lambda: jira.states() == ["done", "new"], 60, "the alert that returns has a new issue", 0.2)
+
+
+@pytest.mark.only_on("postgres")
+def test_a_takeover_in_outage_mode_causes_no_second_issue(make_outage):
+    outage = make_outage(count=2)
+    jira = Jira(lag=1, on_created=lambda: sender.kill())
+    with HttpMock(jira) as mock:
+        connect(outage.nodes[0], mock)
+        outage.wait_for_copies()
+        outage.begin_outage()
+        sender = outage.sender()
+        outage.post(next(node for node in outage.nodes if node is not sender), "Disk")
+        wait_until(lambda: len(jira.issues) > 1 or any(each.method == "PUT" for each in mock.requests), 90, "the other node sends", 0.3)
+        assert jira.states() == ["new"]
 
 
 @pytest.mark.only_on("postgres")

@@ -10,19 +10,21 @@ from processes import Process
 from test_integrations import send_test
 
 pytestmark = pytest.mark.only_on("sqlite")
+TLS, WEBSOCKET = "certfile server.pem\nkeyfile server.key\n", "protocol websockets\nsocket_domain ipv4\n"
+SCHEMES = {"tcp": "", "ssl": TLS, "ws": WEBSOCKET, "wss": WEBSOCKET + TLS}
 
 
 @pytest.fixture(scope="module")
 def broker(tmp_path_factory):
-    folder, plain, secure = tmp_path_factory.mktemp("mosquitto"), free_port(), free_port()
+    folder, ports = tmp_path_factory.mktemp("mosquitto"), {scheme: free_port() for scheme in SCHEMES}
     make_certificates(folder)
     subprocess.run(["mosquitto_passwd", "-b", "-c", folder / "users", "ops", "pass"], check=True)
     (folder / "acl").write_text("user ops\ntopic alerts/#\n")
-    (folder / "conf").write_text(f"user {getpass.getuser()}\npassword_file users\nacl_file acl\nlistener {plain} 127.0.0.1\n"
-                                 f"listener {secure} 127.0.0.1\ncertfile server.pem\nkeyfile server.key\n")
+    listeners = [f"listener {port} 127.0.0.1\n" + SCHEMES[scheme] for scheme, port in ports.items()]
+    (folder / "conf").write_text(f"user {getpass.getuser()}\npassword_file users\nacl_file acl\n" + "".join(listeners))
     process = Process(["/usr/sbin/mosquitto", "-c", "conf"], folder / "log", folder).start()
-    wait_until(lambda: accepts(secure), 20, "Mosquitto listens")
-    yield {"tcp": plain, "ssl": secure, "ca": (folder / "ca.pem").read_text()}
+    wait_until(lambda: all(map(accepts, ports.values())), 20, "Mosquitto listens")
+    yield ports | {"ca": (folder / "ca.pem").read_text()}
     process.kill()
 
 
@@ -32,7 +34,7 @@ def publish(node, broker, scheme="tcp", **settings):
 
 
 @pytest.mark.parametrize("qos", "012")
-@pytest.mark.parametrize("scheme", ["tcp", "ssl"])
+@pytest.mark.parametrize("scheme", SCHEMES)
 def test_a_subscriber_gets_the_notification(node, broker, scheme, qos):
     topic = f"alerts/{scheme}/{qos}"
     response = publish(node, broker, scheme, topic=topic, qos=qos, retain=True, tlsConfig={"caCertificate": broker["ca"]})
@@ -42,7 +44,8 @@ def test_a_subscriber_gets_the_notification(node, broker, scheme, qos):
 
 
 @pytest.mark.parametrize("settings, reason", [({"password": "wrong"}, "Not authorized"), ({"scheme": "ssl"}, "certificate"),
-                                              ({"topic": "forbidden", "qos": "1"}, "Not authorized")])
+                                              ({"topic": "forbidden", "qos": "1"}, "Not authorized"),
+                                              ({"scheme": "ws", "password": "wrong"}, "Not authorized")])
 def test_a_refusal_is_a_failure(node, broker, settings, reason):
     response = publish(node, broker, **settings)
     assert response.status_code != 200 and reason in response.text

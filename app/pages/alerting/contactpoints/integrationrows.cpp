@@ -106,7 +106,8 @@ std::vector<Row> integrationRows(const ContactPointReport &report)
     std::vector<Row> rows;
     for (const ListedContactPoint &point : report.points) {
         const ListedDeliveries known = entryOfPoint(report.deliveries, point);
-        const Cell name{point.name, {}}, used = usedByPolicyCell(known), problems = problemsCell(report, point);
+        const Cell name{point.name, {}, point.warnings.isEmpty() ? State::None : State::Warning, point.warnings.join(u'\n')};
+        const Cell used = usedByPolicyCell(known), problems = problemsCell(report, point);
         if (point.integrations.empty()) {
             const Cell none{IntegrationTexts::tr("No integrations"), {}, State::Info};
             rows.push_back({integrationRowKey(point, 0), {name, none, problems, {}, alertTimeCell(0), used, {}, {}}});
@@ -132,6 +133,8 @@ std::vector<Fact> contactPointFacts(const ContactPointReport &report, const List
 {
     const ListedDeliveries known = entryOfPoint(report.deliveries, point);
     std::vector<Fact> facts;
+    for (const QString &warning : point.warnings)
+        facts.push_back({IntegrationTexts::tr("Warning"), {warning, {}, State::Warning}});
     if (report.totals) {
         const ReceiverDeliveryStatus counts = entryOfPoint(report.totals->receivers, point);
         facts.push_back(

@@ -10,6 +10,8 @@
 #include "features/alerting/outbox/pausesstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/lockedrows.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
@@ -74,6 +76,25 @@ Result<OutboxStore> AttemptRecorder::connect()
     return OutboxStore(*m_database, m_deps.owner);
 }
 
+template<class Write>
+auto AttemptRecorder::writeUnlocked(DeliveryAttempts &attempts, Write write) -> decltype(write())
+{
+    if (!m_expectsLocks) {
+        auto written = write();
+        if (written || !isLocked(written.error()))
+            return written;
+    }
+    SqlValues keys;
+    for (const DeliveryAttemptPtr &attempt : attempts)
+        keys.push_back(SqlValue::text(attempt->message.idempotencyKey));
+    const auto locked = TRY(lockedRows(*m_database, u"alert_outbox"_s, u"nkey"_s, keys));
+    if (locked.empty() && !m_expectsLocks) // the lock is on a table, or on another row
+        return tl::unexpected(toError(SqlFailure::LockTimeout));
+    m_expectsLocks = true;
+    std::erase_if(attempts, [&](const DeliveryAttemptPtr &each) { return locked.contains(each->message.idempotencyKey); });
+    return write();
+}
+
 bool AttemptRecorder::isLeftToOthers(OrgId orgId)
 {
     if (const Millis now = m_deps.boot.now(); now >= m_leftToOthersUntil) {
@@ -113,7 +134,7 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
             TRY(takeTurn(*m_database, *attempt));
             auto found = TRY(ReceiptsStore(*m_database).find(outgoing.claim, outgoing.settings.ask(&IntegrationType::earlierReceipt)));
             outgoing.receipt = std::move(found.receipt);
-            outgoing.followsAmbiguousAttempt = found.followsAmbiguousAttempt;
+            outgoing.followsAmbiguousAttempt = found.followsAmbiguousAttempt || outgoing.claim.followsOtherSender;
         }
     }
     return {};
@@ -139,10 +160,14 @@ void AttemptRecorder::arm(const DeliveryAttempts &attempts)
     for (std::size_t i = 0; i < attempts.size(); ++i)
         static_cast<void>(failPoint(FailPoint::NotifyConnected));
     const Millis requestedAt = m_deps.boot.now();
-    const auto armed =
-        connect()
-            .and_then([&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); })
-            .and_then([&](OutboxStore::Owned owned) { return announce(attempts, std::move(owned), requestedAt); });
+    DeliveryAttempts unlocked = attempts;
+    const auto armAll = [&] {
+        return connect().and_then(
+            [&](OutboxStore outbox) { return outbox.armAll(claimsOfAttempts(unlocked), OutboxStore::claimDuration); });
+    };
+    const auto armed = writeUnlocked(unlocked, armAll).and_then([&](OutboxStore::Owned owned) {
+        return announce(attempts, std::move(owned), requestedAt);
+    });
     for (const DeliveryAttemptPtr &attempt : attempts) {
         const bool isOwned = armed && armed->contains(&attempt->message);
         if (isOwned)
@@ -158,9 +183,11 @@ void AttemptRecorder::renew()
     const Millis requestedAt = m_deps.boot.now();
     if (m_leased.empty() || requestedAt < m_renewAt)
         return;
-    const DeliveryAttempts attempts(m_leased.begin(), m_leased.end());
-    const auto renewed =
-        connect().and_then([&](OutboxStore outbox) { return outbox.renewAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); });
+    DeliveryAttempts attempts(m_leased.begin(), m_leased.end());
+    const auto renewed = writeUnlocked(attempts, [&] {
+        return connect().and_then(
+            [&](OutboxStore outbox) { return outbox.renewAll(claimsOfAttempts(attempts), OutboxStore::claimDuration); });
+    });
     if (!renewed)
         return;
     m_renewAt = requestedAt + renewalInterval;
@@ -177,9 +204,15 @@ DeliveryAttempts AttemptRecorder::record(const DeliveryAttempts &ended)
         static_cast<void>(m_deps.onAttempts(resultsOfAttempts(ended))); // after a failure they stay ambiguous
     m_deps.countInProgress(-static_cast<int>(ended.size()));
     m_unstored.insert(m_unstored.end(), ended.begin(), ended.end());
-    const auto stored = m_unstored.empty() ? Result<void>() : storeOrLog(m_unstored);
+    DeliveryAttempts complete = m_unstored;
+    const auto stored = writeUnlocked(complete, [&] { return complete.empty() ? Result<void>() : storeOrLog(complete); });
     m_reporter.report(stored);
-    return stored ? std::exchange(m_unstored, {}) : DeliveryAttempts();
+    if (!stored)
+        return {};
+    const std::set<DeliveryAttemptPtr> done(complete.begin(), complete.end());
+    std::erase_if(m_unstored, [&](const DeliveryAttemptPtr &each) { return done.contains(each); });
+    m_expectsLocks &= !isIdle();
+    return complete;
 }
 
 void AttemptRecorder::writeJournal(const DeliveryAttempts &ended)

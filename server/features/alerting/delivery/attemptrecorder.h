@@ -34,6 +34,10 @@ public:
 
 private:
     [[nodiscard]] Result<OutboxStore> connect();
+    /// Calls @p write. Once that has met a locked row, it first removes those of @p attempts whose rows are locked, so that they block only
+    /// themselves.
+    template<class Write>
+    auto writeUnlocked(DeliveryAttempts &attempts, Write write) -> decltype(write());
     [[nodiscard]] bool isLeftToOthers(OrgId orgId);
     Result<OutboxStore::Owned> announce(const DeliveryAttempts &attempts, OutboxStore::Owned armed, Millis now);
     void writeJournal(const DeliveryAttempts &ended);
@@ -50,6 +54,7 @@ private:
     std::set<DeliveryAttemptPtr> m_leased;
     Millis m_renewAt{0};
     DeliveryAttempts m_unstored;
+    bool m_expectsLocks = false; // until it is idle
     std::set<OrgId> m_leftToOthers; // organisations whose alerts go only to external Alertmanagers
     Millis m_leftToOthersUntil{0};
 };

@@ -66,6 +66,7 @@ struct LockedGroup
     std::vector<AlertInstance> instances{};
     std::vector<GroupMember> orphans{}; // members without an instance
     std::vector<NotificationLogEntry> logEntries{};
+    std::map<quint64, Departure> departed{};
 };
 
 /// Collects what the flushes of one transaction change, and writes each table in a few statements.

@@ -12,6 +12,7 @@
 #include <QDeadlineTimer>
 
 using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace mdash {
 namespace {
@@ -109,16 +110,18 @@ Result<void> GroupFlusher::readRows(std::vector<LockedGroup> &groups)
     }
     return selectByKeys(
         m_database,
-        u"SELECT m.group_id, m.rule_uid, m.labels_hash, i.labels_hash, %1 FROM alert_group_member m LEFT JOIN alert_instance i"
-        " ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id IN %2"
+        u"SELECT m.group_id, m.rule_uid, m.labels_hash, i.labels_hash, m.missed_stored_at, %1 FROM alert_group_member m"
+        " LEFT JOIN alert_instance i ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id IN %2"
         " ORDER BY i.starts_at, m.rule_uid, m.labels_hash"_s.arg(instanceColumns(u"i"_s)),
         {}, ids, [&](const Row &row) {
-            constexpr int firstOfInstance = 4;
+            constexpr int firstOfInstance = 5;
             LockedGroup &group = *byId.at(row.utf8(0));
             if (row.isNull(3))
                 group.orphans.push_back({row.text(1), row.utf8(2)});
             else
                 group.instances.push_back(readInstance(row, firstOfInstance));
+            if (!row.isNull(3) && row.integer(4) < 0)
+                group.departed[instanceHashOf(group.instances.back())] = static_cast<Departure>(row.integer(4));
         });
 }
 
@@ -158,6 +161,9 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
     const NotificationConfig &config = **organisation.config;
     const auto own = group.ownRoute.empty() ? std::nullopt : ownRouteOf(config, group.ownRoute);
     const NotificationRoute *route = own ? &*own : findRoute(config.root, group.routeUid);
+    const NotificationRoute removed{.uid = group.routeUid, .groupInterval = std::min<Millis>(config.root.groupInterval, 30s)};
+    if (!route && !group.departed.empty() && group.departed.size() == group.instances.size())
+        route = &removed;
     if (!route) {
         writer.addWithoutRoute(group);
         return {};
@@ -171,6 +177,7 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
                      .scheduleOrigin = group.scheduleOrigin,
                      .now = group.now,
                      .flushAt = group.flushAt,
+                     .departed = std::move(group.departed),
                      .isIsolated = m_node.mode() == NotifyMode::Isolated,
                      .canSend = [this](const Integration &integration) { return m_node.unsendableReason(integration).isEmpty(); }};
     input.setSilences(organisation.silences);

@@ -7,6 +7,7 @@
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"
+#include "platform/storage/lockedrows.h"
 #include "platform/storage/sqlfailure.h"
 #include "platform/work/work.h"
 
@@ -115,6 +116,8 @@ bool Notifier::mayGoOn() const
 
 Result<bool> Notifier::run(NotifyMode mode)
 {
+    if (m_mode == NotifyMode::Standby)
+        m_followsSenderUntil = m_deps.boot.now() + 1min;
     if (std::exchange(m_mode, mode) != mode)
         m_notifications.clear();
     m_pollBy = Millis::max();
@@ -192,7 +195,14 @@ Result<void> Notifier::holdBackTakeovers()
         m_takesOverAt.reset();
         return {};
     }
-    if (!m_takesOverAt) {
+    SqlValues keys;
+    for (const PendingNotification &each : m_notifications) {
+        if (mayHaveArrived(each))
+            keys.push_back(SqlValue::text(each.idempotencyKey));
+    }
+    const auto locked = TRY(lockedRows(m_database, u"alert_outbox"_s, u"nkey"_s, keys));
+    std::erase_if(m_notifications, [&](const PendingNotification &each) { return locked.contains(each.idempotencyKey); });
+    if (!std::ranges::includes(locked, std::exchange(m_locked, locked)) || !m_takesOverAt) {
         TRY(tryDelivery(m_database));
         m_takesOverAt = m_pollBy = m_deps.boot.now() + 1s;
     }
@@ -346,6 +356,7 @@ Result<void> Notifier::send(std::vector<ClaimedNotification> messages)
     std::vector<NotificationOutlet::Order> orders;
     for (ClaimedNotification &message : messages) {
         message.isInOutage = m_mode != NotifyMode::Normal;
+        message.followsOtherSender = message.isInOutage && m_deps.boot.now() < m_followsSenderUntil;
         auto config = m_deps.node.configOf(message.orgId, message.configVersion);
         if (config)
             orders.push_back({std::move(message), *std::move(config)});

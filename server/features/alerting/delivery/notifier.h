@@ -65,7 +65,7 @@ private:
     // Times are by the boot clock.
     std::vector<std::string> m_groups;
     std::vector<PendingNotification> m_notifications;
-    Millis m_groupsStaleAt{0}, m_notificationsStaleAt{0}, m_olderNodesStaleAt{0};
+    Millis m_groupsStaleAt{0}, m_notificationsStaleAt{0}, m_olderNodesStaleAt{0}, m_followsSenderUntil{0};
     QStringList m_olderNodes;
     Millis m_pollBy = Millis::max(); // if the last poll found a reason not to wait a whole interval
     bool m_hasMoreGroups = false; // more may be due after those that findGroups() has read
@@ -79,6 +79,7 @@ private:
     bool m_hasRecovered = false; // previous incarnations have no claims left
     bool m_wasFlushUnavailable = false; // the last batch found the database unavailable
     std::optional<Millis> m_takesOverAt;
+    std::set<std::string> m_locked; // notifications with an expired claim, at the last poll
 };
 
 } // namespace mdash

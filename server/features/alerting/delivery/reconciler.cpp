@@ -6,6 +6,8 @@
 #include "platform/cluster/lostcommits.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/lockedrows.h"
+#include "platform/storage/sqlfailure.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QLoggingCategory>
@@ -178,17 +180,36 @@ Result<bool> Reconciler::repair(const DeliveryJournal::Entry &entry, const Timel
     return isRepaired;
 }
 
+/// An older checkpoint only makes a loss of commits harder to notice, so its locked row must not stop the notifications.
+Result<bool> Reconciler::writeUnlessLocked(const QString &sql, const SqlValues &values)
+{
+    const auto isRowLocked = [this] {
+        return lockedRows(m_database, u"alert_checkpoint"_s, u"node_id"_s, {m_nodeId}).map([this](const auto &locked) {
+            return m_isCheckpointLocked = !locked.empty();
+        });
+    };
+    const bool isStillLocked = TRY(m_isCheckpointLocked ? isRowLocked() : false);
+    if (isStillLocked)
+        return false;
+    const auto written = m_database.execute(sql, values);
+    if (written || !isLocked(written.error()) || !isRowLocked().value_or(false))
+        return written.map([](qint64) { return true; });
+    return false;
+}
+
 Result<void> Reconciler::tryCheckpoint()
 {
-    TRY(m_database.execute(u"UPDATE alert_checkpoint SET written_at = written_at WHERE node_id = ?"_s, {m_nodeId}));
+    TRY(writeUnlessLocked(u"UPDATE alert_checkpoint SET written_at = written_at WHERE node_id = ?"_s, {m_nodeId}));
     return {};
 }
 
 Result<void> Reconciler::writeCheckpoint(const Timeline &timeline)
 {
     const TimePoint writtenAt = std::max(timeline.now, timeline.ownCheckpoint + 1ms); // rises even if the clock is set back
-    TRY(m_database.execute(m_database.dialect().upsert(u"alert_checkpoint"_s, {u"node_id"_s}, {u"written_at"_s}),
-                           {m_nodeId, epochMillisOf(writtenAt)}));
+    const bool isWritten = TRY(writeUnlessLocked(m_database.dialect().upsert(u"alert_checkpoint"_s, {u"node_id"_s}, {u"written_at"_s}),
+                                                 {m_nodeId, epochMillisOf(writtenAt)}));
+    if (!isWritten)
+        return {};
     m_checkpoint = {timeline.id, m_nodeId, writtenAt};
     m_deps.journal.setCheckpoint(m_checkpoint);
     return {};

@@ -51,11 +51,13 @@ private:
     Result<void> applyJournal(const Timeline &timeline, bool isComplete);
     Result<bool> repair(const DeliveryJournal::Entry &entry, const Timeline &timeline);
     Result<void> writeCheckpoint(const Timeline &timeline);
+    Result<bool> writeUnlessLocked(const QString &sql, const SqlValues &values);
 
     Database &m_database;
     const ReconcilerDependencies m_deps;
     const QString m_nodeId;
     DeliveryJournal::Checkpoint m_checkpoint;
+    bool m_isCheckpointLocked = false;
     std::optional<int> m_openings; // of the connection, at the last complete check
     Millis m_nextCheckAt{0}, m_waitsUntil{0}; // by the boot clock
     TimePoint m_commitsLostAt{}; // as last read

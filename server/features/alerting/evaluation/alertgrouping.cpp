@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/outbox/notificationlogstore.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"
@@ -42,33 +43,38 @@ void AlertGrouping::add(const AlertInstance &instance, TimePoint tick, bool hasS
     }
 }
 
+bool AlertGrouping::hasIncidents(const QString &integrationUid) const
+{
+    const Integration *integration = findIntegration(m_config, integrationUid).second;
+    return integration && integrationTypeOf(integration->type).hasIncidents;
+}
+
 /// A group retracts the alerts that were notified to an integration it does not have, unless another group continues with that integration.
+/// Only the former group can close an incident.
 void AlertGrouping::move(const Member &member, const std::vector<AlertGroupKey> &keys)
 {
-    m_leaving.insert(member);
-    QStringList all;
+    QStringList &all = m_leaving[member];
     for (const AlertGroupKey &key : keys) {
         for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
             all.append(each.integration.uid);
     }
     for (const AlertGroupKey &key : keys) {
-        QStringList others = all;
-        for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
+        QStringList others = all, own;
+        for (const Recipient &each : recipientsOf(m_config, key.route->receiver)) {
             others.removeAll(each.integration.uid);
-        m_moves[{member.groupId, key.groupId, others}].push_back(instanceHashOf(member.ruleUid, member.labelsHash));
+            own.append(each.integration.uid);
+        }
+        m_moves[{member.groupId, key.groupId, others, own}].push_back(instanceHashOf(member.ruleUid, member.labelsHash));
     }
 }
 
-Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
+/// By hash: the instances that fire or are members of a group.
+Result<std::map<std::string, AlertGrouping::Grouped>> AlertGrouping::readGrouped(OrgId orgId, const QString &ruleUid)
 {
-    struct Grouped
-    {
-        Labels labels;
-        std::map<std::string, Group> groups; // by id
-    };
-    std::map<std::string, Grouped> instances; // by hash
-    static constexpr Columns columns({"i.labels_hash", "i.labels", "g.group_id", "g.route_uid", "g.group_labels", "g.own_route"});
-    const auto read = m_database.forEach(
+    std::map<std::string, Grouped> instances;
+    static constexpr Columns columns(
+        {"i.labels_hash", "i.labels", "m.missed_stored_at", "g.group_id", "g.route_uid", "g.group_labels", "g.own_route"});
+    TRY(m_database.forEach(
         columns.select(
             u"FROM alert_instance i"
             " LEFT JOIN alert_group_member m ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash"
@@ -77,16 +83,32 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
         {orgId, ruleUid}, [&](const Row &row) {
             Grouped &instance = instances[row.utf8(columns["labels_hash"])];
             instance.labels = readLabels(row.utf8(columns["labels"]));
-            if (!row.isNull(columns["group_id"]))
+            if (row.isNull(columns["group_id"]))
+                return;
+            if (row.integer(columns["missed_stored_at"]) < 0)
+                instance.formerGroups.insert(row.utf8(columns["group_id"]));
+            else
                 instance.groups[row.utf8(columns["group_id"])] = {
                     row.utf8(columns["route_uid"]), readLabels(row.utf8(columns["group_labels"])), {}, row.utf8(columns["own_route"])};
-        });
+        }));
+    return instances;
+}
+
+Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &unstored)
+{
+    auto instances = TRY(readGrouped(orgId, ruleUid));
+    for (const AlertInstance *each : unstored) {
+        if (const auto stored = instances.find(each->labelsHash); stored != instances.end())
+            stored->second.labels = each->labels;
+    }
     for (auto &[hash, instance] : instances) {
         const auto keys = groupsOf(m_config, instance.labels, m_routes, ruleUid);
         const bool wasGrouped = !instance.groups.empty();
         for (const AlertGroupKey &key : keys) {
             if (wasGrouped && !instance.groups.contains(key.groupId))
                 m_arriving[key.groupId].push_back(instanceHashOf(ruleUid, hash));
+            if (instance.formerGroups.contains(key.groupId))
+                m_returning.insert({key.groupId, orgId, ruleUid, hash});
             if (const auto known = instance.groups.extract(key.groupId); !known || known.mapped().ownRoute != key.route->own) {
                 record({key});
                 m_joining.insert({key.groupId, orgId, ruleUid, hash});
@@ -98,7 +120,7 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
             move({old, orgId, ruleUid, hash}, keys);
         }
     }
-    return read;
+    return {};
 }
 
 /// Creates missing groups as idle ones.
@@ -150,18 +172,47 @@ Result<void> AlertGrouping::touch(TimePoint tick)
     return {};
 }
 
+/// An instance that has an incident in its group stays there with a Departure.
+Result<void> AlertGrouping::leave()
+{
+    const auto write = [this](const QString &change, SqlValues values, const Member &member) {
+        values.insert(values.end(), {SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)});
+        return m_database.execute(change + u" WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s, values);
+    };
+    const QString setDeparture = u"UPDATE alert_group_member SET missed_stored_at = ?"_s;
+    std::map<std::string, std::vector<NotificationLogEntry>> incidents; // by group
+    for (const auto &[member, integrations] : m_leaving) {
+        if (!incidents.contains(member.groupId)) {
+            auto entries = TRY(NotificationLogStore(m_database).of(member.groupId));
+            std::erase_if(entries, [this](const NotificationLogEntry &each) { return !hasIncidents(each.integrationUid); });
+            incidents[member.groupId] = std::move(entries);
+        }
+        std::optional<Departure> departure;
+        const quint64 hash = instanceHashOf(member.ruleUid, member.labelsHash);
+        for (const NotificationLogEntry &entry : incidents[member.groupId]) {
+            if (entry.mayHold(hash) && departure != Departure::KeepsIncident)
+                departure = integrations.contains(entry.integrationUid) ? Departure::KeepsIncident : Departure::ClosesIncident;
+        }
+        TRY(departure ? write(setDeparture, {static_cast<qint64>(*departure)}, member)
+                      : write(u"DELETE FROM alert_group_member"_s, {}, member));
+    }
+    for (const Member &member : m_returning)
+        TRY(write(setDeparture, {0}, member));
+    return {};
+}
+
 Result<void> AlertGrouping::join()
 {
     for (const auto &[groupId, instances] : m_arriving)
         TRY(NotificationLogStore(m_database).forget(groupId, instances));
     for (const auto &[groups, instances] : m_moves) {
-        const auto &[from, to, skipped] = groups;
-        TRY(NotificationLogStore(m_database).move(from, to, instances, skipped));
+        const auto &[from, to, others, own] = groups;
+        const auto isSkipped = [this, &others = others, &own = own](const QString &uid) {
+            return others.contains(uid) || (!own.contains(uid) && hasIncidents(uid));
+        };
+        TRY(NotificationLogStore(m_database).move(from, to, instances, isSkipped));
     }
-    for (const Member &member : m_leaving) {
-        TRY(m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s,
-                               {SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)}));
-    }
+    TRY(leave());
     std::vector<SqlValues> rows;
     for (const Member &member : m_joining)
         rows.push_back({SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)});

@@ -23,8 +23,8 @@ public:
     /// @p instance started or stopped firing, first at @p tick. If it @p hasStarted, it joins its groups even if it has ended since.
     void add(const AlertInstance &instance, TimePoint tick, bool hasStarted);
     /// Call after the policies or the rule changed. Moves the rule's instances that now belong to other groups, together with their
-    /// notification log entries.
-    Result<void> regroup(OrgId orgId, const QString &ruleUid);
+    /// notification log entries. The labels of @p unstored replace the stored ones.
+    Result<void> regroup(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &unstored = {});
 
     /// Locks every group and wakes the idle ones, whose first flush is one group wait after their first change or @p tick. Locks in
     /// ascending order to avoid deadlocks.
@@ -53,6 +53,15 @@ private:
         QString receiver{};
         TimePoint changedAt = TimePoint::max(); // the first change of one of its alerts
     };
+    struct Grouped
+    {
+        Labels labels;
+        std::map<std::string, Group> groups; // by id
+        std::set<std::string> formerGroups; // see Departure
+    };
+    [[nodiscard]] Result<std::map<std::string, Grouped>> readGrouped(OrgId orgId, const QString &ruleUid);
+    [[nodiscard]] bool hasIncidents(const QString &integrationUid) const;
+    Result<void> leave();
     void record(const std::vector<AlertGroupKey> &keys);
     void move(const Member &member, const std::vector<AlertGroupKey> &keys);
     Result<void> lockOrCreate();
@@ -62,9 +71,10 @@ private:
     const OwnRoutes m_routes;
     bool m_isPosted = false; // the instances were received from another program
     std::map<std::string, Group> m_groups; // by id
-    std::set<Member> m_joining, m_leaving;
-    /// Instance hashes, keyed by source group, target group and the integrations to skip.
-    std::map<std::tuple<std::string, std::string, QStringList>, std::vector<quint64>> m_moves;
+    std::set<Member> m_joining, m_returning;
+    std::map<Member, QStringList> m_leaving; // with the integrations that get the instance from now on
+    /// Instance hashes, keyed by source group, target group, the integrations of their other groups, and those of the target.
+    std::map<std::tuple<std::string, std::string, QStringList, QStringList>, std::vector<quint64>> m_moves;
     std::map<std::string, std::vector<quint64>> m_arriving; // rerouted instances, by the id of their new group
 };
 

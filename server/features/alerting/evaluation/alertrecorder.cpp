@@ -180,7 +180,7 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
             grouping.add(*one, change->second.firstAt, change->second.hasStarted);
     }
     if (record.isRegrouped)
-        TRY(grouping.regroup(record.orgId, record.ruleUid));
+        TRY(grouping.regroup(record.orgId, record.ruleUid, record.instances));
     TRY(grouping.touch(record.tick));
     TRY(writeInstances(record));
     TRY(grouping.join());

@@ -44,7 +44,7 @@ std::string hclSettingName(const std::string &type, std::string_view name)
     const auto &irregular = integrationTypeOf(type).terraformNames;
     if (const auto found = irregular.find(name); found != irregular.end())
         return std::string(found->second);
-    return name == "matchRe" ? std::string() : hclName(type, name);
+    return name == "matchRe" || name.find('.') != name.npos ? std::string() : hclName(type, name);
 }
 
 /// The provider's rule group cannot choose a tree, but the label has the same effect.
@@ -68,6 +68,31 @@ std::string hclMap(const JsonValue &object)
     for (const auto &[key, value] : object.members())
         entries.emplace_back(key, hclMapValue(value));
     return withMembersOfObject("{}", entries);
+}
+
+bool isKnownToProvider(const JsonValue &integration)
+{
+    const std::string type(integration["type"].string());
+    return !hclSettingName(type, type).empty();
+}
+
+/// Dissolves the groups of settings whose members have irregular names.
+std::string flatSettings(const std::string &type, const JsonValue &settings)
+{
+    std::vector<std::pair<std::string, std::string>> flat;
+    for (const auto &[key, value] : settings.members()) {
+        const std::string prefix = std::string(key) + '.';
+        const auto isInside = [&](const auto &name) { return name.first.starts_with(prefix); };
+        if (!value.isObject() || std::ranges::none_of(integrationTypeOf(type).terraformNames, isInside)) {
+            flat.emplace_back(key, value.json());
+            continue;
+        }
+        for (const auto &[name, inner] : value.members())
+            flat.emplace_back(prefix + std::string(name), inner.json());
+    }
+    if (type == "sns" && !settings["topic"].exists() && !settings["topic_arn"].exists())
+        flat.emplace_back("topic", R"("")"); // the provider requires it
+    return withMembersOfObject("{}", flat);
 }
 
 class HclWriter
@@ -155,10 +180,13 @@ private:
     void integration(const JsonValue &object)
     {
         const std::string type(object["type"].string());
+        const auto settings = JsonDocument::parse(flatSettings(type, object["settings"]));
+        if (!settings || !isKnownToProvider(object))
+            return line("# Not exported: an integration of the type " + jsonOf(type) + ", which the provider lacks.");
         open(hclSettingName(type, type));
-        members(type, object["settings"]);
+        members(type, settings->root());
         std::vector<std::pair<std::string, std::string>> own;
-        for (const auto &[key, value] : object["settings"].members()) {
+        for (const auto &[key, value] : settings->root().members()) {
             if (hclSettingName(type, key).empty())
                 own.emplace_back(key, hclMapValue(value));
         }
@@ -181,7 +209,11 @@ std::string hclText(const JsonValue &file)
     for (const auto &[member, kind] : kinds) {
         for (const JsonValue &each : file[member].elements()) {
             const std::string label = kind + '_' + derivedUid({each["folderUid"].text(), each["name"].text()}).first(16).toStdString();
-            writer.block(kind, each, "resource \"grafana_" + kind + "\" \"" + label + '"');
+            if (const auto integrations = each["receivers"].elements();
+                !integrations.empty() && std::ranges::none_of(integrations, isKnownToProvider))
+                writer.text += "# Not exported: the contact point " + each["name"].json() + ", because the provider lacks its types.\n";
+            else
+                writer.block(kind, each, "resource \"grafana_" + kind + "\" \"" + label + '"');
         }
     }
     for (const JsonValue &tree : file["policyTrees"].elements())

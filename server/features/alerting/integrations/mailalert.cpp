@@ -79,6 +79,13 @@ void addMailedLink(MailAlert::Pairs &links, const QString &caption, const QStrin
         links.emplace_back(caption, url);
 }
 
+QString alertPageUrl(const OutgoingNotification &message, const JsonValue &alert)
+{
+    const std::string path = "alerting/alert/" + percentEncode(alert["fingerprint"].string()) +
+                             "?orgId=" + std::to_string(message.claim.orgId.value) + "&rule=" + percentEncode(alert["ruleUID"].string());
+    return message.payload()["externalURL"].text() + fromUtf8(path);
+}
+
 void addMailedLinks(MailAlert &mail, const JsonValue &alert, const QString &activeAlerts)
 {
     const JsonValue panel = alert["panelURL"];
@@ -123,6 +130,8 @@ std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message)
             if (name != "summary" && name != "description" && (name != "runbook_url" || !isHttpUrl(value.string())))
                 mail.annotations.emplace_back(fromUtf8(name), value.text());
         }
+        if (message.linksAlertPages && mail.isFiring)
+            addMailedLink(mail.links, u"View alert"_s, alertPageUrl(message, alert));
         addMailedLinks(mail, alert, activeAlerts);
     }
     return all;

@@ -83,21 +83,32 @@ MqttPublication::Progress MqttPublication::after(std::string_view received) cons
     using enum MqttType;
     Progress progress;
     std::string &replies = progress.dialogue.replies;
+    const auto reply = [&](const std::string &packets) { replies += webSocket ? webSocket->frame(packets) : packets; };
+    const WebSocketClient::Received carried = webSocket ? WebSocketClient::read(received) : WebSocketClient::Received();
+    if (webSocket)
+        received = carried.stream;
+    if (carried.status == 101)
+        reply(connectPacket());
+    else
+        progress.httpStatus = carried.status;
+    progress.isSilent = received.empty();
     for (auto packet = takeMqttPacket(received); packet && !progress.dialogue.isOver; packet = takeMqttPacket(received)) {
         if (!progress.isConnected) {
             progress.refusal = refusalOfConnect(*packet);
             progress.isConnected = progress.refusal == 0;
-            replies = progress.isConnected ? mqttPublishPackets(*this) : std::string();
+            if (progress.isConnected)
+                reply(mqttPublishPackets(*this));
         } else if (const int code = packet->codeAt(packet->type == Disconnect ? 0 : 2); code >= mqttUnspecifiedError) {
             progress.refusal = code;
         } else if (packet->type == PubRec) {
-            replies += mqttPacket(PubRel, 2, mqttPacketId);
+            reply(mqttPacket(PubRel, 2, mqttPacketId));
         } else if (packet->type == (qos == 0 ? PingResp : qos == 1 ? PubAck : PubComp)) {
             progress.isConfirmed = true;
-            replies += mqttPacket(Disconnect);
+            reply(mqttPacket(Disconnect));
         }
         progress.dialogue.isOver = progress.isConfirmed || progress.refusal != 0;
     }
+    progress.dialogue.isOver |= carried.isClosed;
     return progress;
 }
 

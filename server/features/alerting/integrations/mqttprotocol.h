@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/integrations/websocketclient.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
@@ -14,8 +15,12 @@ struct MqttPublication
         DialogueState dialogue;
         bool isConnected = false, isConfirmed = false;
         int refusal = 0; // the reason code of version 5, from 0x80
+        int httpStatus = 0; // with which a WebSocket was refused
+        bool isSilent = true; // the broker has sent nothing of MQTT
     };
 
+    /// What the client sends first.
+    [[nodiscard]] std::string opening() const { return webSocket ? webSocket->handshake() : connectPacket(); }
     [[nodiscard]] std::string connectPacket() const;
     [[nodiscard]] Progress after(std::string_view received) const;
 
@@ -23,6 +28,7 @@ struct MqttPublication
     int qos = 0;
     bool isRetained = false;
     bool isVersion5 = true;
+    std::optional<WebSocketClient> webSocket{}; // that carries the packets
 };
 
 } // namespace mdash

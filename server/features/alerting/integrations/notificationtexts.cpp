@@ -237,7 +237,8 @@ tmpl::RunOptions messageRunOptions(const NotificationData &data, const tmpl::Def
             .maxOutputLength = maxMessageTextLength,
             .definitions = &definitions,
             .rootUrl = data.subject.rootUrl,
-            .orgId = data.subject.orgId.value};
+            .orgId = data.subject.orgId.value,
+            .linksAlertPages = data.subject.integration && data.subject.integration->linksAlertPages};
 }
 
 NotificationTexts notificationTexts(const NotificationData &data, const IntegrationSettings &settings)

@@ -123,7 +123,8 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
                             .secrets = draft.secrets,
                             .origin = whole.origin,
                             .isProxyApproved = whole.isProxyApproved,
-                            .keepsEmptyTexts = whole.keepsEmptyTexts};
+                            .keepsEmptyTexts = whole.keepsEmptyTexts,
+                            .linksAlertPages = whole.linksAlertPages};
     for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;

@@ -26,7 +26,8 @@ IntegrationOption descriptionOption()
 
 IntegrationOption secretWebhookOption()
 {
-    return {"url*!", IntegrationOption::Kind::UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)};
+    return requiredOption(
+        secretOption({"url", IntegrationOption::Kind::UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)}));
 }
 
 IntegrationOption matchReOption()

@@ -27,6 +27,7 @@ struct ClaimedNotification
     QByteArray journalRecord{}; // set by prepareForJournal()
     int abandonedAttempts = 0; // earlier claims whose node stopped or hung before it sent anything, perhaps because of this notification
     bool isInOutage = false; // sent without the database, so another node may send it too
+    bool followsOtherSender = false; // in outage mode, whose last attempts may not have reached this node's copy
 };
 
 } // namespace mdash

@@ -89,6 +89,9 @@ struct RecipientRole
 //
 // An integration that the route no longer uses gets one notification that resolves all it holds (reason Rerouted), if resolved
 // notifications are on. A resolved alert leaves the group once no integration holds it or is about to.
+//
+// An alert that is routed elsewhere, see Departure, exists only for integrations with incidents. It is listed only if they hold it, is
+// never new or a reason to repeat, and leaves the group once none holds it.
 // clang-format on
 
 /// Explains the alerts that @p content lists as firing although they have ended. Empty if there are none.
@@ -165,6 +168,9 @@ private:
     [[nodiscard]] bool hasWorsened(const AlertInstance &instance, TimePoint after) const;
     [[nodiscard]] QStringList acknowledgementNotes() const;
     [[nodiscard]] bool isOwedAsMissed(quint64 hash, const ReceiverState &receiverState) const;
+    [[nodiscard]] bool isHiddenFrom(const Integration &integration, std::size_t index) const;
+    [[nodiscard]] bool hasDeparted(std::size_t index) const { return m_input.departed.contains(m_hashes[index]); }
+    [[nodiscard]] bool keepsIncident(std::size_t index) const;
     void keepMissed();
     [[nodiscard]] GroupDiff diffFor(const Integration &integration, const ReceiverState &receiverState, const RecipientRole &role) const;
     [[nodiscard]] ReceiverState receiverStateOf(const Integration &integration, const NotificationLogEntry &logEntry) const;
@@ -238,6 +244,16 @@ bool FlushPlanner::isOwedAsMissed(quint64 hash, const ReceiverState &receiverSta
     return !(isBeingResolved && log.notified.isConfirmed(hash));
 }
 
+bool FlushPlanner::isHiddenFrom(const Integration &integration, std::size_t index) const
+{
+    return hasDeparted(index) && !integrationTypeOf(integration.type).hasIncidents;
+}
+
+bool FlushPlanner::keepsIncident(std::size_t index) const
+{
+    return hasDeparted(index) && m_input.departed.at(m_hashes[index]) == Departure::KeepsIncident && m_input.instances[index].isFiring();
+}
+
 /// For an integration that cannot be decided now.
 void FlushPlanner::keepMissed()
 {
@@ -293,13 +309,15 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
     GroupDiff diff;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
         const AlertInstance &instance = m_input.instances[i];
-        if (m_equalAlerts.isHidden(i))
+        if (m_equalAlerts.isHidden(i) || isHiddenFrom(integration, i))
             continue;
         const quint64 hash = m_equalAlerts.heldAs(i, receiverState.compared).value_or(m_hashes[i]);
         const bool isHeld = receiverState.active.has(hash);
         if (isHeld && (instance.isFiring() || integration.sendResolved))
             diff.nextActive.add(hash, receiverState.active.isConfirmed(hash));
-        const bool hasEnded = !instance.isFiring() && !(role.receivesFiring && isOwedAsMissed(hash, receiverState));
+        const bool receivesFiring = role.receivesFiring && !hasDeparted(i);
+        const bool hasEnded =
+            hasDeparted(i) ? !keepsIncident(i) : !instance.isFiring() && !(receivesFiring && isOwedAsMissed(hash, receiverState));
         if (hasEnded && !(m_input.isIsolated && integration.sendResolved)) {
             const bool isInherited = role.inherited.has(hash) && instance.resolvedAt > receiverState.notifiedAt;
             if ((receiverState.compared.has(hash) || isInherited) && integration.sendResolved)
@@ -310,10 +328,10 @@ FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, co
                 diff.content.notifiedSet.add(hash, receiverState.active.isConfirmed(hash));
             else
                 diff.suppressors += m_suppressedBy[i];
-        } else if (role.receivesFiring || isHeld) {
+        } else if (receivesFiring || isHeld) {
             diff.content.firing.push_back(i);
             diff.content.notifiedSet.add(hash, true);
-            if (role.receivesFiring && (!receiverState.compared.isConfirmed(hash) || hasWorsened(instance, receiverState.notifiedAt)))
+            if (receivesFiring && (!receiverState.compared.isConfirmed(hash) || hasWorsened(instance, receiverState.notifiedAt)))
                 diff.content.newlyFiring.push_back(i);
         }
     }
@@ -341,7 +359,7 @@ IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const N
         return flush;
     }
     GroupDiff diff = diffFor(integration, receiverState, role);
-    const bool isDue = role.receivesFiring && !diff.content.firing.empty() &&
+    const bool isDue = role.receivesFiring && std::ranges::any_of(diff.content.firing, [this](std::size_t i) { return !hasDeparted(i); }) &&
                        receiverState.notifiedAt + m_input.route.repeatInterval <= m_input.now + maxFlushDelay;
     if (!diff.content.newlyFiring.empty() || !diff.content.resolved.empty() || isDue) {
         flush.reason = diff.reasonToNotify();
@@ -372,13 +390,16 @@ IntegrationFlush FlushPlanner::retract(const Integration &integration, const Not
     const ReceiverState receiverState = receiverStateOf(integration, logEntry);
     NotificationContent content;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        if (receiverState.compared.has(m_hashes[i]))
-            content.resolved.push_back(i);
+        if (!receiverState.compared.has(m_hashes[i]) || isHiddenFrom(integration, i))
+            continue;
+        (keepsIncident(i) ? content.firing : content.resolved).push_back(i);
+        if (keepsIncident(i))
+            content.notifiedSet.add(m_hashes[i], true);
     }
     if (integration.sendResolved && !content.resolved.empty())
         write(flush, logEntry, std::move(content), receiverState);
     else
-        skipNotification(flush, logEntry, receiverState, {});
+        skipNotification(flush, logEntry, receiverState, content.notifiedSet);
     return flush;
 }
 
@@ -386,7 +407,7 @@ std::vector<std::size_t> FlushPlanner::removable() const
 {
     std::vector<std::size_t> places;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        if (m_input.instances[i].state == AlertState::Normal && !m_active.contains(m_hashes[i]))
+        if ((m_input.instances[i].state == AlertState::Normal || hasDeparted(i)) && !m_active.contains(m_hashes[i]))
             places.push_back(i);
     }
     return places;

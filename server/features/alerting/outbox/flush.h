@@ -46,7 +46,20 @@ struct NotificationLogEntry
     }
     /// The alerts that the receiver holds as firing.
     [[nodiscard]] NotifiedSet activeAlerts() const;
+    /// Whether the receiver holds @p instance as firing, or may be getting it now.
+    [[nodiscard]] bool mayHold(quint64 instance) const
+    {
+        const bool mayHaveLast = isNotified() || isInFlight() || (last && last->ambiguousAttempts > 0);
+        return (mayHaveLast && last->notifiedSet.has(instance)) || (!isNotified() && notified.has(instance));
+    }
     [[nodiscard]] TimePoint lastNotifiedAt() const { return isNotified() ? last->decidedAt : notifiedAt; }
+};
+
+/// Why an alert that is routed elsewhere is still a member of its former group: a service has an incident under that group's key. Stored
+/// in alert_group_member.missed_stored_at, where release 4 ignores it.
+enum class Departure {
+    KeepsIncident = -1, // the service still gets the alert, so the incident closes when that resolves
+    ClosesIncident = -2,
 };
 
 /// All inputs of decide(). The referenced objects must outlive the result.
@@ -63,6 +76,7 @@ struct FlushInput
     TimePoint flushAt{}; // before this time, only fallbacks are decided
     std::vector<Silence> acknowledgements; // including those that have ended
     std::map<quint64, TimePoint> missed{}; // MissedAlert::storedAt of ended alerts that must still be notified, by instanceHashOf()
+    std::map<quint64, Departure> departed{}; // by instanceHashOf()
     bool isIsolated = false; // see NotifyMode
     std::function<bool(const Integration &)> canSend{}; // asked only after a notification that could not be sent; empty: no
 

@@ -71,7 +71,7 @@ Result<void> MissedAlertsStore::markUnstored(OrgId orgId, const QString &ruleUid
 {
     return writeByKeys(m_database,
                        u"UPDATE alert_group_member SET missed_from = ?, missed_to = ?, missed_stored_at = DBNOW"
-                       " WHERE org_id = ? AND rule_uid = ? AND labels_hash IN %1"_s,
+                       " WHERE missed_stored_at >= 0 AND org_id = ? AND rule_uid = ? AND labels_hash IN %1"_s, // see Departure
                        {epochMillisOf(span.start), epochMillisOf(span.end), orgId, ruleUid}, labelsHashes);
 }
 

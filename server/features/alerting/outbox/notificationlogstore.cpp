@@ -70,14 +70,14 @@ Result<void> NotificationLogStore::write(const std::string &groupId, const QStri
 }
 
 Result<void> NotificationLogStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
-                                        const QStringList &skipped)
+                                        const std::function<bool(const QString &)> &isSkipped)
 {
     const auto before = TRY(of(from));
     const auto present = TRY(of(to));
     const auto scheduleOrigin = TRY(m_database.selectOne(u"SELECT grid_from FROM alert_group WHERE group_id = ?"_s, {SqlValue::text(to)},
                                                          [](const Row &row) { return row.integer(0); }));
     for (const NotificationLogEntry &known : before) {
-        if (skipped.contains(known.integrationUid))
+        if (isSkipped && isSkipped(known.integrationUid))
             continue;
         const auto there = std::ranges::find(present, known.integrationUid, &NotificationLogEntry::integrationUid);
         const bool isNew = there == present.end();

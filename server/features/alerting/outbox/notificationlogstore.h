@@ -32,9 +32,9 @@ public:
     Result<void> writeAll(const std::vector<Change> &changes);
 
     /// Carries the log entries of instances along when a policy change moves them to another group, so that they are not notified again.
-    /// Skips the listed integrations, which a third group notifies of these instances.
+    /// Skips the integrations that another group notifies of these instances.
     Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
-                      const QStringList &skipped = {});
+                      const std::function<bool(const QString &integrationUid)> &isSkipped = {});
     /// Drops what a group recorded about instances before they left it. Call it when they return, before move(), because their receivers
     /// may have got a resolved notification in the meantime.
     Result<void> forget(const std::string &groupId, const std::vector<quint64> &instances);

@@ -31,7 +31,10 @@ void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsVi
         writeWarnings(json, view == SettingsView::Reader ? UserTextList() : integrationWarnings(each) + templateWarnings(each, templates));
         json.endObject();
     }
-    json.endArray().endObject();
+    json.endArray();
+    if (const UserText reason = view == SettingsView::Reader ? UserText() : whyNobodyIsNotified(point); !reason.isEmpty())
+        writeWarnings(json, {userText("routing.notifiesNobody", u"This contact point notifies nobody: %1"_s, reason)});
+    json.endObject();
 }
 
 Result<std::vector<IntegrationDraft>> readReceiver(const JsonValue &receiver, const QString &place)

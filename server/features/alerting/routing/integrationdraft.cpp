@@ -310,6 +310,8 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
         integration.settings = stored->settings;
     integration.keepsEmptyTexts =
         (isSameType && stored->keepsEmptyTexts) || changesOptionalText(integration, isSameType ? stored : nullptr);
+    integration.linksAlertPages =
+        isSameType ? stored->linksAlertPages : integration.origin == IntegrationOrigin::Created && integration.provenance != "file"_L1;
     integration.lostSecrets = draft.isOneOfAll && !isChanged ? stored->lostSecrets : draft.redacted;
     for (const std::string &name : secretNamesOf(integration))
         integration.lostSecrets.erase(name);

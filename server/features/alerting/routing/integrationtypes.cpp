@@ -32,9 +32,9 @@ std::vector<IntegrationOption> connectionOptions()
     using enum IntegrationOption::Kind;
     return {
         {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
-        {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
-        {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
-        {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
+        secretOption({"tlsConfig.caCertificate", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)}),
+        secretOption({"tlsConfig.clientCertificate", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)}),
+        secretOption({"tlsConfig.clientKey", Lines, userText("integrationOptions.clientKey", u"Client key"_s)}),
         {"http_config.proxy_url", Url, userText("integrationOptions.proxyUrl", u"Proxy URL"_s), "",
          userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
         {"http_config.no_proxy", Text, userText("integrationOptions.noProxy", u"No proxy for"_s), "",
@@ -72,6 +72,24 @@ ReceiverImport::Texts settingNamesIn(std::string_view pairs)
 
 } // namespace
 
+IntegrationOption requiredOption(IntegrationOption option)
+{
+    option.isRequired = true;
+    return option;
+}
+
+IntegrationOption secretOption(IntegrationOption option)
+{
+    option.isSecret = true;
+    return option;
+}
+
+IntegrationOption omissibleOption(IntegrationOption option)
+{
+    option.mayBeEmpty = true;
+    return option;
+}
+
 IntegrationType completedType(IntegrationType descriptor)
 {
     using enum IntegrationType::Transport;
@@ -83,9 +101,6 @@ IntegrationType completedType(IntegrationType descriptor)
     if (descriptor.wasOnlyStored() && !descriptor.import.kinds.empty()) // imports kept Alertmanager's names
         aliases.insert(descriptor.importedNames());
     for (IntegrationOption &option : descriptor.options) {
-        option.isRequired = std::erase(option.name, '!') > 0;
-        option.isSecret = std::erase(option.name, '*') > 0;
-        option.mayBeEmpty = std::erase(option.name, '?') > 0;
         if (option.kind == IntegrationOption::Kind::Choice)
             option.choices = wordsIn(option.words);
         for (const QString &alias : aliases.keys(fromUtf8(option.name)))

@@ -36,7 +36,7 @@ struct IntegrationOption
         TemplateJson, // a list or object whose strings are templates; also as JSON text
     };
 
-    std::string name; // a descriptor appends ! if it is required, * if it is a secret, and ? if it may be empty
+    std::string name;
     Kind kind = Kind::Text;
     UserText label;
     std::string_view standard; // the default value
@@ -45,16 +45,21 @@ struct IntegrationOption
     /// TemplateJson, or a special value of a URL. `https://` means that a URL may lack its scheme.
     std::string_view words;
 
-    // Derived by completedType():
+    // Set by requiredOption(), secretOption() and omissibleOption():
     bool isRequired = false;
     bool isSecret = false;
     bool mayBeEmpty = false; // a template with a default that the service does not need
+    // Derived by completedType():
     std::vector<std::string_view> choices;
     std::vector<std::string> aliases; // other names under which it may be stored
 
     [[nodiscard]] bool isTemplate() const { return kind == Kind::Template || kind == Kind::LongTemplate; }
     [[nodiscard]] bool isUrl() const { return kind == Kind::Url || kind == Kind::UrlTemplate; }
 };
+
+[[nodiscard]] IntegrationOption requiredOption(IntegrationOption option);
+[[nodiscard]] IntegrationOption secretOption(IntegrationOption option);
+[[nodiscard]] IntegrationOption omissibleOption(IntegrationOption option);
 
 /// How the receivers of an alertmanager.yml become integrations of a type.
 struct ReceiverImport
@@ -118,7 +123,9 @@ struct IntegrationType
 
     // Other formats
     ReceiverImport import;
-    std::map<std::string_view, std::string_view> terraformNames; // irregular ones; an empty one goes into `settings`
+    /// The irregular names of the type and its settings. An empty one means that the provider lacks it; such a setting goes into
+    /// `settings`.
+    std::map<std::string_view, std::string_view> terraformNames;
 
     [[nodiscard]] bool isDeliverable() const { return transport != Transport::None; }
     [[nodiscard]] bool isMail() const { return transport == Transport::Mail; }

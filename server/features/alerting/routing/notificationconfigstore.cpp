@@ -52,6 +52,7 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.origin = stored.origin;
     integration.isProxyApproved = stored.isProxyApproved;
     integration.keepsEmptyTexts = stored.keepsEmptyTexts;
+    integration.linksAlertPages = stored.linksAlertPages;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
     integration.isAtLeastOnce = lowered(settings["delivery"].string()) != "at_most_once";

@@ -23,6 +23,8 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
         json.member("proxyApproved", true);
     if (integration.keepsEmptyTexts)
         json.member("keepsEmptyTexts", true);
+    if (integration.linksAlertPages)
+        json.member("linksAlertPages", true);
     writeSome(json, "lostSecrets", std::vector(integration.lostSecrets.begin(), integration.lostSecrets.end()), writeValue<std::string>);
     if (integration.origin != IntegrationOrigin::Release2)
         json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
@@ -42,6 +44,7 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.isShadowed = object["withheld"].boolean();
     integration.isProxyApproved = object["proxyApproved"].boolean();
     integration.keepsEmptyTexts = object["keepsEmptyTexts"].boolean();
+    integration.linksAlertPages = object["linksAlertPages"].boolean();
     for (const JsonValue &name : object["lostSecrets"].elements())
         integration.lostSecrets.emplace(name.string());
     if (const std::string_view origin = object["origin"].string(); !origin.empty())

@@ -35,6 +35,7 @@ struct StoredIntegration
     IntegrationOrigin origin = IntegrationOrigin::Release2;
     bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
     bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
+    bool linksAlertPages = false; // in its default message; not if it is older than those pages, or comes from a file
     std::set<std::string> lostSecrets{}; // they were redacted where it came from
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;

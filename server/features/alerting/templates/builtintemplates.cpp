@@ -10,6 +10,7 @@ constexpr std::string_view builtInTexts = R"go(
 {{ define "__alertmanager" }}Metrics Dashboard{{ end }}
 {{ define "__alertmanagerURL" }}{{ externalURL }}alerting/list{{ if ne tenantID "1" }}?orgId={{ tenantID }}{{ end }}{{ end }}
 {{ define "__description" }}{{ end }}
+{{ define "alert.url" }}{{ externalURL }}alerting/alert/{{ .Fingerprint }}?orgId={{ .OrgID }}&rule={{ urlquery .RuleUID }}{{ end }}
 
 {{ define "__subject" -}}
   [{{ with len .Alerts.Firing }}FIRING:{{ . }}{{ with len $.Alerts.Resolved }}, RESOLVED:{{ . }}{{ end }}{{ else }}RESOLVED{{ end }}]
@@ -38,7 +39,8 @@ constexpr std::string_view builtInTexts = R"go(
 {{ end }}Labels:
 {{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
 {{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
-{{ end }}{{ if eq .Status "firing" }}Silence: {{ .SilenceURL }}
+{{ end }}{{ if and (eq .Status "firing") .RuleUID linksAlertPages }}Acknowledge or silence: {{ template "alert.url" . }}
+{{ else if eq .Status "firing" }}Silence: {{ .SilenceURL }}
 {{ end }}{{ with .DashboardURL }}Dashboard: {{ . }}
 {{ end }}{{ with .PanelURL }}Panel: {{ . }}
 {{ end }}

@@ -4,6 +4,7 @@
 #include "platform/cluster/mustmatch.h"
 #include "platform/cluster/setaside.h"
 #include "platform/storage/databasegate.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QFile>
 

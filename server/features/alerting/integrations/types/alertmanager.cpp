@@ -11,9 +11,10 @@ std::vector<IntegrationOption> alertmanagerOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url!", Url, u"URL"_s, "", userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)},
+        requiredOption({"url", Url, u"URL"_s, "",
+                        userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)}),
         {"basicAuthUser", Text, userText("integrationOptions.user", u"User"_s)},
-        {"basicAuthPassword*", Text, userText("integrationOptions.password", u"Password"_s)},
+        secretOption({"basicAuthPassword", Text, userText("integrationOptions.password", u"Password"_s)}),
     };
 }
 

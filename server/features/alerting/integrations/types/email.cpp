@@ -10,8 +10,8 @@ std::vector<IntegrationOption> emailOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"addresses!", Lines, userText("integrationOptions.addresses", u"Addresses"_s), "",
-         userText("integrationOptions.addressesHelp", u"Separated by commas, semicolons or line breaks."_s)},
+        requiredOption({"addresses", Lines, userText("integrationOptions.addresses", u"Addresses"_s), "",
+                        userText("integrationOptions.addressesHelp", u"Separated by commas, semicolons or line breaks."_s)}),
         {"singleEmail", Switch, userText("integrationOptions.singleEmail", u"Send a single e-mail to all addresses"_s)},
         {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
         messageOption(),

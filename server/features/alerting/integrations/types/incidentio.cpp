@@ -11,8 +11,8 @@ std::vector<IntegrationOption> incidentIoOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url!", Url, u"URL"_s},
-        {"alert_source_token*", Text, userText("integrationOptions.token", u"Token"_s)},
+        requiredOption({"url", Url, u"URL"_s}),
+        secretOption({"alert_source_token", Text, userText("integrationOptions.token", u"Token"_s)}),
         {"max_alerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
          userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
         {"metadata", TemplatePairs, userText("integrationOptions.metadata", u"Metadata"_s), "",
@@ -65,6 +65,7 @@ IntegrationType incidentIoIntegration()
         .requests = incidentIoRequests,
         .readResponse = rejectErrorInSuccess,
         .import = {{"incidentio"}, "url alert_source_token ~authorization.credentials:alert_source_token max_alerts metadata"},
+        .terraformNames = {{"incidentio", ""}},
     };
 }
 

@@ -16,16 +16,18 @@ std::vector<IntegrationOption> jiraOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "", u"https://example.atlassian.net/rest/api/3"_s},
-        {"user*", Text, userText("integrationOptions.user", u"User"_s)},
-        {"password*", Text, userText("integrationOptions.jiraPassword", u"Password or API token"_s)},
-        {"api_token*", Text, userText("integrationOptions.personalToken", u"Personal access token"_s)},
-        {"project!", Template, userText("integrationOptions.project", u"Project key"_s)},
-        {"issue_type!", Template, userText("integrationOptions.issueType", u"Issue type"_s)},
+        requiredOption(
+            {"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "", u"https://example.atlassian.net/rest/api/3"_s}),
+        secretOption({"user", Text, userText("integrationOptions.user", u"User"_s)}),
+        secretOption({"password", Text, userText("integrationOptions.jiraPassword", u"Password or API token"_s)}),
+        secretOption({"api_token", Text, userText("integrationOptions.personalToken", u"Personal access token"_s)}),
+        requiredOption({"project", Template, userText("integrationOptions.project", u"Project key"_s)}),
+        requiredOption({"issue_type", Template, userText("integrationOptions.issueType", u"Issue type"_s)}),
         {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), R"({{ template "jira.default.summary" . }})"},
         {"description", LongTemplate, userText("integrationOptions.description", u"Description"_s),
          R"({{ template "jira.default.description" . }})"},
-        {"priority?", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"},
+        omissibleOption(
+            {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), R"({{ template "jira.default.priority" . }})"}),
         {"labels", TemplateJson, userText("integrationOptions.labels", u"Labels"_s), "",
          userText("integrationOptions.jsonExample", u"JSON with templates, for example %1"_s,
                   uR"(["alert", "{{ .CommonLabels.team }}"])"_s)},
@@ -173,7 +175,9 @@ std::string jiraIssueBody(const OutgoingNotification &message, bool isNew)
     std::ranges::sort(labels);
     writeSome(json, "labels", labels, writeValue<std::string>);
     json.endObject();
-    return R"({"fields":)" + withMembersOfObject(fields, jiraCustomFields(message)) + '}';
+    SettingPairs custom = jiraCustomFields(message);
+    std::erase_if(custom, [isNew](const auto &field) { return !isNew && field.first == "assignee"; }); // somebody may have picked it up
+    return R"({"fields":)" + withMembersOfObject(fields, custom) + '}';
 }
 
 /// The steps of one attempt: find the issue, create or update it, and change its status. The search index lags behind, so the receipt

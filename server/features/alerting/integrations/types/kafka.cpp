@@ -10,10 +10,10 @@ std::vector<IntegrationOption> kafkaOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"kafkaRestProxy!", Url, u"URL"_s},
-        {"kafkaTopic!", Template, userText("integrationOptions.topic", u"Topic"_s)},
+        requiredOption({"kafkaRestProxy", Url, u"URL"_s}),
+        requiredOption({"kafkaTopic", Template, userText("integrationOptions.topic", u"Topic"_s)}),
         {"username", Text, userText("integrationOptions.user", u"User"_s)},
-        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        secretOption({"password", Text, userText("integrationOptions.password", u"Password"_s)}),
         {"apiVersion", Choice, userText("integrationOptions.apiVersion", u"API version"_s), "v2", {}, "v2 v3"},
         {"kafkaClusterId", Template, userText("integrationOptions.clusterId", u"Cluster ID (v3)"_s)},
         {"description", Template, userText("integrationOptions.description", u"Description"_s), defaultTitleTemplate},

@@ -13,7 +13,7 @@ IntegrationType lineIntegration()
         .name = "LINE",
         .description = userText("integrationTypes.unsupported", u"Can be stored and exported, but sends no notifications"_s),
         .transport = IntegrationType::Transport::None,
-        .options = {{"token*!", Text, userText("integrationOptions.token", u"Token"_s)},
+        .options = {requiredOption(secretOption({"token", Text, userText("integrationOptions.token", u"Token"_s)})),
                     {"title", Text, userText("integrationOptions.title", u"Title"_s)},
                     {"description", Text, userText("integrationOptions.description", u"Description"_s)}},
     };

@@ -13,15 +13,18 @@ std::vector<IntegrationOption> mattermostOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"webhook_url*!", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)},
+        requiredOption(secretOption({"webhook_url", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)})),
         {"channel", Template, userText("integrationOptions.channel", u"Channel"_s)},
         titleOption(),
-        {"title_link?", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        omissibleOption(
+            {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"}),
         {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
         {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
-        {"fallback?", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate},
+        omissibleOption(
+            {"fallback", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate}),
         fieldsOption(),
-        {"color?", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"},
+        omissibleOption(
+            {"color", Template, userText("integrationOptions.colour", u"Colour"_s), R"({{ template "mattermost.default.color" . }})"}),
         {"username", Template, userText("integrationOptions.username", u"Username"_s), senderName},
         {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
@@ -104,6 +107,7 @@ IntegrationType mattermostIntegration()
         .requests = mattermostRequests,
         .readResponse = rejectErrorInSuccess,
         .import = {{"mattermost"}, "webhook_url username title title_link text fallback color"},
+        .terraformNames = {{"mattermost", ""}},
     };
 }
 

@@ -14,11 +14,11 @@ std::vector<IntegrationOption> mqttOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"brokerUrl!", Text, userText("integrationOptions.brokerUrl", u"Broker URL"_s), "",
-         u"tcp://example.org:1883, ssl://example.org:8883"_s},
-        {"topic!", Text, userText("integrationOptions.topic", u"Topic"_s)},
+        requiredOption({"brokerUrl", Text, userText("integrationOptions.brokerUrl", u"Broker URL"_s), "",
+                        u"tcp://example.org:1883, ssl://example.org:8883, wss://example.org/mqtt"_s}),
+        requiredOption({"topic", Text, userText("integrationOptions.topic", u"Topic"_s)}),
         {"username", Text, userText("integrationOptions.user", u"User"_s)},
-        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        secretOption({"password", Text, userText("integrationOptions.password", u"Password"_s)}),
         {"messageFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "json", {}, "json text"},
         messageOption(),
         {"qos", Choice, u"QoS"_s, "0", userText("integrationOptions.qosHelp", u"With 0, a broker does not report a forbidden topic."_s),
@@ -36,24 +36,29 @@ QUrl mqttBroker(const IntegrationSettings &settings)
     return {text.contains("://"_L1) || text.contains(u'@') ? text : u"tcp://"_s + text};
 }
 
+bool isWebSocketUrl(const QUrl &broker)
+{
+    return broker.scheme() == "ws"_L1 || broker.scheme() == "wss"_L1;
+}
+
 /// The HTTP URL that opens the same connection. Empty if there is none.
 std::string mqttConnectionUrl(const IntegrationSettings &settings)
 {
     const QUrl broker = mqttBroker(settings);
-    const bool hasTls = u"ssl tls mqtts mqtt+ssl tcps"_s.split(u' ').contains(broker.scheme());
-    if (!broker.isValid() || broker.host().isEmpty() || (!hasTls && broker.scheme() != "tcp"_L1 && broker.scheme() != "mqtt"_L1))
+    const bool hasTls = u"ssl tls mqtts mqtt+ssl tcps wss"_s.split(u' ').contains(broker.scheme());
+    if (!broker.isValid() || broker.host().isEmpty() || (!hasTls && !u"tcp mqtt ws"_s.split(u' ').contains(broker.scheme())))
         return {};
     QUrl url;
     url.setScheme(hasTls ? u"https"_s : u"http"_s);
     url.setHost(broker.host());
-    url.setPort(broker.port(hasTls ? 8883 : 1883));
+    url.setPort(broker.port(isWebSocketUrl(broker) ? -1 : hasTls ? 8883 : 1883));
     return url.toEncoded().toStdString();
 }
 
 UserText mqttProblem(const IntegrationSettings &settings)
 {
     if (mqttConnectionUrl(settings).empty())
-        return invalidSetting("brokerUrl", userText("expected.brokerUrl", u"a URL that starts with tcp:// or ssl://"_s),
+        return invalidSetting("brokerUrl", userText("expected.brokerUrl", u"a URL that starts with tcp://, ssl://, ws:// or wss://"_s),
                               settings.text("brokerUrl"))
             .value()
             .detail;
@@ -83,13 +88,14 @@ MqttPublication mqttPublication(const OutgoingNotification &message, bool isVers
             .payload = settings.text("messageFormat") == "text" ? std::string(message.text()) : message.claim.payload,
             .qos = static_cast<int>(std::clamp<qint64>(settings.number("qos"), 0, 2)),
             .isRetained = settings.isOn("retain"),
-            .isVersion5 = isVersion5};
+            .isVersion5 = isVersion5,
+            .webSocket = isWebSocketUrl(broker) ? std::optional(WebSocketClient(broker, "mqtt")) : std::nullopt};
 }
 
 EgressRequest mqttRequest(const OutgoingNotification &message, bool isVersion5)
 {
     const MqttPublication publication = mqttPublication(message, isVersion5);
-    EgressRequest request = jsonPost(mqttConnectionUrl(message.settings), publication.connectPacket());
+    EgressRequest request = jsonPost(mqttConnectionUrl(message.settings), publication.opening());
     request.proxy = OutboundProxy(); // the node's proxy is for HTTP
     if (!mqttSession(message.settings).empty())
         request.timeout = exclusiveRequestTimeout;
@@ -115,10 +121,10 @@ DeliveryReport mqttReport(const MqttPublication::Progress &progress)
         return {.result = Rejected,
                 .detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, progress.refusal,
                                    permanent.at(progress.refusal))};
+    const int code = progress.refusal != 0 ? progress.refusal : progress.httpStatus;
     return {.result = progress.isConnected ? Ambiguous : NotDelivered,
-            .detail = progress.refusal != 0
-                          ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, progress.refusal)
-                          : userText("integrations.brokerClosed", u"the broker closed the connection without a confirmation"_s)};
+            .detail = code != 0 ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, code)
+                                : userText("integrations.brokerClosed", u"the broker closed the connection without a confirmation"_s)};
 }
 
 /// Version 5 is tried first, because 3.1.1 acknowledges a message that it drops.
@@ -127,7 +133,7 @@ void readMqttResponse(bool isVersion5, const ServiceResponse &result, SendOutcom
     constexpr int unsupportedVersion = 0x84;
     const MqttPublication::Progress progress = mqttPublication(result.message, isVersion5).after(result.body);
     outcome.report = mqttReport(progress);
-    if (isVersion5 && (result.body.empty() || progress.refusal == unsupportedVersion))
+    if (isVersion5 && ((progress.isSilent && progress.httpStatus == 0) || progress.refusal == unsupportedVersion))
         outcome.followUp = nextRequest(result.message, mqttRequest(result.message, false), std::bind_front(readMqttResponse, false));
 }
 
@@ -149,6 +155,7 @@ IntegrationType mqttIntegration()
         .exclusiveKey = mqttSession,
         .requests = [](const OutgoingNotification &message) { return ServiceRequests{mqttRequest(message, true)}; },
         .readResponse = [](const ServiceResponse &result, SendOutcome &outcome) { readMqttResponse(true, result, outcome); },
+        .terraformNames = {{"mqtt", ""}},
     };
 }
 

@@ -10,12 +10,13 @@ std::vector<IntegrationOption> onCallOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url!", UrlTemplate, u"URL"_s},
+        requiredOption({"url", UrlTemplate, u"URL"_s}),
         {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"},
         {"username", Text, userText("integrationOptions.user", u"User"_s)},
-        {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+        secretOption({"password", Text, userText("integrationOptions.password", u"Password"_s)}),
         {"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"},
-        {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)},
+        secretOption(
+            {"authorization_credentials", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)}),
         {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
          userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
         titleOption(),

@@ -16,7 +16,7 @@ std::vector<IntegrationOption> opsgenieOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"apiKey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+        requiredOption(secretOption({"apiKey", Text, userText("integrationOptions.apiKey", u"API key"_s)})),
         {"apiUrl", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.opsgenie.com/v2/alerts"},
         {"message", Template, userText("integrationOptions.message", u"Message"_s), defaultTitleTemplate},
         descriptionOption(),

@@ -12,16 +12,16 @@ std::vector<IntegrationOption> pagerDutyOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"integrationKey*!", Text, userText("integrationOptions.integrationKey", u"Integration key"_s)},
+        requiredOption(secretOption({"integrationKey", Text, userText("integrationOptions.integrationKey", u"Integration key"_s)})),
         {"severity", Template, userText("integrationOptions.severity", u"Severity"_s), "critical",
          userText("integrationOptions.severityHelp", u"critical, error, warning or info."_s), "critical error warning info"},
         {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), defaultTitleTemplate},
-        {"class?", Template, userText("integrationOptions.class", u"Class"_s), "default"},
-        {"component?", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
-        {"group?", Template, userText("integrationOptions.group", u"Group"_s), "default"},
+        omissibleOption({"class", Template, userText("integrationOptions.class", u"Class"_s), "default"}),
+        omissibleOption({"component", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"}),
+        omissibleOption({"group", Template, userText("integrationOptions.group", u"Group"_s), "default"}),
         {"source", Template, userText("integrationOptions.source", u"Source"_s), "{{ .ExternalURL }}"},
-        {"client?", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
-        {"client_url?", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
+        omissibleOption({"client", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"}),
+        omissibleOption({"client_url", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"}),
         {"details", TemplatePairs, userText("integrationOptions.details", u"Details"_s),
          "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
          "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",

@@ -11,8 +11,8 @@ std::vector<IntegrationOption> pushoverOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"apiToken*!", Text, userText("integrationOptions.apiToken", u"API token"_s)},
-        {"userKey*!", Text, userText("integrationOptions.userKey", u"User key"_s)},
+        requiredOption(secretOption({"apiToken", Text, userText("integrationOptions.apiToken", u"API token"_s)})),
+        requiredOption(secretOption({"userKey", Text, userText("integrationOptions.userKey", u"User key"_s)})),
         {"device", Template, userText("integrationOptions.devices", u"Devices"_s), "",
          userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
         {"priority", Template, userText("integrationOptions.firingPriority", u"Priority while firing"_s), "0",

@@ -13,18 +13,20 @@ std::vector<IntegrationOption> rocketChatOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"api_url!", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://open.rocket.chat/"},
-        {"token*!", Text, userText("integrationOptions.token", u"Token"_s)},
-        {"token_id*!", Text, userText("integrationOptions.userId", u"User ID"_s)},
-        {"channel!", Template, userText("integrationOptions.channel", u"Channel"_s)},
+        requiredOption({"api_url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://open.rocket.chat/"}),
+        requiredOption(secretOption({"token", Text, userText("integrationOptions.token", u"Token"_s)})),
+        requiredOption(secretOption({"token_id", Text, userText("integrationOptions.userId", u"User ID"_s)})),
+        requiredOption({"channel", Template, userText("integrationOptions.channel", u"Channel"_s)}),
         titleOption(),
-        {"title_link?", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"},
+        omissibleOption(
+            {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"}),
         {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
         {"message_text", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
         fieldsOption(),
         shortFieldsOption(),
         buttonsOption(),
-        {"color?", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"},
+        omissibleOption(
+            {"color", Template, userText("integrationOptions.colour", u"Colour"_s), "{{ if .Alerts.Firing }}red{{ else }}green{{ end }}"}),
         {"emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
         {"image_url", Template, userText("integrationOptions.imageUrl", u"Image URL"_s)},
@@ -76,6 +78,7 @@ IntegrationType rocketChatIntegration()
         .requests = rocketChatRequests,
         .readResponse = readRocketChatResponse,
         .import = {{"rocketchat"}, "api_url token token_id title title_link text emoji icon_url", false},
+        .terraformNames = {{"rocketchat", ""}},
     };
 }
 

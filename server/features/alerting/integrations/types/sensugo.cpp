@@ -11,8 +11,8 @@ std::vector<IntegrationOption> sensuGoOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url!", Url, u"URL"_s},
-        {"apikey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+        requiredOption({"url", Url, u"URL"_s}),
+        requiredOption(secretOption({"apikey", Text, userText("integrationOptions.apiKey", u"API key"_s)})),
         {"entity", Template, userText("integrationOptions.entity", u"Entity"_s), "default"},
         {"check", Template, userText("integrationOptions.check", u"Check"_s), "default"},
         {"namespace", Template, userText("integrationOptions.namespace", u"Namespace"_s), "default"},

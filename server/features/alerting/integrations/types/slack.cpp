@@ -13,9 +13,9 @@ std::vector<IntegrationOption> slackOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
-         userText("integrationOptions.slackUrlHelp", u"Set either this URL, or a token and a recipient."_s)},
-        {"token*", Text, userText("integrationOptions.token", u"Token"_s)},
+        secretOption({"url", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+                      userText("integrationOptions.slackUrlHelp", u"Set either this URL, or a token and a recipient."_s)}),
+        secretOption({"token", Text, userText("integrationOptions.token", u"Token"_s)}),
         {"recipient", Template, userText("integrationOptions.recipient", u"Recipient"_s), "",
          userText("integrationOptions.slackRecipientHelp", u"A channel or user, by name or ID."_s)},
         {"editInPlace", Switch, userText("integrationOptions.editMessage", u"Edit the message when the group changes"_s), "",
@@ -31,7 +31,7 @@ std::vector<IntegrationOption> slackOptions()
         buttonsOption(),
         {"color", Template, userText("integrationOptions.colour", u"Colour"_s)},
         {"footer", Template, u"Footer"_s, R"({{ template "slack.default.footer" . }})"},
-        {"username?", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
+        omissibleOption({"username", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"}),
         {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
         {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
         {"mentionUsers", Template, userText("integrationOptions.mentionUsers", u"Mention users"_s), "",

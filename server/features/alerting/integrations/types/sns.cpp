@@ -16,8 +16,8 @@ std::vector<IntegrationOption> snsOptions()
     return {
         {"topic_arn", Template, userText("integrationOptions.topicArn", u"Topic ARN"_s), "",
          userText("integrationOptions.snsTargetHelp", u"Set either this, a target ARN or a phone number."_s)},
-        {"sigv4.access_key*", Text, userText("integrationOptions.accessKey", u"Access key"_s)},
-        {"sigv4.secret_key*", Text, userText("integrationOptions.secretKey", u"Secret key"_s)},
+        secretOption({"sigv4.access_key", Text, userText("integrationOptions.accessKey", u"Access key"_s)}),
+        secretOption({"sigv4.secret_key", Text, userText("integrationOptions.secretKey", u"Secret key"_s)}),
         {"sigv4.region", Text, userText("integrationOptions.region", u"Region"_s), "",
          userText("integrationOptions.regionHelp", u"If empty, that of the ARN."_s)},
         {"sigv4.role_arn", Text, userText("integrationOptions.roleArn", u"Role ARN"_s)},
@@ -154,6 +154,15 @@ IntegrationType snsIntegration()
         .requests = snsRequests,
         .readResponse = readSnsResponse,
         .import = {{"sns"}, "api_url subject message"},
+        .terraformNames = {{"topic_arn", "topic"},
+                           {"message", "body"},
+                           {"sigv4.access_key", "access_key"},
+                           {"sigv4.secret_key", "secret_key"},
+                           {"sigv4.role_arn", "assume_role_arn"},
+                           {"target_arn", ""},
+                           {"phone_number", ""},
+                           {"attributes", ""},
+                           {"api_url", ""}},
     };
 }
 

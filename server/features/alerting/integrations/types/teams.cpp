@@ -13,8 +13,8 @@ std::vector<IntegrationOption> teamsOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
-         userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)},
+        requiredOption({"url", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+                        userText("integrationOptions.teamsUrlHelp", u"Create it with the Workflows app in Teams."_s)}),
         titleOption(),
         {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
         {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},

@@ -13,8 +13,8 @@ std::vector<IntegrationOption> telegramOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"bottoken*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
-        {"chatid!", Text, userText("integrationOptions.chatId", u"Chat ID"_s)},
+        requiredOption(secretOption({"bottoken", Text, userText("integrationOptions.botToken", u"Bot token"_s)})),
+        requiredOption({"chatid", Text, userText("integrationOptions.chatId", u"Chat ID"_s)}),
         {"message_thread_id", Number, userText("integrationOptions.threadId", u"Thread ID"_s)},
         messageOption(),
         {"parse_mode", Choice, userText("integrationOptions.markup", u"Markup"_s), "HTML", {}, "HTML Markdown MarkdownV2 None"},

@@ -10,9 +10,9 @@ std::vector<IntegrationOption> threemaOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"gateway_id!", Text, userText("integrationOptions.gatewayId", u"Gateway ID"_s)},
-        {"recipient_id!", Text, userText("integrationOptions.recipient", u"Recipient"_s)},
-        {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        requiredOption({"gateway_id", Text, userText("integrationOptions.gatewayId", u"Gateway ID"_s)}),
+        requiredOption({"recipient_id", Text, userText("integrationOptions.recipient", u"Recipient"_s)}),
+        requiredOption(secretOption({"api_secret", Text, userText("integrationOptions.apiSecret", u"API secret"_s)})),
         titleOption(),
         descriptionOption(),
         {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://msgapi.threema.ch/send_simple"},

@@ -11,8 +11,8 @@ std::vector<IntegrationOption> victorOpsOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url*!", UrlTemplate, userText("integrationOptions.restEndpointUrl", u"REST endpoint URL"_s), "",
-         userText("integrationOptions.restEndpointHelp", u"Includes the API key and the routing key."_s)},
+        requiredOption(secretOption({"url", UrlTemplate, userText("integrationOptions.restEndpointUrl", u"REST endpoint URL"_s), "",
+                                     userText("integrationOptions.restEndpointHelp", u"Includes the API key and the routing key."_s)})),
         {"messageType", Template, userText("integrationOptions.messageType", u"Message type"_s), "CRITICAL",
          userText("integrationOptions.messageTypeHelp", u"CRITICAL, WARNING or INFO."_s), "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
         titleOption(),

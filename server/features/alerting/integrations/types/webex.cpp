@@ -10,8 +10,8 @@ std::vector<IntegrationOption> webexOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"bot_token*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
-        {"room_id!", Template, userText("integrationOptions.roomId", u"Room ID"_s)},
+        requiredOption(secretOption({"bot_token", Text, userText("integrationOptions.botToken", u"Bot token"_s)})),
+        requiredOption({"room_id", Template, userText("integrationOptions.roomId", u"Room ID"_s)}),
         messageOption(),
         {"api_url", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://webexapis.com/v1/messages"},
     };

@@ -12,9 +12,9 @@ std::vector<IntegrationOption> weChatOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"corp_id!", Template, userText("integrationOptions.corporationId", u"Company ID"_s)},
-        {"agent_id!", Template, userText("integrationOptions.agentId", u"Agent ID"_s)},
-        {"api_secret*!", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        requiredOption({"corp_id", Template, userText("integrationOptions.corporationId", u"Company ID"_s)}),
+        requiredOption({"agent_id", Template, userText("integrationOptions.agentId", u"Agent ID"_s)}),
+        requiredOption(secretOption({"api_secret", Text, userText("integrationOptions.apiSecret", u"API secret"_s)})),
         {"to_user", Template, userText("integrationOptions.recipient", u"Recipient"_s)},
         {"to_party", Template, userText("integrationOptions.departments", u"Departments"_s)},
         {"to_tag", Template, userText("integrationOptions.tags", u"Tags"_s)},
@@ -54,6 +54,7 @@ IntegrationType weChatIntegration()
         .readResponse = [](const ServiceResponse &result,
                            SendOutcome &outcome) { weChatPost(result.message).readResponse(result, outcome); },
         .import = {{"wechat"}, "api_url api_secret api_corp_id:corp_id corp_id agent_id to_user to_party to_tag message", false},
+        .terraformNames = {{"wechat", ""}},
     };
 }
 

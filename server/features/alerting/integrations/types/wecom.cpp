@@ -11,11 +11,12 @@ std::vector<IntegrationOption> weComOptions()
 {
     using enum IntegrationOption::Kind;
     return {
-        {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
-         userText("integrationOptions.weComUrlHelp", u"For a group robot. An application needs the next three settings instead."_s)},
+        secretOption(
+            {"url", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+             userText("integrationOptions.weComUrlHelp", u"For a group robot. An application needs the next three settings instead."_s)}),
         {"corp_id", Text, userText("integrationOptions.corporationId", u"Company ID"_s)},
         {"agent_id", Text, userText("integrationOptions.agentId", u"Agent ID"_s)},
-        {"secret*", Text, userText("integrationOptions.apiSecret", u"API secret"_s)},
+        secretOption({"secret", Text, userText("integrationOptions.apiSecret", u"API secret"_s)}),
         {"touser", Text, userText("integrationOptions.recipient", u"Recipient"_s), "@all"},
         {"msgtype", Choice, userText("integrationOptions.messageType", u"Message type"_s), "markdown", {}, "markdown text"},
         titleOption(),
