@@ -109,6 +109,7 @@ QString helpText(const QString &words)
         text += u"  --datasource UID       import-alerts: uid or name of the rules' data source; default: the only or default Prometheus\n"
                 "  --folder UID           import-alerts: uid or title of the target folder; default: the rules' own folder, or Imported\n"
                 "  --routes MODE          import-alerts: how routes are added to the policy tree: separate (default), merge or replace\n"
+                "  --replica URL          import-alerts: another server of that data source, which rules then ask too; repeatable\n"
                 "  --read-files           import-alerts: read the files that settings such as webhook_url_file name\n"
                 "  --org ID               import-alerts: target organisation; default: 1\n"_s;
     if (!isOne || asked->kind == Command::Kind::ImportDatabase)
@@ -159,7 +160,7 @@ Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin, bool h
     return {};
 }
 
-const QStringList importOptions{u"datasource"_s, u"folder"_s, u"org"_s, u"routes"_s};
+const QStringList importOptions{u"datasource"_s, u"folder"_s, u"org"_s, u"replica"_s, u"routes"_s};
 
 Result<Command> withImportOptions(Command command, const QCommandLineParser &parser)
 {
@@ -171,6 +172,7 @@ Result<Command> withImportOptions(Command command, const QCommandLineParser &par
     if (isImport && command.files.isEmpty())
         return fail(ErrorCode::InvalidInput, u"import-alerts: expected files or directories, got none. See --help."_s);
     command.dataSource = parser.value(u"datasource"_s);
+    command.replicas = parser.values(u"replica"_s);
     command.readsFiles = parser.isSet(u"read-files"_s);
     command.routes = parser.value(u"routes"_s);
     command.folder = parser.value(u"folder"_s);

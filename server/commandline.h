@@ -39,6 +39,7 @@ struct Command
     QString backupFile; // backup and restore
     QStringList files; // import-alerts, as the next five
     QString dataSource, folder, routes;
+    QStringList replicas;
     bool readsFiles = false;
     qint64 orgId = 1;
     QString login; // admin reset-password and sign-in-code; empty: the first server administrator

@@ -291,7 +291,8 @@ int endOutageReads(const mdash::NodeOptions &options)
 int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto report = mdash::importAlerts(options, command.orgId, command.files,
-                                            {{}, command.dataSource, command.folder, command.isDryRun, command.routes}, command.readsFiles);
+                                            {{}, command.dataSource, command.folder, command.isDryRun, command.routes, command.replicas},
+                                            command.readsFiles);
     if (!report)
         return reportFatal(report.error());
     if (!command.isDryRun)

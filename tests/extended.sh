@@ -24,6 +24,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   opensearch      the same against OpenSearch 2.19.1 and 3.3.2, from Maven Central; the second needs micromamba
   upgrade         nodes of 0.3.0 and of 0.4.0 upgraded, downgraded and upgraded again while alerts fire; builds those releases
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
+  replicas        a pair of Prometheus servers that fail in turn, beside Alertmanager; and the unknown metrics of public rules
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
   thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
   sources         VictoriaLogs, ClickHouse, Jaeger and moto themselves, instead of their recordings; needs Debian 12 and Go 1.26
@@ -58,7 +59,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   MDASH_SERVER      the node to test, instead of building one
   MDASH_OLD_SERVER  upgrade: the node of the step's release, instead of building it
   MDASH_CHART       image: directory of Grafana's Helm chart, to configure the nodes as it does; needs helm
-  MDASH_RULES       prometheus: directory of rule files, instead of generated rules
+  MDASH_RULES       prometheus, replicas: directory of rule files, instead of generated rules
   MDASH_MINUTES     prometheus: length of the run; 10
   MD_TEST_SEED      prometheus: seed of the rules, routes, silences, series and failures; dashboards: of the steps; panels: the first; 1
   MD_TEST_SEEDS     panels: number of cases; 200000
@@ -221,6 +222,11 @@ build_thanos() (
     module=github.com/thanos-io/thanos@v0.41.0
     go mod download "$module" && cd "$(go env GOMODCACHE)/$module" && go build -tags slicelabels -o "$MDASH_EXTENDED/thanos" ./cmd/thanos
 )
+
+part_replicas() {
+    install_packages prometheus prometheus-alertmanager prometheus-node-exporter python3-pytest python3-requests python3-yaml
+    /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_replicas.py
+}
 
 part_thanos() {
     install_packages prometheus python3-pytest python3-requests python3-yaml

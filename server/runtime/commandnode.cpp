@@ -13,6 +13,7 @@
 #include "runtime/workergraph.h"
 
 #include <QLoggingCategory>
+#include <QScopeGuard>
 #include <QTextStream>
 
 #include <future>
@@ -90,6 +91,8 @@ Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgI
     NodeFeatures features(node);
     TRY(features.parts().get<SignInSettingsNode>().reload(opened));
     WorkerGraph graph(node, features.parts(), std::move(database), nullptr, worker);
+    node.computations.start(1, options.settings->duration(u"server"_s, u"cpu_time_limit"_s)); // for the responses of data sources
+    const auto stop = qScopeGuard([&] { node.computations.stop(); });
     return work(graph.parts(), opened);
 }
 

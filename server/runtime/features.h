@@ -13,6 +13,7 @@
 #include "features/alerting/integrations/clusterreceivertests.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/legacy/legacyalertingfeature.h"
+#include "features/alerting/metriccheck/metriccheckfeature.h"
 #include "features/alerting/placeholderfeature.h"
 #include "features/alerting/routing/routingfeature.h"
 #include "features/alerting/shadow/alertshadowfeature.h"
@@ -60,9 +61,9 @@ struct NodeFeatureParts final
                SignInSettingsNode, ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode,
                IntegrationsNode, EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, PlaceholderNode, AlertDeliveryNode,
                AlertingMonitorNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode,
-               NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode, HeaderSignInNode,
-               SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
+               ReceivedAlertsNode, MetricCheckNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode,
+               ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode,
+               HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
 {
     using PartList::PartList;
 };
@@ -77,10 +78,11 @@ struct WorkerFeatureParts final
                SelfMetricsWorker, CrashesWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker,
                AlertingWorker, AlertDeliveryWorker, AlertingMonitorWorker, AlertHistoryWorker, BacktestWorker, PanelsWorker,
                SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
-               ConvertWorker, ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker,
-               ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker, SignInAdminWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker, ClusterReceiverTestsWorker,
-               SimulationWorker, ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker, MaintenanceWorker>
+               ConvertWorker, ReceivedAlertsWorker, MetricCheckWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker,
+               LicenceWorker, ReportsWorker, ResourcesWorker, OAuthWorker, LdapWorker, HeaderSignInWorker, ExternalSignInWorker,
+               SignInAdminWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertEventsWorker,
+               ClusterReceiverTestsWorker, SimulationWorker, ExternalAlertmanagerWorker, DbMigrationWorker, TransferWorker, OutageWorker,
+               MaintenanceWorker>
 {
     using PartList::PartList;
 };

@@ -49,8 +49,8 @@ Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId,
         Principal caller = provisioner(OrgId{orgId});
         caller.login = u"import-alerts"_s;
         return parts.get<AlertImportWorker>()
-            .service.import(caller, request, readsFiles ? ImportWithLocalFiles : Import)
-            .map([&](const AlertImportReport &created) { report = created; });
+            .service.importAndCheck(caller, request, readsFiles ? ImportWithLocalFiles : Import)
+            .map([&](const QFuture<AlertImportReport> &checked) { report = checked.result(); });
     };
     TRY(addImportedFiles(request, paths));
     TRY(runOnCommandNode(options, OrgId{orgId}, work));

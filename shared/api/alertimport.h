@@ -24,6 +24,7 @@ struct AlertImportRequest
     QString folderUid;
     bool dryRun = false;
     QString routes{}; // how the imported routes join the policy tree: separate (also if empty), merge or replace
+    QStringList replicas{}; // URLs to add to the data source's jsonData.replicas
 };
 
 /// Something that was skipped or changed during the import.
@@ -79,9 +80,9 @@ inline constexpr auto members<AlertImportFile> =
                sparse("contentBase64", &AlertImportFile::contentBase64)};
 template<>
 inline constexpr auto members<AlertImportRequest> =
-    MemberList{member("files", &AlertImportRequest::files), sparse("datasourceUid", &AlertImportRequest::datasourceUid),
+    MemberList{member("files", &AlertImportRequest::files),         sparse("datasourceUid", &AlertImportRequest::datasourceUid),
                sparse("folderUid", &AlertImportRequest::folderUid), sparse("dryRun", &AlertImportRequest::dryRun),
-               sparse("routes", &AlertImportRequest::routes)};
+               sparse("routes", &AlertImportRequest::routes),       sparse("replicas", &AlertImportRequest::replicas)};
 template<>
 inline constexpr auto members<AlertImportNote> =
     MemberList{member("place", &AlertImportNote::place), member("text", &AlertImportNote::text)};

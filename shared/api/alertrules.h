@@ -10,6 +10,17 @@
 // Types of /api/alerting/rules, bin, bulk-edit and legacy/import. Times are epoch ms. A `rule` has the format of the provisioning API.
 namespace mdash {
 
+/// A metric that a rule reads, but of which its data source has no recent sample.
+struct UnknownMetric
+{
+    std::string name;
+    qint64 lastSeen = 0; // 0: not within the last 14 days; -1: the data source could not tell
+    UserText notice{};
+};
+template<>
+inline constexpr auto members<UnknownMetric> = MemberList{
+    member("name", &UnknownMetric::name), member("lastSeen", &UnknownMetric::lastSeen), member("notice", &UnknownMetric::notice)};
+
 struct RuleListEntry
 {
     QString uid, title, folderUid, folderTitle, group;
@@ -24,6 +35,7 @@ struct RuleListEntry
     QStringList receivers; // contact points that the rule names directly
     std::optional<qint64> tookMs = {}; // duration of the latest evaluation on the responding node
     bool notEvaluated = false; // no evaluation is stored yet, so the state normal or recording is only assumed
+    std::vector<UnknownMetric> unknownMetrics{};
 };
 template<>
 inline constexpr auto members<RuleListEntry> = MemberList{member("uid", &RuleListEntry::uid),
@@ -42,17 +54,20 @@ inline constexpr auto members<RuleListEntry> = MemberList{member("uid", &RuleLis
                                                           sparse("panelId", &RuleListEntry::panelId),
                                                           member("receivers", &RuleListEntry::receivers),
                                                           member("tookMs", &RuleListEntry::tookMs),
-                                                          sparse("notEvaluated", &RuleListEntry::notEvaluated)};
+                                                          sparse("notEvaluated", &RuleListEntry::notEvaluated),
+                                                          sparse("unknownMetrics", &RuleListEntry::unknownMetrics)};
 
 struct RuleListPage
 {
     qint64 total = 0; // over all pages
     std::map<QString, qint64> totals; // by state, after the other filters are applied
     std::vector<RuleListEntry> rules;
+    qint64 withUnknownMetrics = 0; // counted like `totals`
 };
 template<>
 inline constexpr auto members<RuleListPage> =
-    MemberList{member("total", &RuleListPage::total), member("totals", &RuleListPage::totals), member("rules", &RuleListPage::rules)};
+    MemberList{member("total", &RuleListPage::total), member("totals", &RuleListPage::totals), member("rules", &RuleListPage::rules),
+               sparse("withUnknownMetrics", &RuleListPage::withUnknownMetrics)};
 
 struct RuleForm
 {
@@ -60,10 +75,12 @@ struct RuleForm
     qint64 intervalSeconds = 0; // interval of the rule's group
     int version = 0;
     bool canEdit = false;
+    std::vector<UnknownMetric> unknownMetrics{};
 };
 template<>
 inline constexpr auto members<RuleForm> = MemberList{member("rule", &RuleForm::rule), member("intervalSeconds", &RuleForm::intervalSeconds),
-                                                     member("version", &RuleForm::version), member("canEdit", &RuleForm::canEdit)};
+                                                     member("version", &RuleForm::version), member("canEdit", &RuleForm::canEdit),
+                                                     sparse("unknownMetrics", &RuleForm::unknownMetrics)};
 
 struct RuleChange
 {

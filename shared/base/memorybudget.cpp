@@ -165,6 +165,13 @@ std::size_t MemoryBudget::usedByNode()
 
 MemoryCharge::MemoryCharge(const MemoryBudget &budget) : m_part(budget.m_account ? std::make_shared<Part>(budget.m_account) : nullptr) {}
 
+MemoryCharge MemoryCharge::sibling() const
+{
+    MemoryCharge other;
+    other.m_part = m_part ? std::make_shared<Part>(m_part->account) : nullptr;
+    return other;
+}
+
 std::size_t MemoryCharge::bytes() const
 {
     return m_part ? m_part->bytes.load() : 0;

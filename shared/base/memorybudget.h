@@ -51,6 +51,8 @@ public:
 
     [[nodiscard]] explicit operator bool() const { return m_part != nullptr; }
     [[nodiscard]] std::size_t bytes() const;
+    /// A new, empty part of the same budget.
+    [[nodiscard]] MemoryCharge sibling() const;
 
     /// Fails with TooLarge over the budget's own limit, and from then on for any size, so that the rest of the job ends quickly. Fails with
     /// TooManyRequests over the node's limit. A rejected size is not charged.

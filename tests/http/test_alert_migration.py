@@ -127,7 +127,8 @@ def test_an_import_converts_supported_items_and_reports_the_rest(org):
     report = org.import_files(FILES)
     assert counts(report) == COUNTS
     assert set(notes(report)) == {"document 1: groups[0]", "document 1: groups[0].limit", "document 1: groups[0].rules[2]",
-                                  "global.smtp_from", "receivers[0].slack_configs[0].fallback", "receivers[0].sns_configs[0]"}
+                                  "global.smtp_from", "receivers[0].slack_configs[0].fallback", "receivers[0].sns_configs[0]",
+                                  "receivers[0].sns_configs[0].http_config.basic_auth.password"}
     rules, config = org.everything()
     second = rules["DiskFull (2)"]
     assert (second["title"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
@@ -242,6 +243,17 @@ def test_exports_for_terraform(org):
         assert [part for part in parts if part not in text] == [], text
 
 
+def test_the_terraform_export_has_only_what_the_provider_knows_and_no_unknown_secret_is_imported(org):
+    chat = {"webhook_url": "http://127.0.0.1:9/", "http_config": {"http_headers": {"X-Key": {"secrets": ["hunter2"]}}}}
+    sns = {"topic_arn": "arn:aws:sns:eu-west-1:1:a", "sigv4": {"region": "eu-west-1", "access_key": "id", "secret_key": "key"}}
+    receivers = [{"name": "chat", "mattermost_configs": [chat]}, {"name": "both", "mattermost_configs": [chat], "sns_configs": [sns]}]
+    org.import_files({"alertmanager.yml": json.dumps({"route": {"receiver": "chat"}, "receivers": receivers})})
+    assert "hunter2" not in org.request("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
+    text = org.request("GET", f"{PROVISIONING}/contact-points/export?format=hcl&decrypt=true").text
+    assert '# Not exported: the contact point "chat"' in text and '# Not exported: an integration of the type "mattermost"' in text
+    assert all(part in text for part in ('topic = "arn:', 'secret_key = "key"', '"sigv4.region":"eu-west-1"')) and "sigv4 {" not in text
+
+
 def test_the_command_imports_a_directory_while_a_node_runs(node, org, tmp_path):
     for name, text in FILES.items():
         (tmp_path / name).write_text(text)
@@ -295,6 +307,23 @@ def test_prometheus_yml_provides_the_interval_and_the_external_labels(org):
     form["rule"]["data"][0].update(datasourceUid="__expr__", model={"type": "math", "expression": "1"})
     [instance] = org("POST", "/api/alerting/preview", {"rule": form["rule"]})["instances"]
     assert (form["intervalSeconds"], instance["labels"]["site"], instance["annotations"]["where"]) == (30, "eu", "eu")
+
+
+def test_an_external_label_applies_where_the_label_of_a_rule_is_empty_and_a_pair_is_recognised(org):
+    texts = {"byIndex": '{{ index $externalLabels "site" }}', "whole": "{{ with $externalLabels }}{{ .site }}{{ end }}"}
+    rules = {"groups": [{"name": "g", "rules": [{"alert": "A", "expr": "up", "labels": {"site": "{{ $labels.site }}"},
+                                                 "annotations": texts},
+                                                {"alert": "B", "expr": "up[1m]"}]}]}
+    settings = {"global": {"external_labels": {"site": "eu", "replica": "a"}}, "rule_files": [],
+                "alerting": {"alert_relabel_configs": [{"action": "labeldrop", "regex": "replica"}]}}
+    report = org.import_files({"rules.yml": json.dumps(rules), "prometheus.yml": json.dumps(settings)})
+    [range_vector], [pair] = (file["notes"] for file in report["files"])
+    assert "range vector" in range_vector["text"] and "replicas" in pair["text"]
+    form = org("GET", f"/api/alerting/rules/{org.rules()['A']['uid']}")
+    form["rule"]["data"][0].update(datasourceUid="__expr__", model={"type": "math", "expression": "1"})
+    [instance] = org("POST", "/api/alerting/preview", {"rule": form["rule"]})["instances"]
+    assert {name: value for name, value in instance["labels"].items() if "site" in name or name == "replica"} == {"site": "eu"}
+    assert instance["annotations"] == {"byIndex": "eu", "whole": "eu"}
 
 
 @pytest.fixture

@@ -1,9 +1,11 @@
 """Changes of the policy tree while an alert fires."""
 import pytest
 
-from alertscenario import AlertScenario, threshold_rule
+from alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
+from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus
+from test_broken_routes import add_tree
 
 pytestmark = pytest.mark.once_on("sqlite")
 
@@ -25,3 +27,29 @@ def test_an_alert_whose_route_is_removed_and_restored_fires_again(node, tmp_path
         moved = [each for each in sent if each["status"] == "resolved"]
         assert {each["alerts"][0]["annotations"]["grafana_state_reason"] for each in moved} == {"Moved"}
         assert [each["message"].startswith("Moved, not recovered") for each in sent] == [each in moved for each in sent]
+
+
+def test_an_alert_keeps_its_state_and_fingerprint_in_whichever_tree(make_node, tmp_path):
+    with ScriptedPrometheus() as prometheus, Receiver(tmp_path / "receiver") as receiver:
+        prometheus.set(load=9)
+        scenario = AlertScenario(make_node().start(), receiver, prom=prometheus.url)
+        scenario.configure({"pager": [{}], "others": [{}]})
+        for name, point in ("same", "pager"), ("other", "others"):
+            add_tree(scenario, name, point, group_by=["host"], group_wait="0s", group_interval="1s")
+        scenario.put_rules([threshold_rule("load")])
+        [first] = scenario.notified("load", 1)[0]["alerts"]
+
+        def choose(tree):
+            scenario.put_rules([threshold_rule("load", notification_settings={"policy": tree}, **{"for": "1h"})])
+            alerts = f"{ALERTMANAGER}/api/v2/alerts"
+            wait_until(lambda: tree in scenario.call("GET", alerts)[0]["labels"].values(), 60, f"the alert is in the tree {tree}", 0.3)
+
+        choose("same")
+        choose("other")
+        scenario.notified("load", 3)
+        prometheus.set(load=0)
+        sent = scenario.notified("load", 4)
+        assert sorted((each["receiver"], each["status"], "Moved" in each["message"]) for each in sent) == [
+            ("others", "firing", False), ("others", "resolved", False), ("pager", "firing", False), ("pager", "resolved", True)]
+        assert {(each["alerts"][0]["fingerprint"], each["alerts"][0]["startsAt"]) for each in sent} == {
+            (first["fingerprint"], first["startsAt"])}

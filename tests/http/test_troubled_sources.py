@@ -127,8 +127,18 @@ def test_one_alert_reports_each_troubled_source_and_no_rule_is_left_out_or_resol
     assert annotation["text"].endswith("} - A=9.000000, B=9.000000, C=1.000000") and annotation["data"]["values"]["B"] == 9
 
 
-def test_an_alert_is_incomplete_if_its_group_could_not_record_its_metric(scenario):
-    scenario.source.envelope, scenario.source.warnings = {}, {"raw": [LOST_STORE]}
-    import_group(scenario, "recorded", [{"record": "site:load", "expr": "raw"}, {"alert": "follows", "expr": "site:load"}])
-    wait_until(lambda: listed(scenario)["follows"]["state"] == "error", 60, "the alert rule fails", 0.5)
-    assert "Partial response" in listed(scenario)["follows"]["lastError"]
+@pytest.mark.on_each_database
+def test_a_gap_in_a_recorded_metric_neither_resolves_nor_begins_an_alert(scenario):
+    source = scenario.source
+    readers = {"byName": "site:load > 5", "byPattern": '{__name__=~"site:.*"} > 5', "unrelated": '{__name__=~"host:.*"} > 5'}
+    others = {"onAbsence": "absent(site:load)", "onSeries": "site:load > 7"}
+    source.envelope = {}
+    source.set(**dict.fromkeys(readers.values(), 9))
+    import_group(scenario, "readers", [{"alert": name, "expr": text} for name, text in (readers | others).items()])
+    assert all(scenario.notified(name, 1) for name in readers)
+    source.warnings = {"raw": [LOST_STORE]}
+    import_group(scenario, "recorded", [{"record": "site:load", "expr": "raw"}])
+    wait_until(lambda: "has a gap" in listed(scenario)["onAbsence"].get("lastError", ""), 60, "the readers know of the gap", 0.5)
+    source.set(**dict.fromkeys(readers.values()), **dict.fromkeys(others.values(), 9))
+    scenario.notified("unrelated", 2), scenario.notified("onSeries", 1)
+    assert [listed(scenario)[name]["firing"] for name in ("byName", "byPattern", "onAbsence")] == [1, 1, 0]

@@ -1,5 +1,5 @@
 foreach(part IN ITEMS states templates routing rules alerts files outbox integrations evaluation images delivery
-                      editing history events backtest legacy import convert received shadow simulation external)
+                      editing history events backtest legacy import convert received metriccheck shadow simulation external)
     add_subdirectory(${part})
 endforeach()
 mdash_add_feature(ROUTES alertingfeature.cpp placeholderfeature.cpp alertingreferences.cpp)

@@ -71,7 +71,7 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const AlertRuleFacts &
 
 void AlertRuleDetail::showNote(const QString &failure)
 {
-    const QString problem = failure.isEmpty() ? m_rule.lastError : failure, fixed = ruleReadOnlyReason(m_rule.provenance);
+    const QString problem = failure.isEmpty() ? ruleProblem(m_rule) : failure, fixed = ruleReadOnlyReason(m_rule.provenance);
     if (problem.isEmpty() && fixed.isEmpty())
         m_note->clear();
     else

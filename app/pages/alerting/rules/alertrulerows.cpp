@@ -207,6 +207,15 @@ std::vector<Column> alertRuleColumns()
             {.id = u"origin"_s, .title = RuleTexts::tr("Provisioned"), .isOptional = true}};
 }
 
+QString ruleProblem(const RuleListEntry &rule)
+{
+    QStringList problems{rule.lastError};
+    for (const UnknownMetric &metric : rule.unknownMetrics)
+        problems.append(serverText(metric.notice));
+    problems.removeAll(QString());
+    return problems.join(u"; "_s);
+}
+
 std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const AlertRuleFacts &facts)
 {
     std::vector<Row> rows;
@@ -214,7 +223,9 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
         const ListedRuleState state = knownStateOf(rule, facts);
         const Cell next = nextEvaluationCell(rule, alertingTimeOf(state.lastEvaluation));
         Cell active = withSuppression(alertStateCell(listedRuleState(rule)), rule.uid, rule.firing, facts.quiet);
-        active.tip = rule.lastError;
+        active.tip = ruleProblem(rule);
+        if (active.state == State::Ok && !rule.unknownMetrics.empty())
+            active = {RuleTexts::tr("Unknown metric"), active.order, State::Warning, active.tip};
         if (active.state == State::Ok && next.state == State::Warning) // the last result is stale
             active = {next.text, active.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};
         const Cell silenced = silencedCountCell(rule, facts.quiet);

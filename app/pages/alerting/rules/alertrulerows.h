@@ -31,6 +31,8 @@ struct AlertRuleFacts
 
 /// The row keys are rule uids.
 [[nodiscard]] std::vector<Column> alertRuleColumns();
+/// Its last error and its unknown metrics. Empty if it has neither.
+[[nodiscard]] QString ruleProblem(const RuleListEntry &rule);
 [[nodiscard]] std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const AlertRuleFacts &facts);
 [[nodiscard]] std::vector<Fact> alertRuleFacts(const RuleListEntry &rule, const AlertRuleFacts &facts);
 

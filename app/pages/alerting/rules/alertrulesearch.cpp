@@ -19,6 +19,7 @@ namespace mdash::console {
 namespace {
 
 constexpr qint64 rulesPerPage = 100;
+const QString unknownMetricChoice = u"unknownMetrics"_s; // the last in the list of states
 
 } // namespace
 
@@ -37,6 +38,7 @@ AlertRuleSearch::AlertRuleSearch(QWidget *parent)
     for (const QString &state :
          {u"firing"_s, u"pending"_s, u"error"_s, u"nodata"_s, u"late"_s, u"unknown"_s, u"normal"_s, u"paused"_s, u"recording"_s})
         m_state->addItem(alertStateCell(state).text, state);
+    m_state->addItem(tr("Unknown metric"), unknownMetricChoice);
     m_grouping->setAccessibleName(tr("Grouping"));
     // in the order of RuleGrouping
     m_grouping->addItems({tr("Not grouped"), tr("By folder and group"), tr("By state"), tr("By data source")});
@@ -77,7 +79,9 @@ void AlertRuleSearch::layOut()
 QString AlertRuleSearch::query() const
 {
     static const QRegularExpression matcher(u"\\A\\w+(=|!=|!~)"_s);
-    QString text = u"?limit=%1&offset=%2&state=%3"_s.arg(rulesPerPage).arg(m_offset).arg(m_state->currentData().toString());
+    const QString state = m_state->currentData().toString();
+    QString text = u"?limit=%1&offset=%2&"_s.arg(rulesPerPage).arg(m_offset) +
+                   (state == unknownMetricChoice ? state + u"=true"_s : u"state="_s + state);
     QStringList words;
     for (const QString &word : m_words->text().split(u' ', Qt::SkipEmptyParts)) {
         if (word.contains(matcher))
@@ -103,7 +107,8 @@ void AlertRuleSearch::showCounts(const RuleListPage &page)
         button->setVisible(page.total > rulesPerPage);
     m_previous->setEnabled(m_offset > 0);
     m_next->setEnabled(last < page.total);
-    for (int i = 1; i < m_state->count(); ++i) {
+    m_state->setItemText(m_state->count() - 1, u"%1 (%2)"_s.arg(tr("Unknown metric")).arg(page.withUnknownMetrics));
+    for (int i = 1; i < m_state->count() - 1; ++i) {
         const QString state = m_state->itemData(i).toString();
         const auto count = page.totals.find(state);
         m_state->setItemText(i, u"%1 (%2)"_s.arg(alertStateCell(state).text).arg(count == page.totals.end() ? 0 : count->second));

@@ -7,6 +7,7 @@
 #include "features/alerting/backtest/backtest.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/rules/bulkedit.h"
+#include "features/alerting/rules/metriccheck.h"
 
 using namespace Qt::StringLiterals;
 
@@ -88,7 +89,7 @@ Reply BacktestNode::run(std::shared_ptr<const BacktestPlan> plan, std::shared_pt
 BacktestWorker::BacktestWorker(WorkerBase &worker, Dependencies deps)
     : m_database(worker.database), m_rootUrl(worker.node.rootUrl.toString(QUrl::FullyEncoded).toStdString()),
       m_node(deps.get<BacktestNode>()), m_alerting(deps.get<AlertingWorker>()), m_queries(deps.get<QueriesWorker>().service),
-      m_previews(m_alerting, m_queries, worker.node.computations.executor())
+      m_previews(m_alerting, m_queries, worker.node.computations.executor(), MetricCheck::isOn(*worker.node.settings))
 {}
 
 void BacktestWorker::declare(Router &router)

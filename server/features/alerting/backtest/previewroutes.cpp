@@ -13,9 +13,11 @@
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/rules/metriccheck.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
+#include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "model/failurereason.h"
 
@@ -179,6 +181,30 @@ Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &c
     return checkAlertRule(rule).map([&] { return std::move(rule); });
 }
 
+Result<QFuture<QueryResults>> PreviewRoutes::withUnknownMetrics(const QFuture<QueryResults> &results, const AlertRule &rule, TimePoint now,
+                                                                const Principal &caller)
+{
+    const auto check = std::make_shared<MetricCheck>(m_queries, caller.orgId, caller.sessionId, MetricCheck::patienceOfUser);
+    TRY(check->addRecorded(m_alerting.rulesStore));
+    check->add(rule);
+    const auto promise = std::make_shared<QPromise<QueryResults>>();
+    promise->start();
+    whenFinished(results, [check, promise, now](const QFuture<QueryResults> &done) {
+        const auto all = std::make_shared<QueryResults>(takeResultOf(done));
+        const auto empty = std::ranges::find_if(*all, [](const auto &each) {
+            return !each.second.error && std::ranges::none_of(each.second.frames, [](const Frame &frame) { return frame.rows() > 0; });
+        });
+        const auto finish = [promise, all, empty](const MetricCheck::Findings &findings) {
+            for (const UnknownMetric &each : findings.empty() ? std::vector<UnknownMetric>() : findings.begin()->second)
+                addWarning(empty->second.frames, each.notice);
+            promise->addResult(std::move(*all));
+            promise->finish();
+        };
+        empty == all->end() ? finish({}) : check->run(now, finish);
+    });
+    return promise->future();
+}
+
 Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, Form form)
 {
     auto body = TRY(request.json());
@@ -200,7 +226,10 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }
-    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries), caller.sessionId),
+    QFuture<QueryResults> pending = m_queries.run(caller.orgId, std::move(queries), caller.sessionId);
+    if (form == Form::Preview && m_checksMetrics)
+        pending = TRY(withUnknownMetrics(pending, drafted, tick, caller));
+    return thenOn(m_executor, pending,
                   [rule = drafted, form, now = tick, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
                       return form == Form::Results ? resultsResponse(results, isServerAdmin)
                                                    : previewResponse(rule, form, now, results, isServerAdmin);

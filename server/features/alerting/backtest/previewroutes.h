@@ -9,8 +9,8 @@ namespace mdash {
 class PreviewRoutes
 {
 public:
-    PreviewRoutes(AlertingWorker &alerting, QueryService &queries, Executor executor)
-        : m_alerting(alerting), m_queries(queries), m_executor(std::move(executor))
+    PreviewRoutes(AlertingWorker &alerting, QueryService &queries, Executor executor, bool checksMetrics)
+        : m_alerting(alerting), m_queries(queries), m_executor(std::move(executor)), m_checksMetrics(checksMetrics)
     {}
     void declare(Router &router);
 
@@ -25,6 +25,9 @@ private:
 
     static Result<Response> previewResponse(const AlertRule &rule, Form form, TimePoint now, const QueryResults &results,
                                             bool isServerAdmin);
+    /// Adds a warning to @p results for each unknown metric of @p rule. Asks only if a query has returned nothing.
+    Result<QFuture<QueryResults>> withUnknownMetrics(const QFuture<QueryResults> &results, const AlertRule &rule, TimePoint now,
+                                                     const Principal &caller);
     Reply evaluate(const Request &request, const Principal &caller, Form form);
     /// The field `labels`, plus the folder label for `folderUid`.
     Result<Labels> labelsToRoute(const JsonValue &body, const Principal &caller);
@@ -33,6 +36,7 @@ private:
     AlertingWorker &m_alerting;
     QueryService &m_queries;
     const Executor m_executor;
+    const bool m_checksMetrics;
 };
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/rules/unknownmetricsstore.h"
 #include "features/alerting/states/evaluationprogress.h"
 #include "platform/storage/database.h"
 
@@ -27,6 +28,10 @@ public:
     /// Those of @p ruleUids that have been evaluated at least once, and possibly other such rules.
     [[nodiscard]] Result<QSet<QString>> evaluated(OrgId orgId, const QStringList &ruleUids);
     [[nodiscard]] Result<EvaluationProgress> progress() { return EvaluationProgress::read(m_database); }
+    [[nodiscard]] Result<UnknownMetricsStore::Findings> unknownMetrics(OrgId orgId, qint64 ruleId = 0)
+    {
+        return UnknownMetricsStore(m_database).of(orgId, ruleId);
+    }
 
 private:
     Database &m_database;

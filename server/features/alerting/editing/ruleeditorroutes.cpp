@@ -29,6 +29,7 @@ Result<RuleSearch> readRuleSearch(const Request &request)
     search.datasourceUid = text("datasourceUid");
     search.receiver = text("receiver");
     search.dashboardUid = text("dashboardUid");
+    search.hasUnknownMetrics = request.queryBoolean("unknownMetrics");
     search.limit = request.queryInteger("limit", defaultRules);
     search.offset = request.queryInteger("offset", 0);
     if (search.limit < 0 || search.limit > maxRules)
@@ -101,7 +102,9 @@ Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<
 {
     TRY(rule);
     const bool canEdit = rule->provenance.isEmpty() && m_folders.require(caller, *rule, Right::Edit);
-    return Response::json(jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit}));
+    auto unknownMetrics = TRY(m_list.unknownMetricsOf(*rule));
+    return Response::json(
+        jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit, std::move(unknownMetrics)}));
 }
 
 Result<Response> RuleEditorRoutes::list(const Request &request, const Principal &caller)

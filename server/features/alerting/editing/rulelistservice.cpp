@@ -68,7 +68,20 @@ RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleCounts &ruleCo
             .receivers = listed.receivers};
 }
 
+const UnknownMetricsStore::Finding *findingOfRule(const UnknownMetricsStore::Findings &all, const AlertRule &rule)
+{
+    const auto found = all.find(rule.id);
+    return found != all.end() && found->second.ruleVersion == rule.version ? &found->second : nullptr;
+}
+
 } // namespace
+
+Result<std::vector<UnknownMetric>> RuleListService::unknownMetricsOf(const AlertRule &rule)
+{
+    const auto all = TRY(m_counts.unknownMetrics(rule.orgId, rule.id));
+    const UnknownMetricsStore::Finding *finding = findingOfRule(all, rule);
+    return finding ? finding->metrics() : std::vector<UnknownMetric>();
+}
 
 Result<void> RuleListService::markEvaluated(OrgId orgId, std::vector<const CataloguedRule *> rules)
 {
@@ -108,8 +121,13 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
     TRY(markEvaluated(caller.orgId, seen));
     const auto counts = TRY(m_counts.of(caller.orgId));
     const auto progress = TRY(m_counts.progress());
+    const auto unknown = TRY(m_counts.unknownMetrics(caller.orgId));
     RuleListPage found;
     for (const CataloguedRule *each : seen) {
+        const UnknownMetricsStore::Finding *finding = findingOfRule(unknown, each->rule);
+        found.withUnknownMetrics += finding ? 1 : 0;
+        if (search.hasUnknownMetrics && !finding)
+            continue;
         RuleCounts ruleCounts = counts.value(each->rule.uid);
         const EvaluationSchedule &schedule = each->schedule;
         const auto known = progress.of(caller.orgId, each->rule.uid, schedule.shard, each->sources);
@@ -127,6 +145,8 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
             ruleCounts.lastError = known.explanation();
         found.rules.push_back(listEntryOf(*each, ruleCounts));
         found.rules.back().notEvaluated = !each->isEvaluated;
+        if (finding)
+            found.rules.back().unknownMetrics = finding->metrics();
     }
     QStringList uids;
     std::ranges::transform(found.rules, std::back_inserter(uids), &RuleListEntry::uid);

@@ -16,6 +16,7 @@ struct RuleSearch
     QString folderUid, group, datasourceUid, receiver, dashboardUid;
     std::vector<LabelMatcher> matchers; // on the rule's own labels
     qint64 limit = 0, offset = 0;
+    bool hasUnknownMetrics = false;
 };
 
 /// Pages of the rules that a caller may see, with their states. One per worker.
@@ -30,6 +31,7 @@ public:
 
     /// Fails with InvalidInput for an unknown state.
     [[nodiscard]] Result<RuleListPage> page(const Principal &caller, const RuleSearch &search);
+    [[nodiscard]] Result<std::vector<UnknownMetric>> unknownMetricsOf(const AlertRule &rule);
 
 private:
     /// Updates CataloguedRule::isEvaluated.

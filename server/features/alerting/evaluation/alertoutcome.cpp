@@ -388,7 +388,7 @@ AlertOutcome notEvaluated(TimePoint tick, const Error &error)
     return {tick, {}, EvaluationError{.isError = true, .text = text, .limit = AlertOutcome::Limit::Defect}};
 }
 
-AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+AlertOutcome evaluateOneReplica(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
 {
     for (const auto &[refId, result] : data) {
         const QString id = result.error ? result.error->messageId : QString();

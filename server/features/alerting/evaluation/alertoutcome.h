@@ -47,6 +47,8 @@ struct AlertOutcome
     std::string warning{}; // shown as the rule's error, without affecting its alerts
     UserText notices{}; // see noticesOf(); they affect neither its alerts nor its health
     bool keepsAlerts = false; // new alerts fire, but none resolves; see UnrecordedMetrics
+    /// For a recording rule whose data source has replicas: the series of each one that has responded, by its position.
+    std::shared_ptr<const std::map<std::size_t, std::vector<Series>>> ofReplicas{};
 
     [[nodiscard]] bool isDefect() const { return error && error->limit == Limit::Defect; }
 };
@@ -61,6 +63,8 @@ struct AlertOutcome
 
 /// Evaluates the expressions and the condition of @p rule on @p data, the results of its queries at @p tick. The work counts toward the
 /// memory budget of @p data. Thread-safe.
+[[nodiscard]] AlertOutcome evaluateOneReplica(const PreparedRule &rule, TimePoint tick, const QueryResults &data);
+/// The same for each replica that has responded. A series fires if it does on any of them, and has no data only if it has none on all.
 [[nodiscard]] AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data);
 
 } // namespace mdash

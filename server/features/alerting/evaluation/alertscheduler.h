@@ -77,7 +77,7 @@ private:
     void handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);
     /// If it fails, the rule is not evaluated.
     [[nodiscard]] Work workOf(const EvaluationRun::Rule &rule, TimePoint tick);
-    /// A metric that an earlier rule of the group could not record makes @p result incomplete too.
+    /// A metric that an earlier rule of the group could not record makes @p result of a recording rule incomplete too.
     void passOnIncompleteness(const EvaluationRun::Rule &rule, QueryResult &result);
     /// Defers @p outcome, whose query got no response, until the cause of the failure is known. @p error is set if it was sent.
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);

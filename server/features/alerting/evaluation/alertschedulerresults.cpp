@@ -43,7 +43,7 @@ void AlertScheduler::passOnIncompleteness(const EvaluationRun::Rule &rule, Query
         if (incomplete.contains(metric))
             result.error = incomplete.at(metric);
     }
-    if (rule.rule->settings.recording && result.error && isIncomplete(*result.error))
+    if (result.error && isIncomplete(*result.error))
         incomplete.emplace(rule.rule->settings.recording->metric, *result.error);
 }
 
@@ -71,7 +71,7 @@ void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, c
         if (!results.at(each.query.refId).error)
             m_caches.shared.watch.reportResponse({rule.rule->rule.orgId, each.query.datasourceUid});
     }
-    if (rule.ordered && !results.empty())
+    if (rule.ordered && rule.rule->settings.recording && !results.empty())
         passOnIncompleteness(rule, results.begin()->second);
     if (rule.rule->isSlow)
         return evaluateInTurns(rule, tick, std::move(results));

@@ -16,11 +16,6 @@ constexpr Millis sourceProbeInterval{3'000}, peerReportTimeout{14'000}, sourceWa
 
 } // namespace
 
-bool isConnectivityError(const Error &error)
-{
-    return error.code == ErrorCode::BadGateway || error.code == ErrorCode::Unavailable || error.code == ErrorCode::Timeout;
-}
-
 void DataSourceMonitor::reportFailure(const AlertSource &source, TimePoint tick, OnFailureCause onCause)
 {
     std::unique_lock lock(m_mutex);

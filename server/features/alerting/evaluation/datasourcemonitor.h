@@ -7,9 +7,6 @@
 
 namespace mdash {
 
-/// Whether @p error may be caused by the network or the other server rather than by the query.
-[[nodiscard]] bool isConnectivityError(const Error &error);
-
 /// Finds out why a query got no response: runs the data source's health check, publishes the result to the other nodes, and reads theirs.
 /// Has no cost while all data sources respond. Thread-safe.
 class DataSourceMonitor

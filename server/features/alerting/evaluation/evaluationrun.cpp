@@ -35,6 +35,7 @@ EvaluationRun::EvaluationRun(TimePoint tick, std::vector<Rule> rules, Limits lim
                 label.part = shortHashOf(one.key);
                 requested.label = makeLabel(std::move(label));
                 requested.query.isUnwanted = requested.isUnwanted;
+                requested.query.replicaPatience = limits.timeout * 2 / 3;
                 requested.query.waits = std::make_shared<std::atomic<int>>(0);
             }
             m_requested[it->second].rules.push_back(number);

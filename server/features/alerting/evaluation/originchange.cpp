@@ -1,37 +1,63 @@
 #include "features/alerting/evaluation/originchange.h"
 
+#include "api/policytreelabel.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
 
 #include <algorithm>
+#include <array>
+#include <unordered_map>
 
 namespace mdash {
 namespace {
 
-std::string_view originIn(const Labels &labels)
+/// The labels that a rule has only for the routing of its alerts.
+constexpr std::array<std::string_view, 2> routingLabels{originLabel, namedTreeLabel};
+
+std::string_view routingLabelIn(const Labels &labels, std::string_view name)
 {
-    const auto found = labels.find(originLabel);
+    const auto found = labels.find(std::string(name));
     return found == labels.end() ? std::string_view() : found->second;
 }
 
-/// The hashes of the instances that have an origin that @p rule no longer gives them.
-std::set<std::string> withFormerOrigin(const PreparedRule &rule, const AlertInstances &instances, const AlertOutcome &outcome)
+/// Gives @p labels the label @p name of @p from.
+void copyRoutingLabel(Labels &labels, const Labels &from, std::string_view name)
 {
+    labels.erase(std::string(name));
+    if (const std::string_view value = routingLabelIn(from, name); !value.empty())
+        labels.emplace(name, value);
+}
+
+/// A label that a template chooses belongs to the series.
+bool differsFromRule(const PreparedRule &rule, const Labels &labels, std::string_view name)
+{
+    const std::string_view wanted = routingLabelIn(rule.rule.labels, name);
+    return routingLabelIn(labels, name) != wanted && wanted.find("{{") == std::string_view::npos;
+}
+
+/// The hashes of the instances that have an origin or tree that @p rule no longer gives them, or the hash of a former tree.
+std::set<std::string> withFormerRouting(const PreparedRule &rule, const AlertInstances &instances, const AlertOutcome &outcome)
+{
+    std::unordered_map<std::string_view, const Labels *> returned; // such a label can also come from a series
+    for (const AlertOutcome::Series &series : outcome.series)
+        returned.emplace(series.labelsHash, &series.labels);
     std::set<std::string> hashes;
     for (const auto &[hash, one] : instances) {
-        if (originIn(one.labels) != originIn(rule.rule.labels))
+        const auto series = returned.find(hash);
+        const bool differs = std::ranges::any_of(
+            routingLabels, [&, &labels = one.labels](std::string_view name) { return differsFromRule(rule, labels, name); });
+        if (series == returned.end() ? differs || hash != labelsHashOf(one.labels) : differs && *series->second != one.labels)
             hashes.insert(hash);
     }
-    for (const AlertOutcome::Series &series : outcome.series) // the label can also come from a series or a template
-        hashes.erase(series.labelsHash);
     return hashes;
 }
 
-AlertInstance withOriginOf(const PreparedRule &rule, AlertInstance instance)
+AlertInstance withRoutingOf(const PreparedRule &rule, AlertInstance instance)
 {
-    instance.labels.erase(originLabel);
-    if (const std::string_view origin = originIn(rule.rule.labels); !origin.empty())
-        instance.labels.emplace(originLabel, origin);
+    for (const std::string_view name : routingLabels) {
+        if (differsFromRule(rule, instance.labels, name))
+            copyRoutingLabel(instance.labels, rule.rule.labels, name);
+    }
     instance.labelsHash = labelsHashOf(instance.labels);
     return instance;
 }
@@ -60,25 +86,26 @@ bool leavesShadowMode(const PreparedRule &rule, const NotificationConfig &config
            std::ranges::any_of(integrationsFor(to), [&](const Integration *each) { return !each->isShadowed && !former.contains(each); });
 }
 
-/// Gives instances their former labels back. @p former is keyed by their hashes in @p update.
-void restoreFormerOrigins(AlertStateUpdate &update, const AlertInstances &former)
+/// Gives instances their former hash and origin back. @p former is keyed by their hashes in @p update.
+void restoreIdentities(AlertStateUpdate &update, const AlertInstances &former)
 {
     for (AlertTransition &transition : update.transitions) {
         if (const auto old = former.find(transition.labelsHash); old != former.end())
             transition.labelsHash = old->second.labelsHash;
     }
     for (const auto &[hash, old] : former) {
-        auto entry = update.instances.extract(hash); // advance() removes only instances that were Normal before
+        auto entry = update.instances.extract(hash); // an update removes only instances that were Normal before
         entry.key() = entry.mapped().labelsHash = old.labelsHash;
-        entry.mapped().labels = old.labels;
+        copyRoutingLabel(entry.mapped().labels, old.labels, originLabel);
+        const bool hasOtherTree = entry.mapped().labels != old.labels;
         update.instances.insert(std::move(entry));
-        if (update.changed.erase(hash) > 0)
+        if (update.changed.erase(hash) > 0 || hasOtherTree)
             update.changed.insert(old.labelsHash);
     }
 }
 
 /// Ends the instances in @p former, and records their successors as new. @p former is keyed by the successors' hashes.
-void replaceFormerOrigins(AlertStateUpdate &update, const AlertInstances &former, TimePoint tick)
+void replaceIdentities(AlertStateUpdate &update, const AlertInstances &former, TimePoint tick)
 {
     std::erase_if(update.transitions, [&](const AlertTransition &each) { return former.contains(each.labelsHash); });
     AlertInstances replaced;
@@ -103,27 +130,29 @@ AlertStateUpdate advanceKeepingOrigin(const PreparedRule &rule, AlertInstances b
     if (outcome.isDefect())
         return advance(rule, std::move(before), outcome);
     AlertInstances continued, replaced;
-    bool hasOtherNormal = false;
-    for (const std::string &hash : withFormerOrigin(rule, before, outcome)) {
-        const AlertInstance successor = withOriginOf(rule, before.at(hash));
+    bool hasOtherNormal = false, hasOtherOrigin = false;
+    for (const std::string &hash : withFormerRouting(rule, before, outcome)) {
+        const AlertInstance successor = withRoutingOf(rule, before.at(hash));
         const auto present = before.find(successor.labelsHash);
         if (successor.state == AlertState::Normal) {
             before.erase(hash);
             before.try_emplace(successor.labelsHash, successor);
             hasOtherNormal = true;
-        } else if (present == before.end() || present->second.state == AlertState::Normal) {
+        } else if (present == before.end() || present->first == hash || present->second.state == AlertState::Normal) {
             AlertInstance old = std::move(before.extract(hash).mapped());
-            const bool continues = old.isFiring() && !leavesShadowMode(rule, config, old.labels, successor.labels);
+            const bool continues =
+                successor.labelsHash == hash || (old.isFiring() && !leavesShadowMode(rule, config, old.labels, successor.labels));
+            hasOtherOrigin |= differsFromRule(rule, old.labels, originLabel);
             (continues ? continued : replaced).emplace(successor.labelsHash, std::move(old));
             before.insert_or_assign(successor.labelsHash, successor);
         }
     }
     // The file or tool that takes over an imported rule words it differently, and a node that has just started cannot compare the versions.
-    const bool endsOthers = isRuleChanged && continued.empty() && replaced.empty();
+    const bool endsOthers = isRuleChanged && !hasOtherOrigin;
     AlertStateUpdate update = endsOthers ? advanceChanged(rule, std::move(before), outcome) : advance(rule, std::move(before), outcome);
     update.hasOtherNormal |= hasOtherNormal;
-    restoreFormerOrigins(update, continued);
-    replaceFormerOrigins(update, replaced, outcome.tick);
+    restoreIdentities(update, continued);
+    replaceIdentities(update, replaced, outcome.tick);
     return update;
 }
 

@@ -155,6 +155,13 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
     }
     for (const Text &label : m_labels)
         labels.emplace(label.name, label.text.expand(templateLabels, values));
+    constexpr std::string_view prefix = externalLabelPrefix;
+    for (const Text &label : m_labels) {
+        if (const auto external = label.name.starts_with(prefix) ? labels.extract(label.name) : Labels::node_type()) {
+            if (std::string &own = labels[label.name.substr(prefix.size())]; own.empty())
+                own = external.mapped();
+        }
+    }
     labels.insert(series.begin(), series.end());
     if (hasPrometheusLabels && !settings.recording)
         labels.erase("__name__");

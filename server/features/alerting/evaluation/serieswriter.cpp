@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/serieswriter.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/routing/originbranches.h"
@@ -56,6 +57,27 @@ void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, cons
     });
 }
 
+/// Calls @p end after @p count calls: with the first failure, or else with the last response.
+OnWritten afterAllWrites(std::size_t count, OnWritten end)
+{
+    struct Writes
+    {
+        std::mutex mutex;
+        std::size_t ended = 0;
+        std::optional<Result<EgressResponse>> failure;
+    };
+    return
+        [count, end = std::move(end), writes = std::make_shared<Writes>()](const Result<EgressResponse> &response, const std::string &url) {
+            std::unique_lock lock(writes->mutex);
+            if (!writes->failure && !remoteWriteResult(response))
+                writes->failure = response;
+            if (++writes->ended < count)
+                return;
+            lock.unlock();
+            end(writes->failure.value_or(response), url);
+        };
+}
+
 } // namespace
 
 std::string writeTargetOf(const PreparedRule &rule, const std::string &defaultUid)
@@ -69,19 +91,46 @@ SeriesWriter::SeriesWriter(EvaluationSharedState &shared, std::shared_ptr<Tracke
     : m_shared(shared), m_tracked(std::move(tracked)), m_rule(std::move(rule)), m_targetUid(writeTargetOf(*m_rule, shared.recordingTarget))
 {}
 
+/// A replica that the rule has queried gets its own result, and any other server the joined one.
+Result<std::vector<SeriesWriter::Write>> SeriesWriter::writesOf(const AlertOutcome &outcome, const std::vector<std::string> &ended) const
+{
+    const auto target = TRY(m_shared.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession));
+    const auto previous = m_tracked->written();
+    const bool hasOwnResults = outcome.ofReplicas && m_rule->sourceUids().contains(m_targetUid);
+    std::vector<Write> writes;
+    for (const DataSourceSettings &server :
+         m_shared.queries.replicas()->choose(*target, hasOwnResults ? ReplicaMonitor::Choice::All : ReplicaMonitor::Choice::Reachable)) {
+        if (hasOwnResults && !outcome.ofReplicas->contains(server.replica))
+            continue;
+        const auto &samples = hasOwnResults ? outcome.ofReplicas->at(server.replica) : outcome.series;
+        std::vector<std::string> stale = ended;
+        if (hasOwnResults && previous && previous->targetUid == m_targetUid) {
+            stale.clear();
+            std::ranges::set_difference(previous->labels, writtenSeriesOf(m_targetUid, {.series = samples}).labels,
+                                        std::back_inserter(stale));
+        }
+        EgressRequest request = TRY(remoteWriteRequest(server, samples, stale, outcome.tick - m_rule->queryOffset()));
+        if (!m_rule->settings.recording)
+            request.timeout = alertsWriteTimeout;
+        std::string alternative = alternativeWriteUrl(server, request);
+        if (previous && !alternative.empty() && previous->url == alternative)
+            request.url.swap(alternative);
+        writes.push_back({std::move(request), std::move(alternative)});
+    }
+    return writes;
+}
+
 void SeriesWriter::write(const AlertOutcome &outcome, Done done)
 {
     const auto current = std::make_shared<WrittenSeries>(writtenSeriesOf(m_targetUid, outcome));
     std::vector<std::string> ended;
     if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid)
         std::ranges::set_difference(previous->labels, current->labels, std::back_inserter(ended));
-    if (current->labels.empty() && ended.empty()) {
+    const auto writes = current->labels.empty() && ended.empty() ? std::vector<Write>() : writesOf(outcome, ended);
+    if (writes && writes->empty()) {
         m_tracked->setWritten(current);
         return done(std::nullopt);
     }
-    const auto target = m_shared.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
-    auto request = target.and_then(
-        [&](const auto &source) { return remoteWriteRequest(*source, outcome.series, ended, outcome.tick - m_rule->queryOffset()); });
     ended.resize(std::min(ended.size(), AlertOutcome::maxInstances)); // bounds what failed writes accumulate
     const auto end = [tracked = m_tracked, refId = m_rule->condition(), current, ended = std::move(ended),
                       done = std::move(done)](const Result<EgressResponse> &response, const std::string &url) {
@@ -98,15 +147,13 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
         tracked->setWritten(current);
         done(std::move(error));
     };
-    if (request && !m_rule->settings.recording)
-        request->timeout = alertsWriteTimeout;
-    if (!request)
-        return end(tl::unexpected(request.error()), {});
-    std::string alternative = alternativeWriteUrl(**target, *request);
-    if (const auto previous = m_tracked->written(); previous && !alternative.empty() && previous->url == alternative)
-        request->url.swap(alternative);
-    if (m_shared.egress)
-        sendWrite(m_shared, *request, alternative, end);
+    if (!writes)
+        return end(tl::unexpected(writes.error()), {});
+    const OnWritten onWritten = afterAllWrites(writes->size(), end);
+    for (const auto &[request, alternative] : *writes) {
+        if (m_shared.egress)
+            sendWrite(m_shared, request, alternative, onWritten);
+    }
 }
 
 /// The former owner can have written once more after the last evaluation that it recorded.

@@ -2,6 +2,7 @@
 
 #include "features/alerting/evaluation/evaluationcontext.h"
 #include "features/alerting/evaluation/trackedrule.h"
+#include "platform/net/egress.h"
 
 namespace mdash {
 
@@ -30,6 +31,12 @@ public:
     void writeAlerts(TimePoint tick, Done done);
 
 private:
+    struct Write
+    {
+        EgressRequest request;
+        std::string alternativeUrl;
+    };
+    [[nodiscard]] Result<std::vector<Write>> writesOf(const AlertOutcome &outcome, const std::vector<std::string> &ended) const;
     [[nodiscard]] bool isInShadowMode();
 
     EvaluationSharedState &m_shared;

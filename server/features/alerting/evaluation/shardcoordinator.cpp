@@ -146,7 +146,9 @@ Result<void> ShardCoordinator::requireRules(EvaluationContext &context)
 Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
     TRY(syncInputs(context, snapshot));
-    TRY(m_caches.shared.unrecorded.update(*context.database, snapshot.now, snapshot.rulesChange, [&] { return keepLeases(context); }));
+    const bool hasIncompleteRules = std::ranges::any_of(snapshot.troubledSources, &SourceProgress::incomplete);
+    TRY(m_caches.shared.unrecorded.update(
+        *context.database, snapshot.now, snapshot.rulesChange, [&] { return keepLeases(context); }, hasIncompleteRules));
     const bool areOld = m_areRulesStale.exchange(false);
     ShardSet shards = m_caches.shards.mode() == EvaluationMode::Shard ? m_caches.shards.held() : ShardSet().set();
     if (mayOnlyRead()) // their leases may have expired, but their results are still to be stored

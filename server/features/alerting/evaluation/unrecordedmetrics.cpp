@@ -3,6 +3,8 @@
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/metricuse.h"
+#include "features/datasources/queries/completeness.h"
 
 #include <algorithm>
 
@@ -14,11 +16,34 @@ namespace {
 
 constexpr Millis gapRetention = std::chrono::days(8); // covers `offset 1w`
 
-/// Ignores labels and data sources, because a recording rule may write through another data source than the one that is read.
-bool mayReadMetric(const PreparedRule &rule, const std::string &metric)
+/// The selectors of @p rule that may read @p metric. Ignores labels and data sources, because a recording rule may write through another
+/// data source than the one that is read.
+std::vector<MetricUse> usesOfMetric(const PreparedRule &rule, const std::string &metric)
 {
-    const auto selectsByPattern = [](const AlertQuery &query) { return query.model.find("__name__") != std::string::npos; };
-    return rule.selected.names.contains(metric) || (rule.selected.hasUnnamed && std::ranges::any_of(rule.rule.data, selectsByPattern));
+    std::vector<MetricUse> uses;
+    if (!rule.selected.names.contains(metric) && !rule.selected.hasUnnamed)
+        return uses;
+    for (const AlertQuery &query : rule.rule.data) {
+        const bool selectsByName = query.model.find("__name__") != std::string::npos; // a selector of LogQL has no name either
+        std::ranges::copy_if(metricUsesOf(query), std::back_inserter(uses),
+                             [&](const MetricUse &use) { return (selectsByName || !use.name.empty()) && use.mayRead(metric); });
+    }
+    return uses;
+}
+
+/// Keeps the absence of a metric from beginning or ending an alert.
+void disregardAbsence(AlertOutcome &outcome, bool mayFireIfAbsent, const UserText &notice)
+{
+    outcome.keepsAlerts = true;
+    if (outcome.error && outcome.error->isError)
+        return;
+    std::erase_if(outcome.series, [](const AlertOutcome::Series &each) { return each.condition == AlertOutcome::Condition::NoData; });
+    if (mayFireIfAbsent || outcome.error) {
+        outcome.series.clear();
+        outcome.error = {.isError = true, .text = notice, .isIncomplete = true};
+    } else if (!outcome.notices.contains(notice)) { // a peer's result may have it already
+        outcome.notices = outcome.notices.isEmpty() ? notice : joinTexts({outcome.notices, notice}, u"; "_s);
+    }
 }
 
 /// How long before the evaluation time its queries end.
@@ -28,6 +53,12 @@ Millis queryLagOf(const PreparedRule &rule)
     for (const PreparedRule::Query &each : rule.queries)
         lag = std::max<Millis>(lag, -each.query.range.to.time_since_epoch());
     return lag;
+}
+
+/// Until its metric can be read again after a gap. A rate needs two samples.
+Millis timeToRecordOf(const PreparedRule &recorder)
+{
+    return queryLagOf(recorder) + 2 * recorder.schedule.interval;
 }
 
 } // namespace
@@ -72,7 +103,7 @@ std::map<std::string, Millis> UnrecordedMetrics::timesToFill(const Recorders &re
     std::map<std::string, Millis> times;
     std::vector<decltype(times)::const_iterator> toFollow;
     const auto add = [&](const Recorder &recorder, Millis ofInput) {
-        const Millis time = ofInput + queryLagOf(*recorder.rule) + 2 * recorder.rule->schedule.interval; // a rate needs two samples
+        const Millis time = ofInput + timeToRecordOf(*recorder.rule);
         if (const auto [added, isNew] = times.emplace(recorder.metric, time); isNew)
             toFollow.emplace_back(added);
     };
@@ -84,7 +115,7 @@ std::map<std::string, Millis> UnrecordedMetrics::timesToFill(const Recorders &re
         const auto input = toFollow.back();
         toFollow.pop_back();
         for (const Recorder &recorder : recorders) {
-            if (mayReadMetric(*recorder.rule, input->first))
+            if (!usesOfMetric(*recorder.rule, input->first).empty())
                 add(recorder, input->second);
         }
     }
@@ -104,7 +135,29 @@ void UnrecordedMetrics::addGap(std::vector<Gap> &gaps, const Gap &gap)
                   std::max(gap.recoveredAt, close->recoveredAt)};
 }
 
-Result<void> UnrecordedMetrics::update(Database &database, TimePoint now, qint64 rulesChange, const BeforePage &beforePage)
+/// A rule's row does not say since when its results are incomplete, so the time is when this node first saw that.
+Result<void> UnrecordedMetrics::addIncomplete(Database &database, TimePoint now, Failures &failures) const
+{
+    const auto read = [&](const Row &row) {
+        const OrgId orgId{row.integer(0)};
+        Failure failure{row.text(1), now};
+        if (const auto known = m_failures.find(orgId); known != m_failures.end()) {
+            const auto same = std::ranges::find_if(known->second, [&](const Failure &each) {
+                return each.ruleUid == failure.ruleUid && each.recoveredAt == TimePoint::max();
+            });
+            failure.since = same == known->second.end() ? now : same->since;
+        }
+        failures[orgId].push_back(std::move(failure));
+    };
+    return database.forEach(
+        u"SELECT s.org_id, s.rule_uid FROM alert_rule_state s JOIN alert_rule r ON r.org_id = s.org_id AND r.uid = s.rule_uid"
+        " WHERE s.health = 'error' AND s.last_error LIKE ? AND r.is_paused = 0 AND r.definition LIKE ?"
+        " ORDER BY s.rule_uid"_s,
+        {u"%"_s + missingDataNotice({}) + u'%', u"%\"record%"_s}, read);
+}
+
+Result<void> UnrecordedMetrics::update(Database &database, TimePoint now, qint64 rulesChange, const BeforePage &beforePage,
+                                       bool hasIncompleteRules)
 {
     if (std::chrono::abs(now - m_updatedAt) < std::chrono::seconds(5))
         return {};
@@ -114,6 +167,11 @@ Result<void> UnrecordedMetrics::update(Database &database, TimePoint now, qint64
                          {QString::fromLatin1(notRecordedReason)}, [&](const Row &row) {
                              failures[OrgId{row.integer(0)}].push_back({row.text(1), fromEpochMillis(row.integer(2))});
                          }));
+    if (hasIncompleteRules || m_hasIncompleteRecorders || m_historyAttemptsLeft > 0) {
+        const Failures before = failures;
+        TRY(addIncomplete(database, now, failures));
+        m_hasIncompleteRecorders = failures != before;
+    }
     m_updatedAt = now;
     if (m_historyAttemptsLeft > 0) {
         --m_historyAttemptsLeft;
@@ -150,9 +208,11 @@ Result<void> UnrecordedMetrics::update(Database &database, TimePoint now, qint64
     return {};
 }
 
-void UnrecordedMetrics::protect(const PreparedRule &rule, AlertOutcome &outcome) const
+void UnrecordedMetrics::protect(const PreparedRule &rule, AlertOutcome &outcome)
 {
     const std::lock_guard lock(m_mutex);
+    if (rule.settings.recording && outcome.error && outcome.error->isIncomplete) // its group must not wait for the next update
+        addGap(m_gaps[rule.rule.orgId][rule.settings.recording->metric], {timeToRecordOf(rule), outcome.tick, outcome.tick});
     const auto gaps = m_gaps.find(rule.rule.orgId);
     if (gaps == m_gaps.end() || rule.settings.recording)
         return;
@@ -165,15 +225,12 @@ void UnrecordedMetrics::protect(const PreparedRule &rule, AlertOutcome &outcome)
         return meetsGap(Millis(0)) || std::ranges::any_of(rule.selected.offsets, meetsGap);
     };
     for (const auto &[metric, its] : gaps->second) {
-        if (!mayReadMetric(rule, metric) || std::ranges::none_of(its, isRead))
-            continue;
-        outcome.keepsAlerts = true;
-        const UserText notice =
-            userText("evaluation.unrecordedMetric",
-                     u"Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated"_s, metric);
-        if (!outcome.notices.contains(notice)) // a peer's result may have it already
-            outcome.notices = outcome.notices.isEmpty() ? notice : joinTexts({outcome.notices, notice}, u"; "_s);
-        return;
+        const auto uses = std::ranges::any_of(its, isRead) ? usesOfMetric(rule, metric) : std::vector<MetricUse>();
+        if (!uses.empty())
+            disregardAbsence(outcome, std::ranges::any_of(uses, &MetricUse::mayFireIfAbsent),
+                             userText("evaluation.metricHasGap",
+                                      u"Its alerts are not resolved, because %1 has a gap: a recording rule has had no complete result"_s,
+                                      metric));
     }
 }
 

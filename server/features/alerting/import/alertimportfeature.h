@@ -2,13 +2,14 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/import/alertimportroutes.h"
-#include "features/datasources/datasources/datasourcesfeature.h"
+#include "features/alerting/rules/metriccheck.h"
+#include "features/datasources/queries/queriesfeature.h"
 
 namespace mdash {
 
 struct AlertImportWorker final : WorkerPart
 {
-    using Dependencies = Uses<AlertingWorker, FoldersWorker, DataSourcesWorker>;
+    using Dependencies = Uses<AlertingWorker, FoldersWorker, DataSourcesWorker, QueriesWorker>;
     AlertImportWorker(WorkerBase &worker, Dependencies dependencies)
         : deps{worker.database,
                dependencies.get<AlertingWorker>().configs,
@@ -17,7 +18,8 @@ struct AlertImportWorker final : WorkerPart
                dependencies.get<AlertingWorker>().groups,
                dependencies.get<FoldersWorker>().service,
                dependencies.get<DataSourcesWorker>().service,
-               worker.node.settings->duration(QStringLiteral("unified_alerting"), QStringLiteral("min_interval"))}
+               worker.node.settings->duration(QStringLiteral("unified_alerting"), QStringLiteral("min_interval")),
+               MetricCheck::isOn(*worker.node.settings) ? &dependencies.get<QueriesWorker>().service : nullptr}
     {}
     void declare(Router &router) override
     {

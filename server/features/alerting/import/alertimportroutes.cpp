@@ -3,6 +3,7 @@
 #include "api/alertimport.h"
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "platform/work/continuation.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,10 +23,11 @@ Result<AlertImportRequest> AlertImportRoutes::read(const Request &request)
     return request.json().and_then([](const JsonDocument &body) { return readBody<AlertImportRequest>(body.root()); });
 }
 
-Result<Response> AlertImportRoutes::post(const Request &request, const Principal &caller)
+Reply AlertImportRoutes::post(const Request &request, const Principal &caller)
 {
     const AlertImportRequest wanted = TRY(read(request));
-    return m_service.import(caller, wanted).map([](const AlertImportReport &report) { return Response::json(jsonOf(report)); });
+    const auto checked = TRY(m_service.importAndCheck(caller, wanted, AlertImportService::Purpose::Import));
+    return whenFinished(checked, [](const AlertImportReport &report) -> Result<Response> { return Response::json(jsonOf(report)); });
 }
 
 } // namespace mdash

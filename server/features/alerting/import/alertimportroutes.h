@@ -16,7 +16,7 @@ public:
     [[nodiscard]] static Result<AlertImportRequest> read(const Request &request);
 
 private:
-    Result<Response> post(const Request &request, const Principal &caller);
+    Reply post(const Request &request, const Principal &caller);
 
     AlertImportService &m_service;
 };

@@ -2,11 +2,13 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/import/importfiles.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationcheck.h"
+#include "features/alerting/rules/metriccheck.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 
 #include <algorithm>
@@ -92,7 +94,8 @@ Result<void> AlertImportService::importNotifications(const Principal &caller, Im
     });
 }
 
-Result<AlertImportReport> AlertImportService::import(const Principal &caller, const AlertImportRequest &request, Purpose purpose)
+Result<AlertImportReport> AlertImportService::import(const Principal &caller, const AlertImportRequest &request, Purpose purpose,
+                                                     const std::function<void(const AlertRule &, const ImportLocation &)> &onRule)
 {
     if (request.files.empty() || request.files.size() > maxImportedNames)
         return fail(ErrorCode::InvalidInput, withLabel(u"files"_s, userText("validation.outOfRangeFromOne", u"expected 1 to %1, got %2"_s,
@@ -121,10 +124,39 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
     if (purpose == Purpose::NewShadowOfInstallation)
         origin.markAsInstallation();
     RulesMerge rules(m_deps, caller, request, all, origin);
+    rules.onRule = onRule;
     TRY(checkImportSize(all));
     TRY(rules.prepare());
     TRY(importNotifications(caller, all, origin, isShadowed, request.dryRun));
     return rules.run(isShadowed).map([&] { return std::move(all.report); });
+}
+
+Result<QFuture<AlertImportReport>> AlertImportService::importAndCheck(const Principal &caller, const AlertImportRequest &request,
+                                                                      Purpose purpose)
+{
+    if (!m_deps.metricQueries)
+        return import(caller, request, purpose).map(&readyFuture<AlertImportReport>);
+    const auto check = std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, caller.sessionId, MetricCheck::patienceOfUser);
+    AlertRulesStore stored(m_deps.database);
+    TRY(check->addRecorded(stored));
+    const auto now = TRY(SilencesStore(m_deps.database).now());
+    std::vector<std::pair<QString, ImportLocation>> places; // by rule
+    auto report = TRY(import(caller, request, purpose, [&](AlertRule rule, const ImportLocation &place) {
+        rule.isPaused = false; // in shadow mode, the old system records
+        check->add(rule);
+        places.emplace_back(rule.uid, place);
+    }));
+    const auto promise = std::make_shared<QPromise<AlertImportReport>>();
+    promise->start();
+    check->run(now, [promise, places = std::move(places), report = std::move(report)](MetricCheck::Findings findings) mutable {
+        for (const auto &[uid, place] : places) {
+            for (const UnknownMetric &each : findings[uid])
+                report.files.at(place.file).notes.push_back({place.field, each.notice});
+        }
+        promise->addResult(std::move(report));
+        promise->finish();
+    });
+    return promise->future();
 }
 
 QString importReportText(const AlertImportReport &report, bool isDryRun)

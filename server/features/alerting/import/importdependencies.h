@@ -11,6 +11,7 @@ class DataSourcesService;
 class FoldersService;
 class NotificationConfigStore;
 class NotificationsService;
+class QueryService;
 
 /// The worker's services that an import uses.
 struct ImportDependencies
@@ -23,6 +24,7 @@ struct ImportDependencies
     FoldersService &folders;
     DataSourcesService &sources;
     Millis minInterval;
+    QueryService *metricQueries = nullptr; // null if metrics are not checked
 };
 
 } // namespace mdash

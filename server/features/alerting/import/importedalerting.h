@@ -62,6 +62,7 @@ struct ImportedAlerting
     std::vector<Imported<QString>> templatePatterns; // template files that an alertmanager.yml refers to
     Millis evaluationInterval{60'000}; // this and the next come from prometheus.yml
     Labels externalLabels;
+    std::optional<ImportLocation> replicaHint; // where that file shows that its server is one of several
     AlertImportReport report;
     Behaviour behaviour = Behaviour::Current;
     bool readsLocalFiles = false; // those that settings such as `url_file` name

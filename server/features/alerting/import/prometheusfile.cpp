@@ -58,6 +58,9 @@ Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue
     rule.otherSettings =
         records ? R"({"record":{"metric":)" + jsonOf(rule.title) + R"(,"from":"query"}})" : R"({"missing_series_evals_to_resolve":1})";
     setPrometheusQuery(rule, fields.required("expr").trimmed(), group.offset);
+    if (fields.required("expr").trimmed().endsWith(u']'))
+        reader.record(yaml["expr"], userText("import.rangeVector",
+                                             u"this gives a range vector: Prometheus fails on it, but here each of its series counts"_s));
     if (group.allowsPartialResults)
         rule.data.front().model = withMembersOfObject(rule.data.front().model, {{allowPartialResultsFlag, "true"}});
     if (records && !fields.mapping("metadata").empty())
@@ -92,15 +95,27 @@ void readPrometheusGroup(const ImportReader &reader, const YamlValue &yaml)
     reader.all.groups.push_back({reader.place(yaml), std::move(group)});
 }
 
+/// Applies the relabelling with which the servers of a pair make their alerts equal. Returns false if it may do anything else.
+bool dropExternalLabels(Labels &labels, const YamlValue &relabelling)
+{
+    return std::ranges::all_of(relabelling.elements(), [&](const YamlValue &step) {
+        const auto drop = [&](const QString &name) { return labels.erase(name.toStdString()) > 0; };
+        return step["action"].text().value_or(QString()) == "labeldrop"_L1 &&
+               std::ranges::all_of(step["regex"].text().value_or(QString()).split(u'|'), drop);
+    });
+}
+
 void readPrometheusSettings(const ImportReader &reader, const YamlValue &root)
 {
     reader.skipUnlessMapping(root["global"]);
     if (const Millis interval = reader.duration(root["global"]["evaluation_interval"]); interval > Millis(0))
         reader.all.evaluationInterval = interval;
     const YamlValue external = root["global"]["external_labels"], relabelling = root["alerting"]["alert_relabel_configs"];
-    const Labels labels = prometheusLabels(reader, external);
+    Labels labels = prometheusLabels(reader, external);
     reader.recordVariables(external);
-    if (!relabelling.elements().empty())
+    if (std::ranges::any_of(labels, [](const auto &label) { return label.first.find("replica") != std::string::npos; }))
+        reader.all.replicaHint = reader.place(external);
+    if (!dropExternalLabels(labels, relabelling))
         reader.skip(relabelling,
                     userText("import.relabellingUnsupported", u"alert relabelling is not supported, so external_labels are skipped too"_s));
     else if (jsonOf(labels).size() > 1u << 10)
@@ -109,23 +124,36 @@ void readPrometheusSettings(const ImportReader &reader, const YamlValue &root)
         reader.all.externalLabels = labels;
 }
 
-/// Replaces `$externalLabels.name` with its value. Returns false if a label is missing from @p external.
+/// Replaces `$externalLabels.name` and `index $externalLabels "name"` with the value, and defines the variable for other uses. Returns
+/// false if a label is missing from @p external.
 bool fillInExternalLabels(std::string &text, const Labels &external)
 {
-    static const QRegularExpression reference(uR"((?:\$e|\$?\.E)xternalLabels\.(\w+))"_s);
+    static const QRegularExpression reference(
+        uR"re((?|(?:\$e|\$?\.E)xternalLabels\.(\w+)|index\s+(?:\$e|\$?\.E)xternalLabels\s+"(\w+)"))re"_s);
+    static const QRegularExpression whole(uR"((\$e|\$?\.E)xternalLabels)"_s);
     constexpr qsizetype maxLength = 1 << 20;
     const QString before = fromUtf8(text);
     QString after;
     qsizetype copied = 0;
+    bool isKnown = true;
     for (const QRegularExpressionMatch &match : reference.globalMatch(before)) {
         const auto found = external.find(match.captured(1).toStdString());
-        if (found == external.end() || after.size() > maxLength)
+        if (found == external.end() || after.size() > maxLength) {
+            isKnown = false;
             continue;
+        }
         after += before.mid(copied, match.capturedStart() - copied) + fromUtf8(jsonOf(found->second));
         copied = match.capturedEnd();
     }
-    text = (after + before.mid(copied)).toStdString();
-    return text.find("xternalLabels") == std::string::npos;
+    after += before.mid(copied);
+    text = after.toStdString();
+    if (!isKnown || external.empty() || !after.contains(whole))
+        return !after.contains(whole);
+    text = "{{ $externalLabels := dict";
+    for (const auto &[name, value] : external)
+        text += ' ' + jsonOf(name) + ' ' + jsonOf(value);
+    text += " }}" + after.replace(whole, u"$externalLabels"_s).toStdString();
+    return true;
 }
 
 } // namespace
@@ -172,8 +200,11 @@ void addExternalLabels(ImportedAlerting &all)
             if (!isKnown)
                 all.record(place, userText("import.externalLabelsEmpty",
                                            u"$externalLabels will be empty: add the prometheus.yml that defines them to the import"_s));
-            for (const auto &[name, value] : all.externalLabels) // a label of the series takes precedence
-                rule.labels.emplace(name, "{{ or (index $labels " + jsonOf(name) + ") " + jsonOf(value) + " }}");
+            for (const auto &[name, value] : all.externalLabels) { // a label of the series takes precedence
+                const auto [own, isNew] = rule.labels.emplace(name, "{{ or (index $labels " + jsonOf(name) + ") " + jsonOf(value) + " }}");
+                if (!isNew && (own->second.empty() || own->second.find("{{") != std::string::npos))
+                    rule.labels.emplace(externalLabelPrefix + name, "{{ " + jsonOf(value) + " }}");
+            }
         }
     }
 }

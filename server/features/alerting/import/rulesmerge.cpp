@@ -13,7 +13,9 @@
 #include "features/alerting/rules/selectedmetrics.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/dashboards/folders/foldersservice.h"
+#include "features/datasources/datasources/datasourcecheck.h"
 #include "features/datasources/datasources/datasourcesservice.h"
+#include "features/datasources/datasources/replicaurls.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/cluster/nodemembership.h"
 
@@ -163,7 +165,40 @@ Result<void> RulesMerge::prepare()
         m_present.emplace(QString(rule.uid), std::move(rule));
     constexpr int firstReleaseWithPrometheusLabels = 4;
     m_olderNodes = TRY(olderNodes(m_deps.database, firstReleaseWithPrometheusLabels, {}));
-    return chooseSource();
+    TRY(chooseSource());
+    return addReplicas();
+}
+
+Result<void> RulesMerge::addReplicas()
+{
+    const auto chosen = std::ranges::find(m_sources, m_sourceUid, &DataSource::uid);
+    if (m_request.replicas.isEmpty()) {
+        if (m_all.replicaHint && (chosen == m_sources.end() || replicaUrlsOf(*chosen).isEmpty()))
+            m_all.record(
+                *m_all.replicaHint,
+                userText("import.replicasAdvised",
+                         u"this server seems to be one of several: give the URLs of the others as replicas, or the rules depend on one"_s));
+        return {};
+    }
+    if (chosen == m_sources.end() || !mayHaveReplicas(*chosen) || m_caller.role != OrgRole::Admin)
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"replicas"_s, userText("import.replicasNeedSource",
+                                              u"only an administrator can add them, and only to a Prometheus or Loki data source"_s)));
+    DataSourceDraft draft{*chosen};
+    QStringList urls = replicaUrlsOf(*chosen) + m_request.replicas;
+    urls.removeDuplicates();
+    urls.removeAll(chosen->url);
+    setReplicaUrls(draft.source, urls);
+    if (draft.source.jsonData == chosen->jsonData)
+        return {};
+    if (chosen->isReadOnly)
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"replicas"_s, userText("import.replicasOfProvisioned",
+                                                      u"\"%1\" is provisioned: add jsonData.replicas to its file"_s, chosen->name)));
+    if (m_request.dryRun)
+        return checkDataSource(draft.source);
+    return m_deps.sources.update(m_caller.orgId, *chosen, std::move(draft), false).map([](const DataSource &) {});
 }
 
 Result<RuleFolders::Folder> RulesMerge::folderOf(const ImportedGroup &group)
@@ -331,6 +366,8 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     recordRuleTemplates(m_all, imported);
     if (kindOf(rule) == RuleKind::Prometheus)
         recordAlertsReader(rule, imported.place);
+    if (onRule)
+        onRule(rule, imported.place);
     m_origin.writes(importedRuleObject(rule));
     group.rules.push_back(std::move(rule));
 }

@@ -23,6 +23,8 @@ public:
     /// Fails on a database error.
     Result<void> run(bool isShadowed);
 
+    std::function<void(const AlertRule &, const ImportLocation &)> onRule; // called for each rule that is accepted; may be empty
+
 private:
     struct Target
     {
@@ -31,6 +33,7 @@ private:
     };
 
     Result<void> chooseSource();
+    Result<void> addReplicas();
     Result<RuleFolders::Folder> folderOf(const ImportedGroup &group);
     Result<void> createFolder(const QString &uid);
     std::chrono::seconds intervalOf(const Imported<ImportedGroup> &group);

@@ -76,6 +76,8 @@ std::pair<QString, SqlValues> conditionsOfRules(OrgId orgId, const AlertRulesSto
         conditions += u" AND r.dashboard_uid <> '' AND r.panel_id > 0"_s;
     if (filter.mayHaveOwnRoutes)
         conditions += u" AND (r.definition LIKE '%notification%' OR r.definition LIKE '%managed_route%')"_s;
+    if (filter.mayRecord)
+        conditions += u" AND r.definition LIKE '%record%'"_s;
     const auto isNeverEscaped = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; };
     if (!filter.mayQuery.empty() && std::ranges::all_of(filter.mayQuery, isNeverEscaped)) {
         conditions += u" AND r.definition LIKE ?"_s;

@@ -28,6 +28,7 @@ public:
         bool mayHaveOwnRoutes = false; // selects a superset of the rules that name contact points or policy trees
         QStringList amongUids{}; // selects a superset of these rules
         std::string mayQuery{}; // selects a superset of the rules that query this data source
+        bool mayRecord = false; // selects a superset of the recording rules
     };
     /// Ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRule>> list(OrgId orgId, const Filter &filter);

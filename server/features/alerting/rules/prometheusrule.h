@@ -4,6 +4,9 @@
 
 namespace mdash {
 
+/// A rule label with this prefix gives the value of the label that follows it, for alerts in which that expands to nothing.
+inline constexpr char externalLabelPrefix[] = "__external_";
+
 // A Prometheus rule is stored and exchanged in the form that Grafana converts it to: an instant query and, for an alerting rule, two fixed
 // expressions. Every API client preserves that form, and nodes of schema release 3 can evaluate it. This release never runs the
 // expressions.

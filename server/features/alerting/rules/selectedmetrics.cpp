@@ -4,24 +4,11 @@
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/json.h"
+#include "features/alerting/rules/metricuse.h"
 #include "panels/queries/promqlselectors.h"
 
 namespace mdash {
 namespace {
-
-/// The name in `{"name"}` or `{__name__="name"}`. Empty if there is none, or if it has escape sequences.
-std::string_view metricInMatchers(const PromQlTokens &tokens, const PromQlSelector &selector)
-{
-    const auto startsMatcher = [&](std::size_t at) { return at == selector.open + 1 || tokens[at - 1] == ","; };
-    for (std::size_t at = selector.open + 1; at < selector.close; ++at) {
-        const std::string_view text = tokens[at];
-        const bool isName = startsMatcher(at) || (tokens[at - 1] == "=" && tokens[at - 2] == "__name__" && startsMatcher(at - 2));
-        const bool isPlainString = text.size() >= 2 && text.find_first_of("\"'`") == 0 && text.find('\\') == std::string_view::npos;
-        if (isName && isPlainString && (at + 1 == selector.close || tokens[at + 1] == ","))
-            return text.substr(1, text.size() - 2);
-    }
-    return {};
-}
 
 std::set<Millis> promQlOffsetsIn(const PromQlTokens &tokens)
 {
@@ -54,7 +41,7 @@ SelectedMetrics selectedMetricsOf(std::string_view expression)
     SelectedMetrics selected;
     selected.offsets = promQlOffsetsIn(tokens);
     for (const PromQlSelector &selector : selectorsOf(tokens)) {
-        if (const std::string_view name = selector.name ? tokens[*selector.name] : metricInMatchers(tokens, selector); name.empty())
+        if (const std::string_view name = metricNameOf(tokens, selector); name.empty())
             selected.hasUnnamed = true;
         else
             selected.names.emplace(name);

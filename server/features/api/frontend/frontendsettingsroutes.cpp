@@ -5,6 +5,7 @@
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/datasources/datasourcereader.h"
 #include "features/datasources/datasources/datasourcetypes.h"
+#include "features/datasources/datasources/replicaurls.h"
 #include "features/views/rendering/rendererprogram.h"
 #include "panels/sourcetypes/sourcetype.h"
 
@@ -33,8 +34,9 @@ void writeBuiltInSource(JsonWriter &json, std::string_view name, std::string_vie
     json.member("isDefault", false).member("readOnly", true).rawMember("jsonData", "{}").endObject();
 }
 
-void writeSource(JsonWriter &json, const DataSource &source, const QString &subUrl)
+void writeSource(JsonWriter &json, DataSource source, const QString &subUrl)
 {
+    setReplicaUrls(source, {}); // hidden, as the URL is
     json.key(source.name.toStdString()).beginObject();
     json.member("id", source.id.value).member("uid", source.uid).member("name", source.name).member("type", source.type);
     json.key("meta").beginObject().member("id", source.type).member("name", dataSourceTypeName(source.type)).member("type", "datasource").endObject();

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/urlcredentials.h"
+#include "features/datasources/datasources/replicaurls.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -19,9 +20,22 @@ DataSource shownTo(const Principal &reader, DataSource source)
     if (reader.role >= OrgRole::Admin)
         return source;
     source.url = redactedSourceUrl(source.url);
+    QStringList replicas = replicaUrlsOf(source);
+    std::ranges::transform(replicas, replicas.begin(), redactedSourceUrl);
+    setReplicaUrls(source, replicas);
     if (!rawMember(source.jsonData, addedParameters).empty())
         source.jsonData = withMembersOfObject(source.jsonData, {{addedParameters, R"("")"}});
     return source;
+}
+
+void restoreRedactedUrls(DataSource &draft, const DataSource &stored)
+{
+    if (draft.url == redactedSourceUrl(stored.url))
+        draft.url = stored.url;
+    QStringList replicas = replicaUrlsOf(draft);
+    for (const QString &url : replicaUrlsOf(stored))
+        std::ranges::replace(replicas, redactedSourceUrl(url), url);
+    setReplicaUrls(draft, replicas);
 }
 
 } // namespace mdash

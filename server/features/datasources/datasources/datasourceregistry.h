@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace mdash {
 
@@ -28,6 +29,8 @@ struct DataSourceSettings
     std::map<std::string, Secret> secureJsonData;
     qint64 version = 0;
     bool forwardsOAuth = false; // jsonData.oauthPassThru
+    std::vector<std::string> replicas{}; // further URLs; see queries/replicamonitor.h
+    std::size_t replica = 0; // in the copy for one of them: its position, counting `url` as 0
     // Set only in the copy for one caller, which is never cached. See queries/tokenforwarding.h.
     SessionId session{};
     Secret accessToken{}, idToken{};

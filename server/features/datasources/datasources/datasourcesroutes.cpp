@@ -4,6 +4,7 @@
 #include "api/warnings.h"
 #include "features/datasources/datasources/datasourcereader.h"
 #include "features/datasources/datasources/datasourcetypes.h"
+#include "features/datasources/datasources/replicaurls.h"
 #include "features/datasources/datasources/settingwarnings.h"
 #include "platform/http/paging.h"
 
@@ -17,11 +18,15 @@ namespace {
 
 Q_LOGGING_CATEGORY(lcDataSources, "mdash.datasources")
 
-/// Scheme, host and port; what else an address holds may be secret.
+/// Scheme, host and port of the URL and of each replica; what else an address holds may be secret.
 QString serverOf(const DataSource &source)
 {
-    const QUrl url(source.url.contains("://"_L1) ? source.url : u"http://"_s + source.url);
-    return url.toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveFragment);
+    QStringList servers;
+    for (const QString &text : QStringList{source.url} + replicaUrlsOf(source)) {
+        const QUrl url(text.contains("://"_L1) ? text : u"http://"_s + text);
+        servers.append(url.toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveFragment));
+    }
+    return servers.join(u", "_s);
 }
 
 /// Stored secrets go to the new server, since clients rely on that; so the log says who sent them there.
@@ -196,8 +201,7 @@ Result<Response> DataSourcesRoutes::update(const Request &request, const Princip
     const auto existing = named(request, caller);
     if (!existing)
         return tl::unexpected(existing.error());
-    if (draft->source.url == redactedSourceUrl(existing->url))
-        draft->source.url = existing->url;
+    restoreRedactedUrls(draft->source, *existing);
     return m_sources.update(caller.orgId, *existing, *draft).map([&](const DataSource &source) {
         logMove(*existing, source, draft->secrets.keys(), caller);
         return savedAnswer(source, caller.orgId, "Datasource updated");

@@ -7,6 +7,7 @@
 #include "features/dashboards/content/slug.h"
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/datasources/datasourcecheck.h"
+#include "features/datasources/datasources/replicaurls.h"
 #include "features/datasources/datasources/settingwarnings.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/cluster/featurelevel.h"
@@ -69,7 +70,36 @@ DataSourceSettings settingsOf(OrgId orgId, const DataSource &source)
     settings.version = source.version;
     if (const auto json = JsonDocument::parse(source.jsonData))
         settings.forwardsOAuth = asBoolean(json->root()["oauthPassThru"]).value_or(false);
+    for (const QString &url : replicaUrlsOf(source))
+        settings.replicas.push_back(url.toStdString());
     return settings;
+}
+
+Result<void> checkSourceUrl(const QString &field, const QString &text)
+{
+    const bool hasScheme = text.contains("://"_L1); // databases are given as host:port
+    const QUrl url(hasScheme ? text : u"http://"_s + text, QUrl::TolerantMode);
+    if (text.isEmpty() || (url.isValid() && !(hasScheme && url.host().isEmpty())))
+        return {};
+    return refuse(
+        userText("datasources.invalidUrl", u"Validation error, invalid URL"_s),
+        withLabel(field, userText("datasources.invalidUrlDetail", u"expected a URL such as http://prometheus:9090, got \"%1\""_s, text)));
+}
+
+Result<void> checkReplicas(const DataSource &source)
+{
+    constexpr qsizetype maxReplicas = 8;
+    const auto json = JsonDocument::parse(mayHaveReplicas(source) ? source.jsonData : "{}");
+    const JsonValue listed = json ? json->root()[replicasSetting] : JsonValue();
+    const QStringList urls = replicaUrlsOf(source);
+    const QString field = u"jsonData.replicas"_s;
+    const bool isList = listed.isArray() && std::ranges::all_of(listed.elements(), &JsonValue::isString);
+    if ((!listed.isNull() && !isList) || urls.size() > maxReplicas)
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(field, userText("datasources.invalidReplicas", u"expected a list of at most %1 URLs"_s, maxReplicas)));
+    for (const QString &url : urls)
+        TRY(checkSourceUrl(field, url));
+    return {};
 }
 
 } // namespace
@@ -88,13 +118,8 @@ Result<void> checkDataSource(const DataSource &source)
             return fail(ErrorCode::InvalidInput, userText("validation.fieldTooLong", u"%1 has %2 characters: at most %3 are accepted"_s,
                                                           field, length, longestSourceName));
     }
-    const bool hasScheme = source.url.contains("://"_L1); // databases are given as host:port
-    const QUrl url(hasScheme ? source.url : u"http://"_s + source.url, QUrl::TolerantMode);
-    if (!source.url.isEmpty() && (!url.isValid() || (hasScheme && url.host().isEmpty())))
-        return refuse(userText("datasources.invalidUrl", u"Validation error, invalid URL"_s),
-                      withLabel(u"url"_s, userText("datasources.invalidUrlDetail",
-                                                   u"expected a URL such as http://prometheus:9090, got \"%1\""_s, source.url)));
-    return {};
+    TRY(checkSourceUrl(u"url"_s, source.url));
+    return checkReplicas(source);
 }
 
 DataSourceSettingsCache::Settings DataSourceSettingsCache::find(DataSourceId id, qint64 version)

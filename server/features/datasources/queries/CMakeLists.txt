@@ -21,7 +21,7 @@ mdash_add_library(mdash_queries HOT
         graphite/graphiteresponse.cpp graphite/graphitebackend.cpp
         sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
         sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
-        runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
+        replicamonitor.cpp runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
     PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(
@@ -31,5 +31,5 @@ mdash_add_feature(
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp
-        victorialogs/victorialogs.cpp infinity/pagination.cpp
+        victorialogs/victorialogs.cpp infinity/pagination.cpp replicatedbackend.cpp
     ROUTES postingqueries.cpp datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)

@@ -7,6 +7,7 @@
 #include "features/datasources/queries/influxreads.h"
 #include "features/datasources/queries/proxyrules.h"
 #include "features/datasources/queries/queriesroutes.h"
+#include "features/datasources/queries/replicarequest.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "panels/queries/datasourcelist.h"
 #include "panels/sourcetypes/sourcetype.h"
@@ -270,10 +271,23 @@ Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &ca
         return Result<Response>(
             fail(ErrorCode::Forbidden,
                  userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, u"_method"_s)));
-    if (!source.session.isSet()) // saves the copy of the request
+    const bool mayUseReplicas = !source.replicas.empty() && isProxiedRead(source.type, method, path);
+    if (!source.session.isSet() && !mayUseReplicas) // saves the copy of the request
         return sendProxied(m_egress, m_executor, request, source, path);
-    return m_forwarding.run(source, [&egress = m_egress, executor = m_executor, request, rest = std::string(path)](
-                                        const DataSourceSettings &own) { return sendProxied(egress, executor, request, own, rest); });
+    const auto send = [&egress = m_egress, executor = m_executor, forwarding = m_forwarding, request,
+                       rest = std::string(path)](const DataSourceSettings &server, std::shared_ptr<const std::atomic<bool>> isUnwanted) {
+        Request own = request;
+        own.isUnwanted = std::move(isUnwanted);
+        return forwarding.run(server, [&egress, executor, own = std::move(own), rest](const DataSourceSettings &withTokens) {
+            return sendProxied(egress, executor, own, withTokens, rest);
+        });
+    };
+    if (!mayUseReplicas)
+        return send(source, request.isUnwanted);
+    const auto hasFailed = [](const Result<Response> &response) {
+        return response ? response->status >= 502 && response->status <= 504 : isConnectivityError(response.error());
+    };
+    return fromFirstWorkingReplica<Response>(m_queries.replicas(), source, {send, hasFailed}, request.isUnwanted);
 }
 
 } // namespace mdash

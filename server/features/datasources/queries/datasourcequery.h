@@ -47,6 +47,7 @@ struct DataQuery
     /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
     MemoryCharge memory{};
     ConnectionWaits waits{}; // set for rules; backends pass it on to what they send
+    Millis replicaPatience{20'000}; // how long a rule waits for a slow replica if another one has responded
 };
 
 /// What one refId gave. `frames` may be set beside `error`.
@@ -56,6 +57,9 @@ struct QueryResult
     std::optional<Error> error;
     Millis took{0};
     MemoryCharge memory{}; // for the frames
+    // For the query of a rule, if its data source has replicas:
+    std::optional<std::size_t> replica{}; // whose result this is
+    std::vector<QueryResult> ofOtherReplicas{}; // that have returned one
 };
 using QueryResults = std::map<std::string, QueryResult>;
 

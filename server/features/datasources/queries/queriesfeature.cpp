@@ -13,6 +13,7 @@
 #include "features/datasources/queries/influx/influxbackend.h"
 #include "features/datasources/queries/loki/lokibackend.h"
 #include "features/datasources/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/replicatedbackend.h"
 #include "features/datasources/queries/runningqueries.h"
 #include "features/datasources/queries/sql/sqlbackend.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
@@ -22,6 +23,7 @@
 #include "features/identity/people/authproxyheaders.h"
 #include "features/identity/people/peoplefeature.h"
 #include "panels/sourcetypes/sourcetype.h"
+#include "platform/cluster/eventbus.h"
 #include "platform/feature/registeredmetrics.h"
 #include "platform/net/awsidentity.h"
 #include "platform/work/cpulimit.h"
@@ -65,12 +67,16 @@ void addFamily(QueryBackends &backends, std::string_view family, const std::shar
 } // namespace
 
 QueriesNode::QueriesNode(NodeBase &node, Dependencies deps)
-    : m_forwardedTokens(deps.get<PeopleNode>().forwardedTokens), m_running(std::make_shared<RunningQueries>([this] {
-          QMetaObject::invokeMethod(&m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
-      })),
+    : m_warnings(node.warnings), m_forwardedTokens(deps.get<PeopleNode>().forwardedTokens),
+      m_running(std::make_shared<RunningQueries>(
+          [this] { QMetaObject::invokeMethod(&m_timers, [this] { trackCallers(); }, Qt::QueuedConnection); })),
       m_egress(egressOptions(*node.settings)),
       m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
                                       static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
+      m_replicas(std::make_shared<ReplicaMonitor>([this](Millis wait, std::function<void()> job) {
+          QMetaObject::invokeMethod(&m_timers,
+                                    [this, wait, job = Work::current().bind(std::move(job))] { QTimer::singleShot(wait, &m_timers, job); });
+      })),
       m_queries(registeredCounter(*node.registry, "md_queries_total", "Data source queries.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Data source queries that failed.")),
       m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Total duration of data source queries, in seconds.")),
@@ -90,8 +96,30 @@ void QueriesNode::trackCallers()
     });
 }
 
+void QueriesNode::follow(EventBus &bus)
+{
+    bus.subscribe(u"datasource"_s, [this](const ReceivedEvent &event) { m_replicas->forget(event.payload.toStdString()); });
+}
+
+void QueriesNode::followReplicas()
+{
+    constexpr qsizetype mostNamed = 10;
+    const UserTextList failing = m_replicas->tick([this](const DataSourceSettings &replica) {
+        if (!m_probing)
+            m_probing = backendsOn([](const std::function<void()> &step) { step(); });
+        return m_probing->find(replica.type)->checkHealth(replica);
+    });
+    m_warnings.set({.kind = u"datasource-replica-down"_s,
+                    .text = userText("cluster.replicaDown", u"These replicas of data sources fail: %1."_s,
+                                     joinTexts(failing.mid(0, mostNamed), u"; "_s)),
+                    .advice = userText("cluster.replicaDownAdvice",
+                                       u"Test the data source to see the error. Server 1 is its URL, and its replicas follow."_s)},
+                   !failing.isEmpty());
+}
+
 void QueriesNode::tick()
 {
+    followReplicas();
     m_sql->closeIdle();
     m_memory.Set(static_cast<double>(MemoryBudget::usedByNode()));
     moveTo(m_queries, static_cast<double>(m_counters.queries));
@@ -101,14 +129,11 @@ void QueriesNode::tick()
 
 QueryBackends QueriesNode::backendsOn(const Executor &executor)
 {
-    const auto delay = [this](Millis wait, std::function<void()> job) {
-        QMetaObject::invokeMethod(&m_timers,
-                                  [this, wait, job = Work::current().bind(std::move(job))] { QTimer::singleShot(wait, &m_timers, job); });
-    };
-    const auto testData = std::make_shared<TestDataBackend>(delay, executor, QRandomGenerator::global()->generate64());
+    const auto testData = std::make_shared<TestDataBackend>(m_replicas->delay, executor, QRandomGenerator::global()->generate64());
     QueryBackends backends;
+    backends.replicas = m_replicas;
     const auto add = [&](std::string_view family, std::shared_ptr<DataSourceBackend> backend) {
-        addFamily(backends, family, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
+        addFamily(backends, family, withReplicas(std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running), m_replicas));
     };
     const TokenForwarding forwarding(forwardedTokens(), executor);
     add("prometheus", forwarding.wrap(std::make_shared<PrometheusBackend>(m_egress, executor)));

@@ -20,6 +20,7 @@ class QueriesNode final : public NodePart
 public:
     using Dependencies = Uses<PeopleNode>;
     QueriesNode(NodeBase &node, Dependencies deps);
+    void follow(EventBus &bus) override;
     void tick() override;
 
     [[nodiscard]] Egress &egress() { return m_egress; }
@@ -31,13 +32,17 @@ public:
 
 private:
     void trackCallers();
+    void followReplicas();
 
+    OwnFindings &m_warnings;
     const ForwardedTokenSource &m_forwardedTokens; // set after this part is constructed
     QueryCounters m_counters;
     QObject m_timers; // context for timers, on the main thread
     std::shared_ptr<RunningQueries> m_running;
     Egress m_egress;
     std::shared_ptr<SqlPool> m_sql;
+    const std::shared_ptr<ReplicaMonitor> m_replicas;
+    std::optional<QueryBackends> m_probing; // for the main thread
     prometheus::Counter &m_queries, &m_errors, &m_seconds;
     prometheus::Gauge &m_memory;
 };

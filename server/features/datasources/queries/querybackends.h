@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/replicamonitor.h"
 
 #include <initializer_list>
 #include <memory>
@@ -30,6 +30,8 @@ public:
             types.push_back(type);
         return types;
     }
+
+    std::shared_ptr<ReplicaMonitor> replicas = std::make_shared<ReplicaMonitor>();
 
 private:
     std::map<std::string, std::shared_ptr<DataSourceBackend>, std::less<>> m_backends;

@@ -31,6 +31,8 @@ public:
                                                                            TimeRange range, SessionId session);
     /// Fails with NotFound "Data source not found".
     [[nodiscard]] Result<DataSourceRegistry::Settings> source(OrgId orgId, const DataSourceRef &ref, SessionId session);
+    [[nodiscard]] Result<DataSourceBackend *> backendOf(const DataSourceSettings &source) const;
+    [[nodiscard]] const std::shared_ptr<ReplicaMonitor> &replicas() const { return m_backends.replicas; }
 
 private:
     struct Batch
@@ -40,7 +42,6 @@ private:
     };
     [[nodiscard]] std::vector<Batch> batchesOf(OrgId orgId, std::vector<DataQuery> queries, SessionId session, QueryResults &failed);
     [[nodiscard]] QFuture<QueryResults> ask(Batch batch);
-    [[nodiscard]] Result<DataSourceBackend *> backendOf(const DataSourceSettings &source) const;
 
     DataSourceRegistry &m_registry;
     const QueryBackends &m_backends;

@@ -1,0 +1,129 @@
+"""A data source with replicas, of which some fail. extended/try_replicas.py compares a real pair with Alertmanager."""
+import contextlib
+import json
+import time
+
+import pytest
+import requests
+
+from accessclient import Client
+from alertscenario import AlertScenario, threshold_rule
+from faultproxy import FaultProxy
+from ports import wait_until
+from receiver import Receiver
+from scriptedprometheus import ScriptedPrometheus, empty_prometheus
+from sidebyside.remotewrite import write_series
+from sidebyside.scenario import Series
+from test_prometheus_rules import import_rules, query
+
+pytestmark = pytest.mark.only_on("sqlite")
+
+
+@pytest.fixture(scope="module")
+def scenario(node, tmp_path_factory):
+    with Receiver(tmp_path_factory.mktemp("hook")) as receiver:
+        scenario = AlertScenario(node, receiver)
+        scenario.configure({"all": [{}]})
+        yield scenario
+
+
+def add_source(scenario, uid, first, *replicas, **settings):
+    return scenario.api("POST", "/api/datasources", json={"name": uid, "uid": uid, "type": "prometheus", "access": "proxy", "url": first,
+                                                          "jsonData": {"replicas": replicas, **settings}})
+
+
+@pytest.fixture
+def pair(scenario):
+    """Two servers behind links that can fail. The data source has the uid `pair.uid`."""
+    with contextlib.ExitStack() as pair:
+        pair.servers = [pair.enter_context(ScriptedPrometheus()) for _ in range(2)]
+        pair.links = [pair.enter_context(FaultProxy(server.port)) for server in pair.servers]
+        pair.uid = f"pair-{pair.servers[0].port}"
+        add_source(scenario, pair.uid, *(f"http://127.0.0.1:{link.port}" for link in pair.links)).raise_for_status()
+        yield pair
+        scenario.call("DELETE", f"/api/datasources/uid/{pair.uid}")
+
+
+def panel(scenario, uid):
+    """The value of `load`, and the notices."""
+    response = scenario.call("POST", "/api/ds/query", {"from": "now-5m", "to": "now", "queries": [
+        {"refId": "A", "datasource": {"uid": uid}, "expr": "load", "instant": True}]})
+    [frame] = response["results"]["A"]["frames"]
+    return frame["data"]["values"][1][0], [each["text"] for each in frame["schema"]["meta"].get("notices", [])]
+
+
+def warning(scenario):
+    return " ".join(each["text"] for each in scenario.call("GET", "/api/cluster")["findings"] if each["kind"] == "datasource-replica-down")
+
+
+@pytest.mark.parametrize("fault", ["down", "silent"])
+def test_panels_use_the_first_replica_that_works(scenario, pair, fault):
+    pair.servers[0].set(load=1), pair.servers[1].set(load=2)
+    assert (panel(scenario, pair.uid), pair.servers[1].asked) == ((1, []), [])
+    getattr(pair.links[0], fault)()
+    value, [notice] = panel(scenario, pair.uid)
+    assert (value, "server 2" in notice, "127.0.0.1" in notice) == (2, True, False)
+    wait_until(lambda: panel(scenario, pair.uid)[0] == 2 and f'server 1 of "{pair.uid}"' in warning(scenario), 30, "the warning", 0.3)
+    proxied = scenario.api("POST", f"/api/datasources/proxy/uid/{pair.uid}/api/v1/query", data={"query": "load"})
+    assert proxied.json()["data"]["result"][0]["value"][1] == "2"
+    health = scenario.api("GET", f"/api/datasources/uid/{pair.uid}/health").json()
+    assert (health["status"], "Server 1" in health["message"]) == ("ERROR", True)
+
+
+@pytest.mark.parametrize(("values", "expected"), [
+    ((9, 0), ["Alerting"]), ((0, 9), ["Alerting"]), ((None, 9), ["Alerting"]), ((9, 9), ["Alerting"]), ((0, 0), ["Normal"]),
+    ((None, 0), ["Normal"]), ((None, None), "nodata"), (("down", 9), ["Alerting"]), ((9, "silent"), ["Alerting"]),
+    (("down", None), "nodata"), (("down", "down"), "error")])
+def test_a_rule_fires_if_any_replica_meets_its_condition(scenario, pair, values, expected):
+    for server, link, value in zip(pair.servers, pair.links, values, strict=True):
+        getattr(link, value)() if isinstance(value, str) else server.set(load=value)
+    preview = scenario.call("POST", "/api/alerting/preview", {"rule": threshold_rule("load", pair.uid)})
+    assert ([each["state"] for each in preview.get("instances") or []] or preview["health"]) == expected
+
+
+def test_a_condition_never_compares_two_replicas(scenario, pair):
+    pair.servers[0].set(used=9, limit=10), pair.servers[1].set(used=1, limit=2)
+    pair.servers[0].failing = {"limit"}
+    steps = [("A", pair.uid, {"expr": "used", "instant": True}), ("B", pair.uid, {"expr": "limit", "instant": True}),
+             ("C", "__expr__", {"type": "math", "expression": "$A > $B"})]
+    rule = threshold_rule("full") | {"data": [{"refId": ref, "datasourceUid": uid, "model": model} for ref, uid, model in steps]}
+    assert [each["state"] for each in scenario.call("POST", "/api/alerting/preview", {"rule": rule})["instances"]] == ["Normal"]
+
+
+def test_an_alert_is_notified_once_through_the_loss_of_a_replica(scenario, pair):
+    pair.servers[0].set(load=9), pair.servers[1].set(load=9)
+    scenario.put_rules([threshold_rule("load", pair.uid)])
+    scenario.notified("load", 1)
+    pair.links[0].down()
+    wait_until(lambda: pair.uid in warning(scenario), 60, "an evaluation has missed the first replica", 0.3)
+    pair.servers[1].set(load=0)
+    assert [each["status"] for each in scenario.notified("load", 2)] == ["firing", "resolved"]
+    assert not scenario.notified("DatasourceError")
+    scenario.call("DELETE", "/api/v1/provisioning/alert-rules/load")
+
+
+def test_a_recording_rule_writes_to_each_replica_its_own_result(scenario, tmp_path_factory):
+    with empty_prometheus(tmp_path_factory.mktemp("a")) as first, empty_prometheus(tmp_path_factory.mktemp("b")) as second:
+        for url, value in (first, 1), (second, 2):
+            wait_until(lambda url=url: requests.get(f"{url}/-/ready", timeout=30).ok, 30, "Prometheus is ready")
+            write_series([url], [Series({"__name__": "raw", "replica": str(value), "job": "web"}, [value])], int(time.time()) - 20)
+        add_source(scenario, "real", first, replicaLabels=["replica"]).raise_for_status()
+        rules = [{"record": "twice", "expr": "2 * raw"}, {"alert": "Both", "expr": "twice > 0"}]
+        import_rules(scenario, [{"name": "pair", "interval": "10s", "rules": rules}], "real", replicas=[second], routes="replace")
+        [alert] = scenario.notified("Both", 1)[0]["alerts"]
+        assert alert["labels"] == {"alertname": "Both", "job": "web"}
+        assert [[each["value"][1] for each in query(url, "twice")] for url in (first, second)] == [["2"], ["4"]]
+
+
+def test_the_address_of_a_replica_is_checked_and_hidden_as_the_url_is(scenario, node):
+    for replicas in ["http://"], [7], "http://second":
+        refused = scenario.api("POST", "/api/datasources", json={"name": "bad", "type": "loki", "access": "proxy", "url": "http://first",
+                                                                 "jsonData": {"replicas": replicas}})
+        assert (refused.status_code, "jsonData.replicas" in refused.text) == (400, True)
+    add_source(scenario, "hidden", "http://127.0.0.1:9", "http://user:word@127.0.0.2:9").raise_for_status()
+    viewer = Client(node, "admin").add_user("viewer", "Viewer")
+    assert "127.0.0.2" not in json.dumps(viewer("GET", "frontend/settings"))
+    shown = viewer("GET", "datasources/uid/hidden")
+    assert "word" not in json.dumps(shown["jsonData"])
+    scenario.call("PUT", "/api/datasources/uid/hidden", shown)
+    assert scenario.call("GET", "/api/datasources/uid/hidden")["jsonData"]["replicas"] == ["http://user:word@127.0.0.2:9"]
