@@ -14515,6 +14515,62 @@
         <source>The refusal has ended</source>
         <translation>Die Sperre ist beendet</translation>
     </message>
+    <message id="alerting.replicas">
+        <source>Replicas of the data source</source>
+        <translation>Replikate der Datenquelle</translation>
+    </message>
+    <message id="alerting.replicasHelp">
+        <source>If several servers run these rules today, the URLs of the others, separated by commas.</source>
+        <translation>Falls heute mehrere Server diese Regeln auswerten: die URLs der anderen, durch Kommas getrennt.</translation>
+    </message>
+    <message id="alerting.reachesNobody">
+        <source>Notifies nobody</source>
+        <translation>Benachrichtigt niemanden</translation>
+    </message>
+    <message id="alerting.onlyUnknownMetrics">
+        <source>Only rules with an unknown metric (%1)</source>
+        <translation>Nur Regeln mit unbekannter Metrik (%1)</translation>
+    </message>
+    <message id="alerting.unknownMetric">
+        <source>Unknown metric</source>
+        <translation>Unbekannte Metrik</translation>
+    </message>
+    <message id="alerting.nobodyWasNotified">
+        <source>Nobody was notified.</source>
+        <translation>Niemand wurde benachrichtigt.</translation>
+    </message>
+    <message id="alerting.acknowledgedBy">
+        <source>Acknowledged by %1</source>
+        <translation>Bestätigt von %1</translation>
+    </message>
+    <message id="alerting.silencedOnPage">
+        <source>Silenced on the page of the alert</source>
+        <translation>Auf der Seite des Alarms stummgeschaltet</translation>
+    </message>
+    <message id="alerting.silenceFor">
+        <source>Silence for %1</source>
+        <translation>Stumm für %1</translation>
+    </message>
+    <message id="alerting.openSource">
+        <source>Open the source</source>
+        <translation>Quelle öffnen</translation>
+    </message>
+    <message id="alerting.openRule">
+        <source>Open the rule</source>
+        <translation>Regel öffnen</translation>
+    </message>
+    <message id="alerting.otherSilence">
+        <source>Other silence</source>
+        <translation>Andere Stummschaltung</translation>
+    </message>
+    <message id="alerting.pickFromCalendar">
+        <source>Or pick a time</source>
+        <translation>Oder Zeitpunkt wählen</translation>
+    </message>
+    <message id="alerting.savedWithWarning">
+        <source>Saved with a warning: %1</source>
+        <translation>Mit einer Warnung gespeichert: %1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15207,6 +15263,10 @@
     <message>
         <source>%1 (%2 suppressed)</source>
         <translation>%1 (%2 unterdrückt)</translation>
+    </message>
+    <message>
+        <source>Unknown metric</source>
+        <translation>Unbekannte Metrik</translation>
     </message>
 </context>
 <context>
@@ -16675,6 +16735,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Last error</source>
         <translation>Letzter Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
     </message>
 </context>
 <context>
@@ -30148,11 +30212,6 @@ Browser: %3</translation>
         <translation>eine Region wie eu-central-1</translation>
     </message>
     <message>
-        <source>a URL that starts with tcp:// or ssl://</source>
-        <comment>expected.brokerUrl</comment>
-        <translation>eine URL, die mit tcp:// oder ssl:// beginnt</translation>
-    </message>
-    <message>
         <source>a topic without + and #</source>
         <comment>expected.mqttTopic</comment>
         <translation>ein Topic ohne + und #</translation>
@@ -31333,11 +31392,6 @@ Browser: %3</translation>
         <translation>Alarmregel %1 (Version %2)</translation>
     </message>
     <message>
-        <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
-        <comment>evaluation.unrecordedMetric</comment>
-        <translation>Ihre Alarme werden nicht beendet, weil %1 eine Lücke hat: Eine Aufzeichnungsregel wurde nicht ausgewertet</translation>
-    </message>
-    <message>
         <source>These rules notify nobody, because their states cannot be stored: %1.</source>
         <comment>cluster.statesUnstored</comment>
         <translation>Diese Regeln benachrichtigen niemanden, weil ihre Zustände nicht gespeichert werden können: %1.</translation>
@@ -31506,6 +31560,111 @@ Browser: %3</translation>
         <source>expected a key, a colon and a space</source>
         <comment>yaml.colonMissing</comment>
         <translation>erwartet werden ein Schlüssel, ein Doppelpunkt und ein Leerzeichen</translation>
+    </message>
+    <message>
+        <source>These replicas of data sources fail: %1.</source>
+        <comment>cluster.replicaDown</comment>
+        <translation>Diese Replikate von Datenquellen fallen aus: %1.</translation>
+    </message>
+    <message>
+        <source>Test the data source to see the error. Server 1 is its URL, and its replicas follow.</source>
+        <comment>cluster.replicaDownAdvice</comment>
+        <translation>Testen Sie die Datenquelle, um den Fehler zu sehen. Server 1 ist ihre URL, danach folgen ihre Replikate.</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 URLs</source>
+        <comment>datasources.invalidReplicas</comment>
+        <translation>erwartet wird eine Liste mit höchstens %1 URLs</translation>
+    </message>
+    <message>
+        <source>Its alerts are not resolved, because %1 has a gap: a recording rule has had no complete result</source>
+        <comment>evaluation.metricHasGap</comment>
+        <translation>Ihre Alarme werden nicht behoben, weil %1 eine Lücke hat: Eine Aufzeichnungsregel hatte kein vollständiges Ergebnis</translation>
+    </message>
+    <message>
+        <source>this gives a range vector: Prometheus fails on it, but here each of its series counts</source>
+        <comment>import.rangeVector</comment>
+        <translation>das ergibt einen Bereichsvektor: Prometheus scheitert daran, hier zählt jedoch jede seiner Serien</translation>
+    </message>
+    <message>
+        <source>this server seems to be one of several: give the URLs of the others as replicas, or the rules depend on one</source>
+        <comment>import.replicasAdvised</comment>
+        <translation>dieser Server scheint einer von mehreren zu sein: Geben Sie die URLs der anderen als Replikate an, sonst hängen die Regeln von einem ab</translation>
+    </message>
+    <message>
+        <source>only an administrator can add them, and only to a Prometheus or Loki data source</source>
+        <comment>import.replicasNeedSource</comment>
+        <translation>nur ein Administrator kann sie hinzufügen, und nur zu einer Prometheus- oder Loki-Datenquelle</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is provisioned: add jsonData.replicas to its file</source>
+        <comment>import.replicasOfProvisioned</comment>
+        <translation>„%1“ ist provisioniert: Ergänzen Sie jsonData.replicas in ihrer Datei</translation>
+    </message>
+    <message>
+        <source>This result is from server %1 of the data source, because the first has failed</source>
+        <comment>queries.fromReplica</comment>
+        <translation>Dieses Ergebnis stammt von Server %1 der Datenquelle, weil der erste ausgefallen ist</translation>
+    </message>
+    <message>
+        <source>Server %1 of the data source has failed: %2</source>
+        <comment>queries.replicaFailed</comment>
+        <translation>Server %1 der Datenquelle ist ausgefallen: %2</translation>
+    </message>
+    <message>
+        <source>server %1 of &quot;%2&quot; in organisation %3</source>
+        <comment>queries.replicaOfSource</comment>
+        <translation>Server %1 von „%2“ in Organisation %3</translation>
+    </message>
+    <message>
+        <source>The server did not respond in time</source>
+        <comment>queries.replicaTooSlow</comment>
+        <translation>Der Server hat nicht rechtzeitig geantwortet</translation>
+    </message>
+    <message>
+        <source>This contact point notifies nobody: %1</source>
+        <comment>routing.notifiesNobody</comment>
+        <translation>Dieser Kontaktpunkt benachrichtigt niemanden: %1</translation>
+    </message>
+    <message>
+        <source>The metric %1 is gone since %2</source>
+        <comment>rules.metricGone</comment>
+        <translation>Die Metrik %1 fehlt seit %2</translation>
+    </message>
+    <message>
+        <source>The metric %1 has no recent sample</source>
+        <comment>rules.metricMissing</comment>
+        <translation>Die Metrik %1 hat keinen aktuellen Messwert</translation>
+    </message>
+    <message>
+        <source>The metric %1 has never been seen in the last 14 days</source>
+        <comment>rules.metricNeverSeen</comment>
+        <translation>Die Metrik %1 kam in den letzten 14 Tagen nie vor</translation>
+    </message>
+    <message>
+        <source>Replica labels</source>
+        <comment>sourceTypes.replicaLabels</comment>
+        <translation>Replikat-Labels</translation>
+    </message>
+    <message>
+        <source>Labels that differ between the replicas. Rules drop them, so that an alert is notified once.</source>
+        <comment>sourceTypes.replicaLabelsHelp</comment>
+        <translation>Labels, in denen sich die Replikate unterscheiden. Regeln entfernen sie, damit ein Alarm nur einmal gemeldet wird.</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <comment>sourceTypes.replicas</comment>
+        <translation>Replikate</translation>
+    </message>
+    <message>
+        <source>URLs of further servers with the same data, separated by commas. Panels use the first that works, and rules ask all.</source>
+        <comment>sourceTypes.replicasHelp</comment>
+        <translation>URLs weiterer Server mit denselben Daten, durch Kommas getrennt. Panels nutzen den ersten, der funktioniert, Regeln fragen alle.</translation>
+    </message>
+    <message>
+        <source>a URL that starts with tcp://, ssl://, ws:// or wss://</source>
+        <comment>expected.brokerUrl</comment>
+        <translation>eine URL, die mit tcp://, ssl://, ws:// oder wss:// beginnt</translation>
     </message>
 </context>
 <context>
@@ -33365,6 +33524,10 @@ Browser: %3</translation>
     <message>
         <source>By data source</source>
         <translation>Nach Datenquelle</translation>
+    </message>
+    <message>
+        <source>Unknown metric</source>
+        <translation>Unbekannte Metrik</translation>
     </message>
 </context>
 <context>

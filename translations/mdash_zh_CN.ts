@@ -14454,6 +14454,62 @@
         <source>The refusal has ended</source>
         <translation>拒绝已解除</translation>
     </message>
+    <message id="alerting.replicas">
+        <source>Replicas of the data source</source>
+        <translation>数据源的副本</translation>
+    </message>
+    <message id="alerting.replicasHelp">
+        <source>If several servers run these rules today, the URLs of the others, separated by commas.</source>
+        <translation>如果目前有多台服务器运行这些规则，请填写其余服务器的 URL，以逗号分隔。</translation>
+    </message>
+    <message id="alerting.reachesNobody">
+        <source>Notifies nobody</source>
+        <translation>不通知任何人</translation>
+    </message>
+    <message id="alerting.onlyUnknownMetrics">
+        <source>Only rules with an unknown metric (%1)</source>
+        <translation>仅显示含未知指标的规则（%1）</translation>
+    </message>
+    <message id="alerting.unknownMetric">
+        <source>Unknown metric</source>
+        <translation>未知指标</translation>
+    </message>
+    <message id="alerting.nobodyWasNotified">
+        <source>Nobody was notified.</source>
+        <translation>没有通知任何人。</translation>
+    </message>
+    <message id="alerting.acknowledgedBy">
+        <source>Acknowledged by %1</source>
+        <translation>已由 %1 确认</translation>
+    </message>
+    <message id="alerting.silencedOnPage">
+        <source>Silenced on the page of the alert</source>
+        <translation>在告警页面上静默</translation>
+    </message>
+    <message id="alerting.silenceFor">
+        <source>Silence for %1</source>
+        <translation>静默 %1</translation>
+    </message>
+    <message id="alerting.openSource">
+        <source>Open the source</source>
+        <translation>打开来源</translation>
+    </message>
+    <message id="alerting.openRule">
+        <source>Open the rule</source>
+        <translation>打开规则</translation>
+    </message>
+    <message id="alerting.otherSilence">
+        <source>Other silence</source>
+        <translation>其他静默</translation>
+    </message>
+    <message id="alerting.pickFromCalendar">
+        <source>Or pick a time</source>
+        <translation>或选择时间</translation>
+    </message>
+    <message id="alerting.savedWithWarning">
+        <source>Saved with a warning: %1</source>
+        <translation>已保存，但有警告：%1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15146,6 +15202,10 @@
     <message>
         <source>%1 (%2 suppressed)</source>
         <translation>%1（%2 个被抑制）</translation>
+    </message>
+    <message>
+        <source>Unknown metric</source>
+        <translation>未知指标</translation>
     </message>
 </context>
 <context>
@@ -16614,6 +16674,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Last error</source>
         <translation>最近的错误</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
     </message>
 </context>
 <context>
@@ -30087,11 +30151,6 @@ IP 地址：%2
         <translation>区域，例如 eu-central-1</translation>
     </message>
     <message>
-        <source>a URL that starts with tcp:// or ssl://</source>
-        <comment>expected.brokerUrl</comment>
-        <translation>以 tcp:// 或 ssl:// 开头的 URL</translation>
-    </message>
-    <message>
         <source>a topic without + and #</source>
         <comment>expected.mqttTopic</comment>
         <translation>不含 + 和 # 的主题</translation>
@@ -31272,11 +31331,6 @@ IP 地址：%2
         <translation>告警规则 %1（版本 %2）</translation>
     </message>
     <message>
-        <source>Its alerts are not resolved, because %1 has a gap: a recording rule was not evaluated</source>
-        <comment>evaluation.unrecordedMetric</comment>
-        <translation>其告警不会恢复，因为 %1 存在缺口：有记录规则未被评估</translation>
-    </message>
-    <message>
         <source>These rules notify nobody, because their states cannot be stored: %1.</source>
         <comment>cluster.statesUnstored</comment>
         <translation>以下规则的状态无法存储，因此不会发送任何通知：%1。</translation>
@@ -31445,6 +31499,111 @@ IP 地址：%2
         <source>expected a key, a colon and a space</source>
         <comment>yaml.colonMissing</comment>
         <translation>应为键、冒号和空格</translation>
+    </message>
+    <message>
+        <source>These replicas of data sources fail: %1.</source>
+        <comment>cluster.replicaDown</comment>
+        <translation>以下数据源副本出现故障：%1。</translation>
+    </message>
+    <message>
+        <source>Test the data source to see the error. Server 1 is its URL, and its replicas follow.</source>
+        <comment>cluster.replicaDownAdvice</comment>
+        <translation>测试该数据源以查看错误。服务器 1 是其 URL，其后是各副本。</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 URLs</source>
+        <comment>datasources.invalidReplicas</comment>
+        <translation>应为最多包含 %1 个 URL 的列表</translation>
+    </message>
+    <message>
+        <source>Its alerts are not resolved, because %1 has a gap: a recording rule has had no complete result</source>
+        <comment>evaluation.metricHasGap</comment>
+        <translation>其告警不会恢复，因为 %1 存在缺口：某条记录规则没有得到完整结果</translation>
+    </message>
+    <message>
+        <source>this gives a range vector: Prometheus fails on it, but here each of its series counts</source>
+        <comment>import.rangeVector</comment>
+        <translation>其结果是区间向量：Prometheus 会报错，而这里每个序列都会计入</translation>
+    </message>
+    <message>
+        <source>this server seems to be one of several: give the URLs of the others as replicas, or the rules depend on one</source>
+        <comment>import.replicasAdvised</comment>
+        <translation>此服务器似乎是多台之一：请将其余服务器的 URL 设为副本，否则规则只依赖一台</translation>
+    </message>
+    <message>
+        <source>only an administrator can add them, and only to a Prometheus or Loki data source</source>
+        <comment>import.replicasNeedSource</comment>
+        <translation>只有管理员可以添加，且只能添加到 Prometheus 或 Loki 数据源</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is provisioned: add jsonData.replicas to its file</source>
+        <comment>import.replicasOfProvisioned</comment>
+        <translation>“%1”是预配的：请在其文件中添加 jsonData.replicas</translation>
+    </message>
+    <message>
+        <source>This result is from server %1 of the data source, because the first has failed</source>
+        <comment>queries.fromReplica</comment>
+        <translation>此结果来自数据源的服务器 %1，因为第一台出现故障</translation>
+    </message>
+    <message>
+        <source>Server %1 of the data source has failed: %2</source>
+        <comment>queries.replicaFailed</comment>
+        <translation>数据源的服务器 %1 出现故障：%2</translation>
+    </message>
+    <message>
+        <source>server %1 of &quot;%2&quot; in organisation %3</source>
+        <comment>queries.replicaOfSource</comment>
+        <translation>组织 %3 中“%2”的服务器 %1</translation>
+    </message>
+    <message>
+        <source>The server did not respond in time</source>
+        <comment>queries.replicaTooSlow</comment>
+        <translation>服务器未及时响应</translation>
+    </message>
+    <message>
+        <source>This contact point notifies nobody: %1</source>
+        <comment>routing.notifiesNobody</comment>
+        <translation>此联系点不会通知任何人：%1</translation>
+    </message>
+    <message>
+        <source>The metric %1 is gone since %2</source>
+        <comment>rules.metricGone</comment>
+        <translation>指标 %1 自 %2 起消失</translation>
+    </message>
+    <message>
+        <source>The metric %1 has no recent sample</source>
+        <comment>rules.metricMissing</comment>
+        <translation>指标 %1 没有近期样本</translation>
+    </message>
+    <message>
+        <source>The metric %1 has never been seen in the last 14 days</source>
+        <comment>rules.metricNeverSeen</comment>
+        <translation>过去 14 天内从未出现过指标 %1</translation>
+    </message>
+    <message>
+        <source>Replica labels</source>
+        <comment>sourceTypes.replicaLabels</comment>
+        <translation>副本标签</translation>
+    </message>
+    <message>
+        <source>Labels that differ between the replicas. Rules drop them, so that an alert is notified once.</source>
+        <comment>sourceTypes.replicaLabelsHelp</comment>
+        <translation>各副本之间不同的标签。规则会丢弃它们，使每个告警只通知一次。</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <comment>sourceTypes.replicas</comment>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>URLs of further servers with the same data, separated by commas. Panels use the first that works, and rules ask all.</source>
+        <comment>sourceTypes.replicasHelp</comment>
+        <translation>拥有相同数据的其他服务器的 URL，以逗号分隔。面板使用第一台可用的服务器，规则则查询全部。</translation>
+    </message>
+    <message>
+        <source>a URL that starts with tcp://, ssl://, ws:// or wss://</source>
+        <comment>expected.brokerUrl</comment>
+        <translation>以 tcp://、ssl://、ws:// 或 wss:// 开头的 URL</translation>
     </message>
 </context>
 <context>
@@ -33304,6 +33463,10 @@ IP 地址：%2
     <message>
         <source>By data source</source>
         <translation>按数据源</translation>
+    </message>
+    <message>
+        <source>Unknown metric</source>
+        <translation>未知指标</translation>
     </message>
 </context>
 <context>

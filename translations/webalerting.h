@@ -1389,3 +1389,31 @@ qtTrId("alerting.treeMissing");
 qtTrId("alerting.switchOn");
 //% "Not in effect:"
 qtTrId("alerting.switchOff");
+//% "Replicas of the data source"
+qtTrId("alerting.replicas");
+//% "If several servers run these rules today, the URLs of the others, separated by commas."
+qtTrId("alerting.replicasHelp");
+//% "Notifies nobody"
+qtTrId("alerting.reachesNobody");
+//% "Only rules with an unknown metric (%1)"
+qtTrId("alerting.onlyUnknownMetrics");
+//% "Unknown metric"
+qtTrId("alerting.unknownMetric");
+//% "Nobody was notified."
+qtTrId("alerting.nobodyWasNotified");
+//% "Acknowledged by %1"
+qtTrId("alerting.acknowledgedBy");
+//% "Silenced on the page of the alert"
+qtTrId("alerting.silencedOnPage");
+//% "Saved with a warning: %1"
+qtTrId("alerting.savedWithWarning");
+//% "Silence for %1"
+qtTrId("alerting.silenceFor");
+//% "Open the source"
+qtTrId("alerting.openSource");
+//% "Open the rule"
+qtTrId("alerting.openRule");
+//% "Other silence"
+qtTrId("alerting.otherSilence");
+//% "Or pick a time"
+qtTrId("alerting.pickFromCalendar");

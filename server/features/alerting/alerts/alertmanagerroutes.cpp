@@ -63,7 +63,11 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
     const QString receiver = request.query("receiver").value_or(QString());
     const LabelMatcher pattern = createMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
     const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be a valid pattern
+    const std::string fingerprint = request.query("fingerprint").value_or(QString()).toStdString();
     FiringAlerts firing = TRY(m_states.firing(caller));
+    std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
+        return !fingerprint.empty() && alert.instance.labelsHash != fingerprint && fingerprintOf(alert.instance) != fingerprint;
+    });
     RegexBudget watch;
     std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
         const bool isShown = alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty())
@@ -102,6 +106,7 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, TimeP
     json.member("generatorURL", link == instance.annotations.end() ? m_rootUrl + page : link->second);
     if (silenceable) {
         json.member("acknowledged", alert.isAcknowledged).member("muted", alert.isMuted);
+        writeText(json, "acknowledgedBy", alert.acknowledgedBy.toStdString());
         json.member("canSilence", silenceable->contains(instance.ruleUid));
         writeMeasuredValues(json, instance.value, alert.condition);
     }
@@ -119,8 +124,11 @@ Result<Response> AlertmanagerRoutes::alerts(const Request &request, const Princi
     return silenceable.map([&](const std::set<QString> &uids) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
-            for (const ActiveAlert &alert : firing->alerts)
-                write(json, alert, firing->now, hasDetails ? &uids : nullptr);
+            std::set<std::string> listed; // Alertmanager has one alert where several Prometheus rules give equal labels
+            for (const ActiveAlert &alert : firing->alerts) {
+                if (hasDetails || !hasPrometheusIdentity(alert.instance) || listed.insert(fingerprintOf(alert.instance)).second)
+                    write(json, alert, firing->now, hasDetails ? &uids : nullptr);
+            }
             json.endArray();
         }));
     });

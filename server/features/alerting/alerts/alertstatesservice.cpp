@@ -190,6 +190,7 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
             if (silence.isActiveAt(now) && silence.covers(instance)) {
                 alert.silencedBy.append(silence.id);
                 alert.isAcknowledged = alert.isAcknowledged || silence.acknowledgement.has_value();
+                alert.acknowledgedBy = silence.acknowledgement ? silence.createdBy : alert.acknowledgedBy;
             }
         }
         if (const auto rule = shown.rules.find(instance.ruleUid); rule != shown.rules.end())

@@ -28,6 +28,7 @@ struct ActiveAlert
     QStringList silencedBy; // silence ids
     std::vector<std::string> inhibitedBy; // instance hashes
     bool isAcknowledged = false; // by one of silencedBy
+    QString acknowledgedBy{};
     bool isMuted = false; // by a time interval, in all of its groups
     std::string condition; // refId of the rule's condition
 

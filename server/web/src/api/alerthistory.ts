@@ -74,6 +74,8 @@ export const listTransitions = (of: { rule?: string; dashboardUid?: string; from
   get(withQuery('api/alerting/history', { ...of, limit: MAX_TRANSITIONS }), listIn('transitions', transitionDecoder), signal)
 export const explainRule = (rule: string, at: number | undefined, signal: AbortSignal) =>
   get(withQuery('api/alerting/explain', { rule, at }), listIn('alerts', explainedAlertDecoder), signal)
+export const explainAlert = (rule: string, fingerprint: string, signal: AbortSignal) =>
+  get(withQuery('api/alerting/explain', { rule, fingerprint }), listIn('alerts', explainedAlertDecoder), signal)
 export const snapshotPath = (at: number | undefined, download?: true): string => withQuery('api/alerting/as-of', { at, download })
 export const getAlertingSnapshot = (at: number | undefined, signal: AbortSignal) => get(snapshotPath(at), asOfDecoder, signal)
 export const acknowledge = (

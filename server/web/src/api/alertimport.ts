@@ -43,6 +43,8 @@ export type Upload = {
   dryRun?: boolean
   /** How imported routes join the policy tree: separate, merge or replace. */
   routes?: string
+  /** Further URLs of the data source. */
+  replicas?: string[]
 }
 export type ImportResult = Decoded<typeof reportDecoder>
 export type ShadowSetup = Decoded<typeof shadowSetupDecoder>

@@ -108,6 +108,7 @@ const activeDecoder = object({
   receivers: listOf(object({ name: string })),
   status: object({ silencedBy: listOf(string), inhibitedBy: listOf(string) }),
   acknowledged: flagOrFalse,
+  acknowledgedBy: textOrEmpty,
   muted: flagOrFalse,
   canSilence: flagOrFalse,
 })
@@ -130,6 +131,9 @@ export const listSilences = (signal: AbortSignal, alertmanager?: string): Promis
 /** Lists the firing alerts that match `filter`, including alerts received from external sources. */
 export const listFiring = (signal: AbortSignal, filter: string[] = [], alertmanager?: string) =>
   get(withQuery(`${apiOf(alertmanager)}/alerts`, { filter, details: true }), array(activeDecoder), signal)
+/** Several rules can have an alert with the same fingerprint. */
+export const findFiring = (fingerprint: string, signal: AbortSignal) =>
+  get(withQuery(`${apiOf()}/alerts`, { fingerprint, details: true }), array(activeDecoder), signal)
 export const saveSilence = (draft: SilenceDraft, alertmanager?: string): Promise<Result<{ silenceID: string }>> =>
   request(`${apiOf(alertmanager)}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
 export const expireSilence = (id: string, alertmanager?: string): Promise<Result<null>> =>

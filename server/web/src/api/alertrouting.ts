@@ -49,7 +49,10 @@ const integrationDecoder = editable(
     provenance: string,
   },
 )
-const contactPointDecoder = editable({ name: string, grafana_managed_receiver_configs: listOf(integrationDecoder) }, {})
+const contactPointDecoder = editable(
+  { name: string, grafana_managed_receiver_configs: listOf(integrationDecoder) },
+  { warnings: array(string) },
+)
 /** In YAML files, days and years can be numbers. */
 const ranges = array<string>((value, field) => string(typeof value === 'number' ? String(value) : value, field))
 const timeIntervalDecoder = editable(

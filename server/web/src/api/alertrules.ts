@@ -71,11 +71,13 @@ export const ruleDecoder = editable(
     record: editable({ metric: string, from: string }, { target_datasource_uid: string }),
   },
 )
+const unknownMetrics = listOf(object({ notice: string }))
 const storedDecoder = object({
   rule: ruleDecoder,
   intervalSeconds: number,
   version: number,
   canEdit: flagOrFalse,
+  unknownMetrics,
 } satisfies Reads<RuleForm>)
 const rowDecoder = object({
   uid: string,
@@ -93,11 +95,13 @@ const rowDecoder = object({
   panelId: optional(number),
   receivers: listOf(string),
   notEvaluated: flagOrFalse,
+  unknownMetrics,
 } satisfies Reads<RuleListEntry>)
 const rowsDecoder = object({
   total: number,
   totals: withDefault(record(number), {}),
   rules: listOf(rowDecoder),
+  withUnknownMetrics: countOrZero,
 } satisfies Reads<RuleListPage>)
 const versionDecoder = object({
   version: number,
@@ -131,7 +135,7 @@ export type Step = Decoded<typeof stepDecoder>
 export type Rule = Decoded<typeof ruleDecoder>
 export type Grouping = Omit<NonNullable<Rule['notification_settings']>, 'receiver' | 'policy'>
 export type StoredRule = Decoded<typeof storedDecoder>
-export type RuleDraft = Omit<StoredRule, 'canEdit'> & { isIntervalChosen?: boolean }
+export type RuleDraft = Omit<StoredRule, 'canEdit' | 'unknownMetrics'> & { isIntervalChosen?: boolean }
 export type RuleRow = Decoded<typeof rowDecoder>
 export type RuleRows = Decoded<typeof rowsDecoder>
 export type Revision = Decoded<typeof versionDecoder>

@@ -28,7 +28,7 @@ type TextProps = Omit<FieldProps, 'children'> & {
   onValue: (value: string) => void
   /** Id of a datalist with suggestions. */
   list?: string
-  type?: 'text' | 'password' | 'url' | 'email' | 'number'
+  type?: 'text' | 'password' | 'url' | 'email' | 'number' | 'datetime-local'
 } & Omit<LooseInputHTMLAttributes<HTMLInputElement>, 'value' | 'label' | 'type' | 'onInput'>
 
 export function TextField({ label, help, error, value, onValue, type = 'text', ...rest }: TextProps): JSX.Element {

@@ -7,6 +7,7 @@ import { isVisitor, may, sessionKnown } from '../../app/session'
 import { msg, t, type PlainId } from '../../ui/i18n'
 import { LinkTabs } from '../../ui/tabs'
 import { NotPermitted } from '../notpermitted'
+import { AlertPage } from './active/alertpage'
 import { ActiveAlerts } from './active/list'
 import { AsOf } from './asof'
 import { Compatibility } from './compatibility'
@@ -47,6 +48,7 @@ const TABS: { id: string; name: PlainId; component: Subpage; needs?: string }[] 
 type SubpageRoute = { pattern: string; tab: string; component: Subpage; needs?: string }
 const ROUTES: SubpageRoute[] = [
   { pattern: 'grafana/:uid/view', tab: 'list', component: RulePage },
+  { pattern: 'alert/:uid', tab: 'groups', component: AlertPage },
   { pattern: 'new/:kind?', tab: 'list', component: NewRule, needs: 'alert.rules:create' },
   { pattern: ':uid/edit', tab: 'list', component: EditRule, needs: 'alert.rules:write' },
   { pattern: 'bin', tab: 'list', component: DeletedRules, needs: 'alert.rules:write' },

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { explainRule, type AlertExplanation } from '../../api/alerthistory'
 import { withQuery } from '../../api/client'
 import { url } from '../../app/router'
+import { Banner } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
@@ -37,6 +38,33 @@ export function RuleNotifications({
   )
 }
 
+/** The reasons that nobody has chosen, and that waiting does not end. */
+const FAILURES = new Set(['noRoute', 'dead', 'overdue'])
+
+/** Warns if an alert of the rule has reached none of its receivers. */
+export function NobodyNotified({ uid }: { uid: string }): JSX.Element | null {
+  const alerts = usePolled((signal) => explainRule(uid, undefined, signal), POLL_INTERVAL_MS).value
+  const lost = alerts?.find(({ state, receivers }) => state !== 'Normal' && receivers.every((one) => FAILURES.has(one.reason)))
+  return lost?.receivers[0] ? (
+    <Banner state="down" word={t('alerting.nobodyWasNotified')}>
+      {withLocalTimes(lost.receivers[0].sentence)}
+    </Banner>
+  ) : null
+}
+
+export const ExplainedReceivers = ({ of }: { of: AlertExplanation }): JSX.Element => (
+  <>
+    {of.receivers.map((one, index) => (
+      <p key={index}>
+        <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.notified') : t('alerting.notNotified')}</span>{' '}
+        <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
+        <span class="soft">{withLocalTimes(one.sentence)}</span>{' '}
+        {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
+      </p>
+    ))}
+  </>
+)
+
 type ListProps = { alerts: AlertExplanation[]; common?: string[] }
 
 /** `common` holds the labels of one rule. Without it, each alert shows its rule's name. */
@@ -57,14 +85,7 @@ export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
                     <Timestamp at={alert.since} />
                   </span>
                 </div>
-                {alert.receivers.map((one, index) => (
-                  <p key={index}>
-                    <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.notified') : t('alerting.notNotified')}</span>{' '}
-                    <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
-                    <span class="soft">{withLocalTimes(one.sentence)}</span>{' '}
-                    {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
-                  </p>
-                ))}
+                <ExplainedReceivers of={alert} />
               </li>
             ))}
           </ul>

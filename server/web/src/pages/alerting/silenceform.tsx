@@ -43,7 +43,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
   const { begin, startsAt, startField } = useStart(silence)
   const end =
     silence && length === UNCHANGED
-      ? Date.parse(silence.endsAt)
+      ? Date.parse(silence.endsAt) + (startsAt === silence.startsAt ? 0 : begin - Date.parse(silence.startsAt))
       : Math.min(begin + (length === OTHER ? seconds * 1000 : Number(length)), Date.UTC(9999))
 
   const save = async (): Promise<Result<unknown>> => {
@@ -63,6 +63,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     ...DURATIONS.map((one) => ({ value: String(one), text: lengthText(one) })),
     { value: OTHER, text: t('alerting.otherLength') },
   ]
+  const matcherFields = <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />
   return (
     <FormDialog
       title={silence ? t('alerting.changeSilence') : t('alerting.newSilence')}
@@ -76,9 +77,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     >
       {ofRule && <SilencedRule uid={ofRule.value} />}
       <TextField label={t('alerting.comment')} value={comment} onValue={setComment} help={t('alerting.commentHelp')} maxLength={1000} />
-      <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />
-      <AffectedAlerts matchers={named} />
-      {startField}
+      {start.length === 0 && matcherFields}
       <SelectField
         label={t('alerting.howLong')}
         value={length}
@@ -87,6 +86,9 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
         options={silence ? [{ value: UNCHANGED, text: t('alerting.asItIs') }, ...lengths] : lengths}
       />
       {length === OTHER && <SecondsField label={t('alerting.length')} value={seconds} onValue={setSeconds} />}
+      <AffectedAlerts matchers={named} />
+      {startField}
+      {start.length > 0 && matcherFields}
     </FormDialog>
   )
 }
@@ -98,19 +100,31 @@ function useStart(silence: Silence | undefined): { begin: number; startsAt: stri
   const begin = Math.max(chosen, Date.now())
   const parse = (text: string): number | undefined => {
     if (!text.trim()) return 0
-    const at = resolveTime(text.trim(), { now: Date.now(), zone }) ?? 0
-    return at > Date.now() - 60_000 ? at : undefined
+    const context = { now: Date.now(), zone }
+    const days = /^\d\d?:\d\d$/.test(text)
+      ? [0, 24 * HOUR].map((later) => `${dateText(context.now + later, zone)} ${text.padStart(5, '0')}`)
+      : [text]
+    return days.map((one) => resolveTime(one, context) ?? 0).find((at) => at > context.now - 60_000)
   }
+  const show = (at: number): string => (at ? isoTimeText(at, zone, 'minute') : '')
   const startField = (!silence || stored > Date.now()) && (
-    <ParsedField
-      label={t('alerting.silenceStart', zone)}
-      placeholder={t('alerting.silenceStartHint', `${dateText(Date.now(), zone)} 22:00`)}
-      value={chosen}
-      onValue={setChosen}
-      show={(at) => (at ? isoTimeText(at, zone, 'minute') : '')}
-      parse={parse}
-      expected={t('alerting.silenceStartExpected')}
-    />
+    <div class="stack">
+      <ParsedField
+        label={t('alerting.silenceStart', zone)}
+        placeholder={t('alerting.silenceStartHint', '22:00')}
+        value={chosen}
+        onValue={setChosen}
+        show={show}
+        parse={parse}
+        expected={t('alerting.silenceStartExpected')}
+      />
+      <TextField
+        type="datetime-local"
+        label={t('alerting.pickFromCalendar')}
+        value={show(chosen).replace(' ', 'T')}
+        onValue={(text) => setChosen(parse(text.replace('T', ' ')) ?? chosen)}
+      />
+    </div>
   )
   const startsAt = new Date(chosen || begin - 86_400_000).toISOString() // the server moves a past start to its own present
   return { begin, startField, startsAt: silence && chosen === stored ? silence.startsAt : startsAt }

@@ -206,7 +206,6 @@ const columns = (silencedCounts: SilenceCounts): Column<Silence>[] => [
   {
     id: 'comment',
     title: t('alerting.comment'),
-    hide: 'phone',
     cell: (silence) => (
       <span class="alert-why">
         {silence.acknowledgement && <span class="badge info">{t('alerting.acknowledged')}</span>} {silence.comment}

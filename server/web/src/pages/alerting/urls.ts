@@ -6,6 +6,8 @@ import { hasRule, RULE_UID_LABEL, shownLabels } from './labelsets'
 import { linkMatcherText } from './matchers'
 
 export const ruleUrl = (uid: string): string => url(`alerting/grafana/${encodeURIComponent(uid)}/view`)
+export const alertUrl = ({ ruleUid, fingerprint }: { ruleUid: string; fingerprint: string }): string =>
+  url(withQuery(`alerting/alert/${encodeURIComponent(fingerprint)}`, { rule: ruleUid }))
 export const notificationUrl = (message: string): string => url(withQuery('alerting/deliveries', { message }))
 
 /** `variables` is the annotation `__dashboardVariables__`, a query string. It can name one copy of a repeated panel. */
@@ -22,9 +24,10 @@ export function panelUrl(dashboardUid: string, panelId: string | undefined, vari
 }
 
 /** With a rule uid, the silence covers only that rule's alerts and uses the permissions of the rule's folder. */
+export const silencedLabels = (ruleUid: string, labels: LabelSet): [string, string][] =>
+  hasRule({ ruleUid }) ? [[RULE_UID_LABEL, ruleUid], ...shownLabels(labels)] : shownLabels(labels)
+
 export function silenceUrl(ruleUid: string, labels: LabelSet = {}, alertmanager?: string): string {
-  const pairs = hasRule({ ruleUid }) ? [[RULE_UID_LABEL, ruleUid], ...shownLabels(labels)] : shownLabels(labels)
-  return url(
-    withQuery('alerting/silence/new', { alertmanager, matcher: pairs.map(([name = '', value = '']) => linkMatcherText(name, value)) }),
-  )
+  const pairs = silencedLabels(ruleUid, labels)
+  return url(withQuery('alerting/silence/new', { alertmanager, matcher: pairs.map(([name, value]) => linkMatcherText(name, value)) }))
 }

@@ -9,6 +9,13 @@ import { toast } from '../../../ui/toast'
 import { NumberField } from '../forms/fields'
 import { Labels } from '../parts'
 
+/** A percentage or a ratio near its maximum cannot get 10 % worse, so it may get half of the way. */
+function usualWorseBy({ measured }: ActiveAlert): number {
+  const values = Object.values(measured).map(Number)
+  const share = Math.max(0, ...values.map((value) => (value < 1 ? value : value / 100)).filter((one) => one < 1))
+  return share > 1 / 1.1 ? Math.round((500 * (1 - share)) / share) / 10 : 10
+}
+
 export function AcknowledgeForm({
   alert,
   onClose,
@@ -18,7 +25,7 @@ export function AcknowledgeForm({
   onClose: () => void
   onSaved: () => void
 }): JSX.Element {
-  const [terms, setTerms] = useState({ comment: '', worseByPercent: 10, idleMinutes: 10 })
+  const [terms, setTerms] = useState({ comment: '', worseByPercent: usualWorseBy(alert), idleMinutes: 10 })
   return (
     <FormDialog
       narrow

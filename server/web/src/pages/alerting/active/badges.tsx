@@ -7,7 +7,7 @@ import { may } from '../../../app/session'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
 import { useAlertmanager } from '../alertmanagers'
-import { silenceUrl } from '../urls'
+import { alertUrl, silenceUrl } from '../urls'
 
 /** An acknowledgement counts as one of the alert's silences. */
 export const isSilenced = (alert: ActiveAlert): boolean => alert.status.silencedBy.length > Number(alert.acknowledged)
@@ -19,7 +19,7 @@ export function SuppressionBadges({ alert }: { alert: ActiveAlert }): JSX.Elemen
     <>
       {alert.acknowledged && (
         <a class="badge info" href={silences}>
-          {t('alerting.acknowledged')}
+          {alert.acknowledgedBy ? t('alerting.acknowledgedBy', alert.acknowledgedBy) : t('alerting.acknowledged')}
         </a>
       )}
       {isSilenced(alert) && (
@@ -33,21 +33,24 @@ export function SuppressionBadges({ alert }: { alert: ActiveAlert }): JSX.Elemen
   )
 }
 
-export function AlertActions({
-  alert,
-  onAcknowledge,
-}: {
-  alert: ActiveAlert
-  onAcknowledge: (alert: ActiveAlert) => void
-}): JSX.Element | null {
+export function AlertActions({ alert, onAcknowledge }: { alert: ActiveAlert; onAcknowledge: (alert: ActiveAlert) => void }): JSX.Element {
   const alertmanager = useAlertmanager()
-  if (!(alertmanager ? may('alert.instances.external:write') : alert.canSilence)) return null
+  const maySilence = alertmanager ? may('alert.instances.external:write') : alert.canSilence
   return (
     <>
-      {!alertmanager && !alert.acknowledged && <Button small label={t('alerting.acknowledge')} onClick={() => onAcknowledge(alert)} />}
-      <a class="btn small" href={silenceUrl(alert.ruleUid, alert.labels, alertmanager)}>
-        {t('alerting.silence')}
-      </a>
+      {!alertmanager && (
+        <a class="btn small" href={alertUrl(alert)}>
+          {t('states.details')}
+        </a>
+      )}
+      {maySilence && !alertmanager && !alert.acknowledged && (
+        <Button small label={t('alerting.acknowledge')} onClick={() => onAcknowledge(alert)} />
+      )}
+      {maySilence && (
+        <a class="btn small" href={silenceUrl(alert.ruleUid, alert.labels, alertmanager)}>
+          {t('alerting.silence')}
+        </a>
+      )}
     </>
   )
 }

@@ -6,7 +6,7 @@ import { can, languageName } from '../../../queries/sourcetypes'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { Field, SelectField } from '../../../ui/field'
+import { Field, SelectField, TextField } from '../../../ui/field'
 import { msg, t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { withEmptyOption, sourceChoices, sourceOf, useFolders } from '../forms/choices'
@@ -45,6 +45,13 @@ const ruleSources = (): ReturnType<typeof withEmptyOption> =>
     sourceChoices().filter((one) => can(sourceOf(one.value).type, 'rules')),
   )
 
+const firstPrometheus = (): string =>
+  ruleSources().find((one) => one.value && languageName(sourceOf(one.value).type) === 'promql')?.value ?? ''
+
+function ReplicasField(props: ValueProps<string>): JSX.Element {
+  return <TextField label={t('alerting.replicas')} help={t('alerting.replicasHelp')} spellcheck={false} {...props} />
+}
+
 const isConfirmed = async ({ routes }: Upload, submitLabel: string): Promise<boolean> =>
   routes !== 'replace' ||
   ask({ title: t('alerting.routesReplace'), effect: t('alerting.routesReplaceHelp'), act: submitLabel, danger: true })
@@ -64,11 +71,9 @@ type Props<T> = {
 export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRoutes, children }: Props<T>): JSX.Element {
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
-  const sources = ruleSources()
-  const [datasourceUid, setSource] = useState(
-    sources.find((one) => one.value && languageName(sourceOf(one.value).type) === 'promql')?.value ?? '',
-  )
+  const [datasourceUid, setSource] = useState(firstPrometheus)
   const [folderUid, setFolder] = useState('')
+  const [replicas, setReplicas] = useState('')
   const [routes, setRoutes] = useState('merge')
   const [folders, { busy, error, send }] = [useFolders(), useSending()]
   const upload = {
@@ -76,6 +81,7 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
     datasourceUid,
     ...(folderUid && { folderUid }),
     ...(joinsRoutes && { routes }),
+    ...(replicas.trim() && { replicas: replicas.split(/[\s,]+/).filter(Boolean) }),
   }
   const add = (input: HTMLInputElement): void =>
     send(readAll([...(input.files ?? [])]), (added) => {
@@ -94,7 +100,7 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
             <FileChips value={files} onValue={setFiles} />
             <TextAreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
             <div class="alert-fields">
-              <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={sources} />
+              <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={ruleSources()} />
               <SelectField
                 label={t('alerting.folder')}
                 value={folderUid}
@@ -102,6 +108,7 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
                 options={withEmptyOption(t('alerting.default'), folders.choices)}
               />
             </div>
+            <ReplicasField value={replicas} onValue={setReplicas} />
             {joinsRoutes && <RoutesField value={routes} onValue={setRoutes} />}
             <FormError error={error} />
             <p>

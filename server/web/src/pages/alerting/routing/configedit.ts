@@ -1,6 +1,6 @@
 // Edits of the Alertmanager configuration, which is one document. Two users conflict only if they edit the same part.
 import { getConfig, saveConfig, type Config, type Routing } from '../../../api/alertrouting'
-import type { Result } from '../../../api/result'
+import { ok, type Result } from '../../../api/result'
 import { may } from '../../../app/session'
 import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
@@ -11,21 +11,25 @@ export const mayEditRouting = (): boolean => may('alert.notifications:write')
 
 export type ConfigEdit = { part: (config: Config) => unknown; apply: (config: Config) => Config }
 
-function showNewWarnings(warnings: string[], before: Config): void {
+function showNewWarnings(warnings: string[], before: Config): boolean {
   const integrations = before.alertmanager_config.receivers.flatMap((contactPoint) => contactPoint.grafana_managed_receiver_configs)
   const known = new Set(integrations.flatMap((one) => one.warnings ?? []))
-  for (const warning of new Set(warnings)) if (!known.has(warning)) toast(warning, { state: 'warning' })
+  const added = new Set(warnings.filter((warning) => !known.has(warning)))
+  for (const warning of added) toast(t('alerting.savedWithWarning', warning), { state: 'warning' })
+  return added.size > 0
 }
 
+export type Saved = { hasWarned: boolean }
+export const confirmSaved = ({ hasWarned }: Saved): void => void (hasWarned || toast(t('alerting.saved')))
+
 /** `shown` is the configuration that the user started from. It is reloaded after a conflict, so saving again overwrites. */
-export async function editConfig(shown: Pick<Live<Config>, 'value' | 'again'>, { part, apply }: ConfigEdit): Promise<Result<unknown>> {
+export async function editConfig(shown: Pick<Live<Config>, 'value' | 'again'>, { part, apply }: ConfigEdit): Promise<Result<Saved>> {
   const latest = await getConfig()
   if (!latest.ok) return latest
   const isChanged = shown.value && JSON.stringify(part(shown.value)) !== JSON.stringify(part(latest.value))
   const response = isChanged ? validationFailure(t('alerting.configConflict')) : await saveConfig(apply(latest.value))
-  if (response.ok) showNewWarnings(response.value, latest.value)
   shown.again()
-  return response
+  return response.ok ? ok({ hasWarned: showNewWarnings(response.value, latest.value) }) : response
 }
 
 export const withRouting = (config: Config, part: Partial<Routing>): Config => ({

@@ -6,12 +6,11 @@ import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
 import { msg, t } from '../../../ui/i18n'
-import { toast } from '../../../ui/toast'
 import { withEmptyOption } from '../forms/choices'
 import { TextAreaField, DurationField, JsonField, PickField, plainChoices, type ValueProps } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
 import { FormDialog } from '../../../ui/saving'
-import { nameError } from './configedit'
+import { confirmSaved, nameError, type Saved } from './configedit'
 import { settingAt, withSettingAt } from './settingpaths'
 import { TestButton } from './testbutton'
 import { Menu } from '../../../ui/menu'
@@ -23,7 +22,7 @@ type Props = {
   names: string[]
   calls: string[] // of the stored templates
   notifiers: Notifier[]
-  save: (contactPoint: ContactPoint) => Promise<Result<unknown>>
+  save: (contactPoint: ContactPoint) => Promise<Result<Saved>>
   onClose: () => void
 }
 
@@ -41,7 +40,7 @@ export function ContactPointForm({ first, names, calls, notifiers, save, onClose
       save={() =>
         save({ ...first, name: name.trim(), grafana_managed_receiver_configs: integrations.map((one) => ({ ...one, edited: true })) })
       }
-      onSaved={() => toast(t('alerting.saved'))}
+      onSaved={confirmSaved}
       onClose={onClose}
     >
       <TextField

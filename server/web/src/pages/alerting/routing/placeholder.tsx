@@ -14,16 +14,21 @@ export function isPlaceholder(name: string | undefined, routing: Routing | undef
   return integrations.length > 0 && integrations.every(hasPlaceholder)
 }
 
-export const ReceiverName = ({ name = '', routing }: { name: string | undefined; routing: Routing | undefined }): JSX.Element => (
-  <span>
-    {name}{' '}
-    {isPlaceholder(name, routing) && (
-      <a class="badge warning" href={url('alerting/contact-points')} title={t('alerting.placeholderAbout')}>
-        {t('alerting.placeholder')}
-      </a>
-    )}
-  </span>
-)
+export function ReceiverName({ name = '', routing }: { name: string | undefined; routing: Routing | undefined }): JSX.Element {
+  const [badge, reason] = isPlaceholder(name, routing)
+    ? [t('alerting.placeholder'), t('alerting.placeholderAbout')]
+    : [t('alerting.reachesNobody'), routing?.receivers.find((one) => one.name === name)?.warnings?.[0]]
+  return (
+    <span>
+      {name}{' '}
+      {reason && (
+        <a class="badge warning" href={url('alerting/contact-points')} title={reason}>
+          {badge}
+        </a>
+      )}
+    </span>
+  )
+}
 
 export const PlaceholderWarning = (): JSX.Element => (
   <p class="caption alert-warning">

@@ -8,14 +8,13 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
 import { Menu, type MenuItem } from '../../../ui/menu'
-import { toast } from '../../../ui/toast'
 import { SelectorField, type ValueProps } from '../forms/fields'
 import { confirmDiscard, FormError, useSending } from '../../../ui/saving'
 import { useDebouncedRequest, useDraft } from '../../../ui/typing'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
 import { BacktestButton } from '../backtest'
-import { editConfig, mayEditRouting, withRouting } from './configedit'
+import { confirmSaved, editConfig, mayEditRouting, withRouting } from './configedit'
 import { policyName, RouteMatches } from './grouping'
 import { Inhibitions } from './inhibitions'
 import { useLeavingWarning } from './leavewarning'
@@ -78,9 +77,9 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
         { value: base, again },
         { part: (one) => one.alertmanager_config.route, apply: (one) => withRouting(one, { route: root }) },
       ),
-      () => {
+      (saved) => {
         setDraft(undefined)
-        toast(t('alerting.saved'))
+        confirmSaved(saved)
       },
     )
   const edits = { routing: { ...routing, route: root }, value: root, onValue: (next: Policy) => setDraft({ root: next, base }) }

@@ -6,7 +6,7 @@ import { search } from '../../../api/search'
 import { navigate, place, url } from '../../../app/router'
 import { may, settings } from '../../../app/session'
 import { Button } from '../../../ui/button'
-import { TextField } from '../../../ui/field'
+import { Check, TextField } from '../../../ui/field'
 import { countText, lengthText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
@@ -19,6 +19,7 @@ import { withEmptyOption, contactPointChoices, sourceChoices, useFolders, useRou
 import { PickField, type Choices } from '../forms/fields'
 import { FormError } from '../../../ui/saving'
 import { useDebounced } from '../../../ui/typing'
+import { withLocalTimes } from '../localtimes'
 import { matcherText, parseMatchers } from '../matchers'
 import type { SubpageProps } from '../subpageprops'
 import { Filter, Labels, NoMatches, ListPlaceholder, Provisioned, useList } from '../parts'
@@ -31,7 +32,7 @@ import bellIcon from 'icon:bell'
 
 const POLL_INTERVAL_MS = 5000
 const PAGE = 50
-const FILTERS = ['query', 'state', 'folderUid', 'group', 'labels', 'datasourceUid', 'receiver', 'dashboardUid']
+const FILTERS = ['query', 'state', 'folderUid', 'group', 'labels', 'datasourceUid', 'receiver', 'dashboardUid', 'unknownMetrics']
 
 /** Filters are stored in the URL, so that the list can be shared and Back restores it. */
 const filterValue = (name: string): string => place.value.query.get(name) ?? ''
@@ -72,7 +73,7 @@ function FilteredRules({ onReady }: SubpageProps): JSX.Element {
   useEffect(() => setSelected(new Set()), [key])
   if (!list.value) return <ListPlaceholder list={list} />
 
-  const { rules, total, totals } = list.value
+  const { rules, total, totals, withUnknownMetrics } = list.value
 
   return (
     <div class="stack">
@@ -84,6 +85,13 @@ function FilteredRules({ onReady }: SubpageProps): JSX.Element {
         </details>
       ) : (
         <FilterFields />
+      )}
+      {(withUnknownMetrics > 0 || filterValue('unknownMetrics')) && (
+        <Check
+          label={t('alerting.onlyUnknownMetrics', countText(withUnknownMetrics))}
+          checked={Boolean(filterValue('unknownMetrics'))}
+          onChecked={(isOn) => setFilter('unknownMetrics', isOn ? 'true' : '')}
+        />
       )}
       <section class="card">
         {list.error?.kind === 'refused' ? (
@@ -176,7 +184,9 @@ const columns = (): Column<RuleRow>[] => [
             {rule.title}
           </a>
           <Provisioned by={rule.provenance} />
+          {rule.unknownMetrics.length > 0 && <span class="badge warning">{t('alerting.unknownMetric')}</span>}
         </span>
+        {rule.unknownMetrics[0] && <span class="soft caption alert-brief">{withLocalTimes(rule.unknownMetrics[0].notice)}</span>}
         {rule.lastError && (
           <span class="soft caption alert-brief" title={rule.lastError}>
             {rule.lastError}

@@ -20,7 +20,8 @@ import { RULE_LABELS } from '../labelsets'
 import { usePolled } from '../loading'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
-import { RuleNotifications } from '../rulenotifications'
+import { withLocalTimes } from '../localtimes'
+import { NobodyNotified, RuleNotifications } from '../rulenotifications'
 import { ruleState } from '../statelabels'
 import { RuleFacts, RuleSteps } from './facts'
 import { Instances } from './instances'
@@ -47,6 +48,26 @@ function stateOf(rule: Rule, status: AlertRule): string {
   if (status.late && status.health === 'unknown') return 'late'
   if (['error', 'nodata', 'unknown'].includes(status.health)) return status.health
   return rule.record ? 'recording' : 'normal'
+}
+
+type ProblemsProps = { uid: string; status: AlertRule | undefined; unknownMetrics: { notice: string }[] }
+
+function Problems({ uid, status, unknownMetrics }: ProblemsProps): JSX.Element {
+  return (
+    <>
+      {status?.lastError && (
+        <Banner state="warning" word={status.health === 'error' ? t('alerting.failsWord') : t('notice.warning')}>
+          {status.lastError}
+        </Banner>
+      )}
+      {unknownMetrics.map(({ notice }) => (
+        <Banner key={notice} state="warning" word={t('alerting.unknownMetric')}>
+          {withLocalTimes(notice)}
+        </Banner>
+      ))}
+      {status?.state === 'firing' && <NobodyNotified uid={uid} />}
+    </>
+  )
 }
 
 /** The page of one rule: its state, history, notifications and versions. */
@@ -82,11 +103,7 @@ export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.
         <ExportMenu of="rules" ruleUid={uid} />
         {canEdit && <Actions uid={uid} rule={rule} onChanged={stored.again} />}
       </div>
-      {status?.lastError && (
-        <Banner state="warning" word={status.health === 'error' ? t('alerting.failsWord') : t('notice.warning')}>
-          {status.lastError}
-        </Banner>
-      )}
+      <Problems uid={uid} status={status} unknownMetrics={stored.value.unknownMetrics} />
       <div class="alert-columns">
         <div class="stack">
           {!rule.record && (
