@@ -57,16 +57,16 @@ std::vector<std::string_view> wordsIn(std::string_view text)
     return words;
 }
 
-bool isAmongWords(std::string_view word, std::string_view words)
+bool isAmongNames(std::string_view name, const std::vector<std::string_view> &names)
 {
-    return std::ranges::count(wordsIn(words), word) > 0;
+    return std::ranges::count(names, name) > 0;
 }
 
-ReceiverImport::Texts settingNamesIn(std::string_view pairs)
+ReceiverImport::Texts settingNamesIn(const std::vector<ForeignName> &pairs)
 {
     ReceiverImport::Texts names;
-    for (const QString &pair : fromUtf8(pairs).replace(u'~', "http_config."_L1).split(u' ', Qt::SkipEmptyParts))
-        names.insert(pair.section(u':', 0, 0), pair.section(u':', -1));
+    for (const ForeignName &pair : pairs)
+        names.insert(fromUtf8(pair.theirs), fromUtf8(pair.ours));
     return names;
 }
 
@@ -114,9 +114,15 @@ ReceiverImport::Texts IntegrationType::importedNames() const
 {
     ReceiverImport::Texts names = settingNamesIn(import.settings);
     if (transport == Transport::Http)
-        names.insert(settingNamesIn("timeout ~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects"
-                                    " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
-                                    " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"));
+        names.insert(settingNamesIn({{"timeout"},
+                                     {"http_config.proxy_url"},
+                                     {"http_config.no_proxy"},
+                                     {"http_config.proxy_connect_header"},
+                                     {"http_config.follow_redirects"},
+                                     {"http_config.tls_config.insecure_skip_verify", "tlsConfig.insecureSkipVerify"},
+                                     {"http_config.tls_config.ca", "tlsConfig.caCertificate"},
+                                     {"http_config.tls_config.cert", "tlsConfig.clientCertificate"},
+                                     {"http_config.tls_config.key", "tlsConfig.clientKey"}}));
     return names;
 }
 
@@ -143,20 +149,19 @@ bool IntegrationType::isSecret(std::string_view settingName) const
 
 bool IntegrationType::isRequiredToSave(const IntegrationOption &option) const
 {
-    return formerOptions.empty() ? option.isRequired : isAmongWords(option.name + '!', formerOptions);
+    return formerOptions.empty() ? option.isRequired : isAmongNames(option.name, formerlyRequired);
 }
 
 bool IntegrationType::isKnownSetting(std::string_view settingName) const
 {
-    return option(settingName) || isAmongWords(settingName, toleratedSettings);
+    return option(settingName) || isAmongNames(settingName, toleratedSettings);
 }
 
 bool IntegrationType::isShownToViewers(std::string_view settingName) const
 {
     if (formerOptions.empty())
         return isKnownSetting(settingName);
-    return isDeliverySetting(settingName) || isAmongWords(settingName, formerOptions) ||
-           isAmongWords(std::string(settingName) + '!', formerOptions);
+    return isDeliverySetting(settingName) || isAmongNames(settingName, formerOptions);
 }
 
 bool isDeliverySetting(std::string_view name)

@@ -61,14 +61,19 @@ struct IntegrationOption
 [[nodiscard]] IntegrationOption secretOption(IntegrationOption option);
 [[nodiscard]] IntegrationOption omissibleOption(IntegrationOption option);
 
+/// The name of a setting in another program, and ours if that differs.
+struct ForeignName
+{
+    std::string_view theirs, ours = theirs;
+};
+
 /// How the receivers of an alertmanager.yml become integrations of a type.
 struct ReceiverImport
 {
     using Texts = QMap<QString, QString>; // by setting name
 
     std::vector<std::string_view> kinds; // Alertmanager's names, without `_configs`
-    /// `theirs:ours`, or the common name; ~ abbreviates `http_config.` A type that was only stored also keeps all other settings.
-    std::string_view settings;
+    std::vector<ForeignName> settings; // a type that was only stored also keeps others
     bool sendResolved = true; // the default of send_resolved
     Result<void> (*adapt)(Texts &) = nullptr; // for settings whose meaning differs
 };
@@ -91,10 +96,10 @@ struct IntegrationType
 
     // Settings
     std::vector<IntegrationOption> options; // completedType() adds those of the transport and of delivery
-    std::string_view aliases; // further names of options, as `other:name`
-    std::string_view toleratedSettings; // not options, but no reason for a warning
-    /// For a type that release 0.3 only stored: its options there. A save requires only what was required then, and Viewers see only these.
-    std::string_view formerOptions;
+    std::vector<ForeignName> aliases; // further names of options
+    std::vector<std::string_view> toleratedSettings; // not options, but no reason for a warning
+    /// For a type that release 0.3 only stored: its options there, which alone Viewers see, and those of them that a save requires.
+    std::vector<std::string_view> formerOptions, formerlyRequired;
     bool hasSecretInPath = false, hasSecretInBody = false; // of its requests
     Result<void> (*check)(const IntegrationSettings &, bool isChanged) = nullptr; // an error refuses a save
     OfSettings<UserText> problem = nullptr; // why it cannot send, apart from missing options and invalid URLs

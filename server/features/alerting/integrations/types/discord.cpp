@@ -81,7 +81,7 @@ IntegrationType discordIntegration()
         .escape = always<escapedLinks>,
         .uploadsImage = always<true>,
         .requests = discordRequests,
-        .import = {{"discord"}, "webhook_url:url title message avatar_url"},
+        .import = {{"discord"}, {{"webhook_url", "url"}, {"title"}, {"message"}, {"avatar_url"}}},
     };
 }
 

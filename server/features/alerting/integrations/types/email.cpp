@@ -34,7 +34,7 @@ IntegrationType emailIntegration()
         .messageOption = "message",
         .uploadsImage = always<true>,
         .mayRepeat = false,
-        .import = {{"email"}, "to:addresses text:message html headers.subject:subject", false},
+        .import = {{"email"}, {{"to", "addresses"}, {"text", "message"}, {"html"}, {"headers.subject", "subject"}}, false},
     };
 }
 

@@ -50,7 +50,7 @@ IntegrationType googleChatIntegration()
         .name = "Google Chat",
         .description = userText("integrationTypes.googleChat", u"Sends notifications to a Google Chat space"_s),
         .options = googleChatOptions(),
-        .toleratedSettings = "hide_version_info",
+        .toleratedSettings = {"hide_version_info"},
         .titleOption = "title",
         .messageOption = "message",
         .maxBytes = 26'000, // the whole request may have 32,000

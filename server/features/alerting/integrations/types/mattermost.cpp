@@ -99,14 +99,14 @@ IntegrationType mattermostIntegration()
         .name = "Mattermost",
         .description = sendsTo("Mattermost"),
         .options = mattermostOptions(),
-        .formerOptions = "channel username text",
+        .formerOptions = {"channel", "username", "text"},
         .titleOption = "title",
         .messageOption = "text",
         .maxLength = 16'383,
         .escape = always<escapedForChat>,
         .requests = mattermostRequests,
         .readResponse = rejectErrorInSuccess,
-        .import = {{"mattermost"}, "webhook_url username title title_link text fallback color"},
+        .import = {{"mattermost"}, {{"webhook_url"}, {"username"}, {"title"}, {"title_link"}, {"text"}, {"fallback"}, {"color"}}},
         .terraformNames = {{"mattermost", ""}},
     };
 }

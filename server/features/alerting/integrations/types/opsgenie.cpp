@@ -197,7 +197,10 @@ IntegrationType opsgenieIntegration()
         .hasIncidents = true,
         .requests = opsgenieRequests,
         .readResponse = readOpsgenieResponse,
-        .import = {{"opsgenie"}, "api_key:apiKey api_url:apiUrl message description priority responders", true, adaptOpsgenieImport},
+        .import = {{"opsgenie"},
+                   {{"api_key", "apiKey"}, {"api_url", "apiUrl"}, {"message"}, {"description"}, {"priority"}, {"responders"}},
+                   true,
+                   adaptOpsgenieImport},
         .terraformNames = {{"apiUrl", "url"}},
     };
 }

@@ -124,12 +124,23 @@ IntegrationType pagerDutyIntegration()
         .mayRepeat = false,
         .hasIncidents = true,
         .requests = pagerDutyRequests,
-        .import =
-            {{"pagerduty"},
-             "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
-             " client_url details links images",
-             true,
-             adaptPagerDutyImport},
+        .import = {{"pagerduty"},
+                   {{"service_key", "integrationKey"},
+                    {"routing_key", "integrationKey"},
+                    {"url"},
+                    {"description", "summary"},
+                    {"severity"},
+                    {"class"},
+                    {"component"},
+                    {"group"},
+                    {"source"},
+                    {"client"},
+                    {"client_url"},
+                    {"details"},
+                    {"links"},
+                    {"images"}},
+                   true,
+                   adaptPagerDutyImport},
     };
 }
 

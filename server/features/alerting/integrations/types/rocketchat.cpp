@@ -69,15 +69,17 @@ IntegrationType rocketChatIntegration()
         .name = "Rocket.Chat",
         .description = sendsTo("Rocket.Chat"),
         .options = rocketChatOptions(),
-        .toleratedSettings = "link_names",
-        .formerOptions = "api_url channel title text",
+        .toleratedSettings = {"link_names"},
+        .formerOptions = {"api_url", "channel", "title", "text"},
         .titleOption = "title",
         .messageOption = "text",
         .maxLength = 5'000, // the default of Message_MaxAllowedSize
         .escape = always<escapedForChat>,
         .requests = rocketChatRequests,
         .readResponse = readRocketChatResponse,
-        .import = {{"rocketchat"}, "api_url token token_id title title_link text emoji icon_url", false},
+        .import = {{"rocketchat"},
+                   {{"api_url"}, {"token"}, {"token_id"}, {"title"}, {"title_link"}, {"text"}, {"emoji"}, {"icon_url"}},
+                   false},
         .terraformNames = {{"rocketchat", ""}},
     };
 }

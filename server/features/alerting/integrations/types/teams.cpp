@@ -101,7 +101,7 @@ IntegrationType teamsIntegration()
         .escape = always<escapedForTeams>,
         .requests = teamsRequests,
         .readResponse = readTeamsResponse,
-        .import = {{"msteams", "msteamsv2"}, "webhook_url:url title text:message"},
+        .import = {{"msteams", "msteamsv2"}, {{"webhook_url", "url"}, {"title"}, {"text", "message"}}},
         .terraformNames = {{"sectiontitle", "section_title"}},
     };
 }

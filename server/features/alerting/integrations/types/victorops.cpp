@@ -73,7 +73,12 @@ IntegrationType victorOpsIntegration()
         .requests = victorOpsRequests,
         .readResponse = readVictorOpsResponse,
         .import = {{"victorops"},
-                   "api_url:url api_key routing_key message_type:messageType entity_display_name:title state_message:description",
+                   {{"api_url", "url"},
+                    {"api_key"},
+                    {"routing_key"},
+                    {"message_type", "messageType"},
+                    {"entity_display_name", "title"},
+                    {"state_message", "description"}},
                    true,
                    adaptVictorOpsImport},
     };

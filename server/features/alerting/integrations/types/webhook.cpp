@@ -148,18 +148,29 @@ IntegrationType webhookIntegration()
         .mayRepeat = false,
         .hasAlertmanagerFormat = [](const IntegrationSettings &settings) { return settings.text("payloadFormat") == "alertmanager"; },
         .requests = webhookRequests,
-        .import =
-            {{"webhook"},
-             "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
-             " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
-             " ~oauth2.client_id ~oauth2.client_secret ~oauth2.token_url ~oauth2.scopes ~oauth2.endpoint_params"
-             " ~oauth2.tls_config.insecure_skip_verify:~oauth2.tls_config.insecureSkipVerify ~oauth2.tls_config.ca:~oauth2.tls_config.caCertificate"
-             " ~oauth2.tls_config.cert:~oauth2.tls_config.clientCertificate ~oauth2.tls_config.key:~oauth2.tls_config.clientKey"
-             " ~oauth2.proxy_url:~oauth2.proxy_config.proxy_url ~oauth2.no_proxy:~oauth2.proxy_config.no_proxy"
-             " ~oauth2.proxy_connect_header:~oauth2.proxy_config.proxy_connect_header"
-             " ~oauth2.proxy_from_environment:~oauth2.proxy_config.proxy_from_environment",
-             true,
-             adaptWebhookImport},
+        .import = {{"webhook"},
+                   {{"url"},
+                    {"max_alerts", "maxAlerts"},
+                    {"http_config.basic_auth.username", "username"},
+                    {"http_config.basic_auth.password", "password"},
+                    {"http_config.bearer_token", "authorization_credentials"},
+                    {"http_config.authorization.type", "authorization_scheme"},
+                    {"http_config.authorization.credentials", "authorization_credentials"},
+                    {"http_config.oauth2.client_id"},
+                    {"http_config.oauth2.client_secret"},
+                    {"http_config.oauth2.token_url"},
+                    {"http_config.oauth2.scopes"},
+                    {"http_config.oauth2.endpoint_params"},
+                    {"http_config.oauth2.tls_config.insecure_skip_verify", "http_config.oauth2.tls_config.insecureSkipVerify"},
+                    {"http_config.oauth2.tls_config.ca", "http_config.oauth2.tls_config.caCertificate"},
+                    {"http_config.oauth2.tls_config.cert", "http_config.oauth2.tls_config.clientCertificate"},
+                    {"http_config.oauth2.tls_config.key", "http_config.oauth2.tls_config.clientKey"},
+                    {"http_config.oauth2.proxy_url", "http_config.oauth2.proxy_config.proxy_url"},
+                    {"http_config.oauth2.no_proxy", "http_config.oauth2.proxy_config.no_proxy"},
+                    {"http_config.oauth2.proxy_connect_header", "http_config.oauth2.proxy_config.proxy_connect_header"},
+                    {"http_config.oauth2.proxy_from_environment", "http_config.oauth2.proxy_config.proxy_from_environment"}},
+                   true,
+                   adaptWebhookImport},
         .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}, {"payloadFormat", ""}},
     };
 }
