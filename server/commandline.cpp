@@ -24,6 +24,8 @@ const std::vector<Verb> &verbs()
         {u"check-config"_s, Kind::CheckConfig, u"check that the node will start, and list what a switch from Grafana would lose"_s},
         {u"check-cluster"_s, Kind::CheckCluster,
          u"check whether the cluster would survive a failure; the exit status is 0 if good, 2 if bad and 3 if unknown"_s},
+        {u"cluster init"_s, Kind::ClusterInit, u"set up the first node of a cluster, and write the files for its other machines; asks for what is missing"_s},
+        {u"cluster join"_s, Kind::ClusterJoin, u"set up a further node from the FILE cluster.join that cluster init has written"_s},
         {u"config show"_s, Kind::ConfigShow, u"print every effective setting and its source; secrets are masked"_s},
         {u"config defaults"_s, Kind::ConfigDefaults, u"print the default configuration"_s},
         {u"config docs"_s, Kind::ConfigDocs, u"print the configuration reference as Markdown"_s},
@@ -46,6 +48,7 @@ const std::vector<Verb> &verbs()
          u"let the node of this data directory serve users in outage mode without a majority, until any node has the database"_s},
         {u"admin end-outage-reads"_s, Kind::EndOutageReads,
          u"make the node of this data directory refuse all users until the database is back; it goes on notifying"_s},
+        {u"admin confirm-backup"_s, Kind::ConfirmBackup, u"count the backup that went into a pipe, given the SHA256 of the saved file"_s},
         {u"admin change-secret-key"_s, Kind::ChangeSecretKey,
          u"switch the cluster to the configured secret_key; reads the previous key, or the word \"lost\", from standard input"_s},
         {u"version"_s, Kind::Version, u"print the version"_s},
@@ -58,9 +61,12 @@ bool takesDryRun(Command::Kind kind)
     return kind == Command::Kind::Migrate || kind == Command::Kind::Move || kind == Command::Kind::ImportAlerts;
 }
 
-bool takesBackupFile(const QString &verb)
+/// The name of the one argument that the command @p verb needs, or empty.
+QString operandOf(const QString &verb)
 {
-    return verb == "backup"_L1 || verb == "restore"_L1;
+    if (verb == "admin confirm-backup"_L1)
+        return u"SHA256"_s;
+    return verb == "backup"_L1 || verb == "restore"_L1 || verb == "cluster join"_L1 ? u"FILE"_s : QString();
 }
 
 bool takesJson(Command::Kind kind)
@@ -79,10 +85,8 @@ QString helpText(const QString &words)
     const auto asked = std::ranges::find(verbs(), words, &Verb::words);
     const bool isOne = asked != verbs().end();
     const bool isImport = isOne && asked->kind == Command::Kind::ImportAlerts;
-    QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …]%2\n\n"_s.arg(
-        isOne ? words : u"[command]"_s, isImport                 ? u" FILE …"_s
-                                        : takesBackupFile(words) ? u" FILE"_s
-                                                                 : QString());
+    const QString operands = isImport ? u"FILE …"_s : operandOf(words);
+    QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …] %2"_s.arg(isOne ? words : u"[command]"_s, operands).trimmed() + "\n\n"_L1;
     if (isOne) {
         text += u"%1: %2\n"_s.arg(words, asked->sentence);
     } else {
@@ -100,6 +104,14 @@ QString helpText(const QString &words)
     if (!isOne || asked->kind == Command::Kind::CheckConfig)
         text += u"  --strict               check-config: also fail on a lost protection or a sign-in problem\n"
                 "  --connect              check-config: also connect to the database and the sign-in providers\n"_s;
+    if (!isOne || words.startsWith("cluster "_L1))
+        text += u"  --database URL         cluster init: postgres://[user[:password]@]host[,host…][/name] or mysql://…; - reads standard input\n"
+                "  --database-ca FILE     cluster init: certificate of the database's CA; default: TLS without verification\n"
+                "  --url URL              cluster init: the URL in the users' browsers\n"
+                "  --nodes HOST,…         cluster init: the addresses of all nodes, with a port unless it is 3000\n"
+                "  --proxies IP,…         cluster init: the addresses of the load balancers\n"
+                "  --backup-api           cluster init: let server administrators download backups\n"
+                "  --replace              cluster init, cluster join: replace an ini file that has settings of your own\n"_s;
     if (!isOne || takesDryRun(asked->kind))
         text += u"  --dry-run              migrate, migrate-database, import-alerts: show what would be done without changing anything\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
@@ -211,6 +223,23 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
     return {};
 }
 
+const QList<QCommandLineOption> clusterOptions{{u"database"_s, {}, u"URL"_s}, {u"database-ca"_s, {}, u"FILE"_s}, {u"url"_s, {}, u"URL"_s},
+                                               {u"nodes"_s, {}, u"LIST"_s}, {u"proxies"_s, {}, u"LIST"_s}, QCommandLineOption(u"backup-api"_s), QCommandLineOption(u"replace"_s)};
+
+Result<void> readClusterOptions(Command &command, const QCommandLineParser &parser)
+{
+    for (const QCommandLineOption &option : clusterOptions) {
+        const QString name = option.names().value(0);
+        const bool fits = command.kind == Command::Kind::ClusterInit || (command.kind == Command::Kind::ClusterJoin && name == "replace"_L1);
+        if (!fits && parser.isSet(option))
+            return fail(ErrorCode::InvalidInput, u"--%1 is valid only with cluster init"_s.arg(name));
+    }
+    const auto list = [&](const QString &name) { return parser.values(name).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts); };
+    command.cluster = {parser.value(u"database"_s), parser.value(u"database-ca"_s), parser.value(u"url"_s), command.operand,
+                       list(u"nodes"_s), list(u"proxies"_s), parser.isSet(u"backup-api"_s), parser.isSet(u"replace"_s)};
+    return {};
+}
+
 Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser)
 {
     command.isStrict = parser.isSet(u"strict"_s);
@@ -238,7 +267,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     parser.addOptions({config, home, dryRun, target, login, help, version});
     parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
     parser.addOption(QCommandLineOption(u"read-files"_s));
-    parser.addOptions(takeoverOptions);
+    parser.addOptions(takeoverOptions + clusterOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
     if (!parser.parse(QStringList{u"metrics-dashboard-server"_s} + arguments))
@@ -254,11 +283,13 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         words.first() = u"migrate-database"_s;
     if (words.value(0) == "import-alerts"_L1)
         command.files = std::exchange(words, words.first(1)).mid(1);
-    if (takesBackupFile(words.value(0))) {
-        if (!parser.isSet(help) && (words.size() != 2 || words[1].isEmpty()))
-            return fail(ErrorCode::InvalidInput,
-                        u"%1: expected the path of one file or -, got \"%2\""_s.arg(words[0], words.mid(1).join(u' ')));
-        command.backupFile = std::exchange(words, words.first(1)).value(1);
+    for (const qsizetype length : {1, 2}) {
+        const QString verb = words.mid(0, length).join(u' '), operand = operandOf(verb);
+        if (operand.isEmpty() || words.size() < length)
+            continue;
+        if (!parser.isSet(help) && (words.size() != length + 1 || words.back().isEmpty()))
+            return fail(ErrorCode::InvalidInput, u"%1: expected %2, got \"%3\""_s.arg(verb, length == 1 ? u"the path of one file or -"_s : u"one "_s + operand, words.mid(length).join(u' ')));
+        command.operand = std::exchange(words, words.first(length)).value(length);
     }
     if (parser.isSet(help)) {
         command.kind = Command::Kind::Help;
@@ -274,6 +305,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     if (const auto read = readTakeoverOptions(command, parser); !read)
         return tl::unexpected(read.error());
     TRY(readCheckOptions(command, parser));
+    TRY(readClusterOptions(command, parser));
     command.sources.configFile = parser.value(config);
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;

@@ -2,6 +2,7 @@
 
 #include "base/error.h"
 #include "platform/config/settings.h"
+#include "runtime/clusterfiles.h"
 
 namespace mdash {
 
@@ -12,6 +13,8 @@ struct Command
         Serve,
         CheckConfig,
         CheckCluster,
+        ClusterInit,
+        ClusterJoin,
         ConfigShow,
         ConfigDefaults,
         ConfigDocs,
@@ -20,6 +23,7 @@ struct Command
         ImportAlerts,
         ImportDatabase,
         Backup,
+        ConfirmBackup,
         Restore,
         ResetPassword,
         SignInCode,
@@ -36,7 +40,7 @@ struct Command
     bool isStrict = false, connects = false; // check-config
     bool printsJson = false; // check-config and import-database
     Secret moveTo; // an URL, or "-"
-    QString backupFile; // backup and restore
+    QString operand; // the file of backup, restore and cluster join, or the checksum of admin confirm-backup
     QStringList files; // import-alerts, as the next five
     QString dataSource, folder, routes;
     QStringList replicas;
@@ -49,6 +53,7 @@ struct Command
         bool applies = false, activatesRules = false, leavesSecrets = false;
         bool startsShadow = false, isOnlyOnce = false, silencesExisting = false, updates = false;
     } takeover; // import-database
+    ClusterSetupRequest cluster; // cluster init and join
     QString helpText;
 };
 

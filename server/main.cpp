@@ -17,6 +17,7 @@
 #include "runtime/administration.h"
 #include "runtime/backupcommands.h"
 #include "runtime/checkconfig.h"
+#include "runtime/clustersetup.h"
 #include "runtime/importalerts.h"
 #include "runtime/importdatabase.h"
 #include "runtime/log.h"
@@ -258,6 +259,13 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
     return print(QString::fromLatin1(created->code.reveal()));
 }
 
+/// An older schema has no record of backups.
+mdash::Result<void> changeBackupRecords(mdash::Database &database, const std::function<mdash::Result<void>(mdash::TasksStore &)> &change)
+{
+    mdash::TasksStore tasks(database);
+    return mdash::readTableNames(database).and_then([&](const QStringList &tables) { return tables.contains("cluster_task"_L1) ? change(tasks) : mdash::Result<void>(); });
+}
+
 int changeSecretKey(const mdash::NodeOptions &options)
 {
     const auto former = readSecret(u"Previous secret key, or the word \"lost\""_s);
@@ -266,13 +274,16 @@ int changeSecretKey(const mdash::NodeOptions &options)
     if (!database)
         return reportFatal(database.error());
     const auto changed = mdash::secretKeyOf(options.security.secretKey, options.dataPath).and_then([&](const mdash::Secret &present) {
-        return mdash::changeSecretKey(**database, present, isLost ? std::nullopt : std::optional(former));
+        return mdash::changeSecretKey(**database, present, isLost ? std::nullopt : std::optional(former), [&] {
+            return changeBackupRecords(**database, &mdash::TasksStore::outdateBackups);
+        });
     });
     if (!changed)
         return reportFatal(changed.error());
     audit(options, u"admin change-secret-key"_s, u"secret-key"_s);
-    return print(isLost ? u"the cluster now uses the configured secret key; data source passwords are lost and must be entered again"_s
+    print(isLost ? u"the cluster now uses the configured secret key; data source passwords are lost and must be entered again"_s
                         : u"the cluster now uses the configured secret key; all users must sign in again"_s);
+    return print(u"make a new backup, because the earlier ones need the previous key"_s);
 }
 
 int authoriseOutageReads(const mdash::NodeOptions &options)
@@ -327,28 +338,51 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
     return done ? 0 : reportFatal(done.error());
 }
 
-/// The backup is valid without this, as with an older schema or a full disk.
-void recordBackup(const mdash::NodeOptions &options)
+int backUp(const mdash::Command &command, const mdash::NodeOptions &options)
 {
-    const auto recorded = mdash::openServedDatabase(options).and_then([](const auto &database) {
-        return mdash::readTableNames(*database).and_then([&](const QStringList &tables) {
-            return tables.contains("cluster_task"_L1) ? mdash::TasksStore(*database).recordBackup(operatorName()) : mdash::Result<void>();
-        });
+    const auto sha256 = mdash::backUpDatabase(options, command.operand);
+    if (!sha256)
+        return reportFatal(sha256.error());
+    const auto recorded = mdash::openServedDatabase(options).and_then([&](const auto &database) {
+        return changeBackupRecords(*database, [&](mdash::TasksStore &tasks) { return tasks.recordBackup(operatorName(), *sha256); });
     });
-    if (!recorded)
+    if (!recorded) // as with a full disk; the backup is valid
         QTextStream(stderr) << "metrics-dashboard-server: failed to record the backup's time: " << recorded.error().detail << '\n';
+    audit(options, u"backup"_s, u"database"_s);
+    return 0;
 }
 
-int backUpOrRestore(const mdash::Command &command, const mdash::NodeOptions &options)
+int setUpCluster(const mdash::Command &command, const mdash::NodeOptions &options)
 {
-    const bool isBackup = command.kind == mdash::Command::Kind::Backup;
-    if (const auto done = isBackup ? mdash::backUpDatabase(options, command.backupFile)
-                                   : mdash::restoreDatabase(options, command.backupFile, operatorName());
-        !done)
+    const auto ask = [](const QString &question) {
+        if (isatty(STDIN_FILENO) == 0)
+            return QString();
+        QTextStream(stderr) << question << ": ";
+        return QTextStream(stdin).readLine().trimmed();
+    };
+    mdash::ClusterSetupRequest request = command.cluster;
+    if (request.database == "-"_L1)
+        request.database = QString::fromUtf8(readSecret(u"URL of the database"_s).reveal());
+    const auto done = command.kind == mdash::Command::Kind::ClusterInit ? mdash::initCluster(request, command.sources, options, ask)
+                                                                        : mdash::joinCluster(request, command.sources, options, ask);
+    return done ? print(*done) : reportFatal(done.error());
+}
+
+int confirmBackup(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const auto confirmed = mdash::openServedDatabase(options).and_then(
+        [&](const auto &database) { return mdash::TasksStore(*database).confirmBackup(command.operand); });
+    if (!confirmed)
+        return reportFatal(confirmed.error());
+    audit(options, u"admin confirm-backup"_s, u"database"_s);
+    return print(u"the backup is confirmed"_s);
+}
+
+int restore(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    if (const auto done = mdash::restoreDatabase(options, command.operand, operatorName()); !done)
         return reportFatal(done.error());
-    if (isBackup)
-        recordBackup(options);
-    audit(options, isBackup ? u"backup"_s : u"restore"_s, u"database"_s);
+    audit(options, u"restore"_s, u"database"_s);
     return 0;
 }
 
@@ -380,6 +414,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     auto options = mdash::readNodeOptions(*settings);
     if (const auto own = options.and_then([](const auto &read) { return mdash::refuseGrafanaFile(read.database); }); !own)
         return reportFatal(own.error());
+    if (options && (command.kind == Kind::ClusterInit || command.kind == Kind::ClusterJoin))
+        return setUpCluster(command, *options);
     if (options && command.kind == Kind::AuthoriseOutageReads)
         return authoriseOutageReads(*options);
     if (options && command.kind == Kind::EndOutageReads)
@@ -395,8 +431,9 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
     case Kind::ImportDatabase: return importDatabase(command, *options);
-    case Kind::Backup:
-    case Kind::Restore: return backUpOrRestore(command, *options);
+    case Kind::Backup: return backUp(command, *options);
+    case Kind::ConfirmBackup: return confirmBackup(command, *options);
+    case Kind::Restore: return restore(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);

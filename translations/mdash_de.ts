@@ -27787,11 +27787,6 @@ Browser: %3</translation>
         <translation>Korrelationen</translation>
     </message>
     <message>
-        <source>Created public links, which stay valid</source>
-        <comment>references.createdPublicLinks</comment>
-        <translation>Erstellte öffentliche Links, die gültig bleiben</translation>
-    </message>
-    <message>
         <source>Created tokens, which stay valid</source>
         <comment>references.createdTokens</comment>
         <translation>Erstellte Tokens, die gültig bleiben</translation>
@@ -29275,11 +29270,6 @@ Browser: %3</translation>
         <source>The last backup was sent, but its client has not confirmed that it was saved.</source>
         <comment>checks.backupUnconfirmed</comment>
         <translation>Die letzte Sicherung wurde gesendet, aber ihr Client hat das Speichern nicht bestätigt.</translation>
-    </message>
-    <message>
-        <source>Use the console or the backup command, or make the script confirm its download.</source>
-        <comment>checks.backupUnconfirmedAdvice</comment>
-        <translation>Verwenden Sie die Konsole oder den Befehl backup, oder lassen Sie das Skript seinen Download bestätigen.</translation>
     </message>
     <message>
         <source>Raise the limit (%1), or lower [server] worker_threads.</source>
@@ -31666,6 +31656,101 @@ Browser: %3</translation>
         <comment>expected.brokerUrl</comment>
         <translation>eine URL, die mit tcp://, ssl://, ws:// oder wss:// beginnt</translation>
     </message>
+    <message>
+        <source>Open invitations as %1: %2. Whoever accepts one gets the access of that role.</source>
+        <comment>audience.invitations</comment>
+        <translation>Offene Einladungen als %1: %2. Wer eine annimmt, erhält den Zugriff dieser Rolle.</translation>
+    </message>
+    <message>
+        <source>The present secret key cannot restore any recorded backup.</source>
+        <comment>checks.backupOfFormerKey</comment>
+        <translation>Mit dem jetzigen geheimen Schlüssel lässt sich keine der erfassten Sicherungen wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Pass the saved file&apos;s SHA-256 to the command admin confirm-backup, or to the API.</source>
+        <comment>checks.backupUnconfirmedAdvice</comment>
+        <translation>Übergeben Sie den SHA-256 der gespeicherten Datei an den Befehl admin confirm-backup oder an die API.</translation>
+    </message>
+    <message>
+        <source>The load balancer still sent requests to %1 after it was drained.</source>
+        <comment>checks.drainIgnored</comment>
+        <translation>Der Load Balancer hat nach dem Entlasten weiter Anfragen an %1 gesendet.</translation>
+    </message>
+    <message>
+        <source>Make it check /readyz?allow=outage instead of /api/health, and notice a failure within [server] drain_delay.</source>
+        <comment>checks.drainIgnoredAdvice</comment>
+        <translation>Lassen Sie ihn /readyz?allow=outage statt /api/health prüfen und einen Fehler innerhalb von [server] drain_delay erkennen.</translation>
+    </message>
+    <message>
+        <source>Turn on [unified_alerting] enabled and execute_alerts on another node.</source>
+        <comment>checks.oneEvaluatorAdvice</comment>
+        <translation>Schalten Sie [unified_alerting] enabled und execute_alerts auf einem weiteren Knoten ein.</translation>
+    </message>
+    <message>
+        <source>Requests to %1 also reach another installation, which has other users, sessions and data.</source>
+        <comment>checks.urlShared</comment>
+        <translation>Anfragen an %1 erreichen auch eine andere Installation mit anderen Benutzern, Sitzungen und Daten.</translation>
+    </message>
+    <message>
+        <source>SQLite supports only one node. Stop the other, or move all nodes to one PostgreSQL or MySQL database.</source>
+        <comment>checks.urlSharedAdvice</comment>
+        <translation>SQLite unterstützt nur einen Knoten. Beenden Sie den anderen, oder stellen Sie alle Knoten auf eine PostgreSQL- oder MySQL-Datenbank um.</translation>
+    </message>
+    <message>
+        <source>No rule is evaluated, because these nodes are drained or lost: %1.</source>
+        <comment>cluster.evaluationStopped</comment>
+        <translation>Keine Regel wird ausgewertet, weil diese Knoten entlastet oder ausgefallen sind: %1.</translation>
+    </message>
+    <message>
+        <source>Resume or start one of them, or turn on execute_alerts on another node.</source>
+        <comment>cluster.evaluationStoppedAdvice</comment>
+        <translation>Nehmen Sie einen davon wieder in Betrieb, oder schalten Sie execute_alerts auf einem anderen Knoten ein.</translation>
+    </message>
+    <message>
+        <source>Without %1, no node evaluates rules or sends notifications.</source>
+        <comment>cluster.lossOfAlerting</comment>
+        <translation>Ohne %1 wertet kein Knoten Regeln aus oder sendet Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>Without %1, no node serves users, evaluates rules or sends notifications.</source>
+        <comment>cluster.lossOfAll</comment>
+        <translation>Ohne %1 bedient kein Knoten Benutzer, wertet Regeln aus oder sendet Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>Without %1, no node evaluates rules.</source>
+        <comment>cluster.lossOfEvaluation</comment>
+        <translation>Ohne %1 wertet kein Knoten Regeln aus.</translation>
+    </message>
+    <message>
+        <source>Created or changed public links, which stay valid</source>
+        <comment>references.createdPublicLinks</comment>
+        <translation>Erstellte oder geänderte öffentliche Links, die gültig bleiben</translation>
+    </message>
+    <message>
+        <source>An inhibition rule uses that label.</source>
+        <comment>references.movedInhibitions</comment>
+        <translation>Eine Unterdrückungsregel verwendet dieses Label.</translation>
+    </message>
+    <message>
+        <source>Policies match that label, so these contact points can gain or lose alerts: %1.</source>
+        <comment>references.movedPolicies</comment>
+        <translation>Richtlinien prüfen dieses Label, daher können diese Kontaktpunkte Alarme hinzugewinnen oder verlieren: %1.</translation>
+    </message>
+    <message>
+        <source>Alert rules whose label grafana_folder can change: %1. Their firing alerts then resolve and fire again.</source>
+        <comment>references.movedRules</comment>
+        <translation>Alarmregeln, deren Label grafana_folder sich ändern kann: %1. Ihre aktiven Alarme werden dann beendet und erneut ausgelöst.</translation>
+    </message>
+    <message>
+        <source>Silences that match that label: %1.</source>
+        <comment>references.movedSilences</comment>
+        <translation>Stummschaltungen, die dieses Label prüfen: %1.</translation>
+    </message>
+    <message>
+        <source>It needs a former secret key.</source>
+        <comment>tasks.formerKey</comment>
+        <translation>Sie benötigt einen früheren geheimen Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -34047,10 +34132,6 @@ Browser: %3</translation>
         <translation>Status</translation>
     </message>
     <message>
-        <source>The table below lists all of them.</source>
-        <translation>Die Tabelle unten nennt alle.</translation>
-    </message>
-    <message>
         <source>Apply %1 changes?</source>
         <translation>%1 Änderungen anwenden?</translation>
     </message>
@@ -34073,6 +34154,10 @@ Browser: %3</translation>
     <message>
         <source>This affects your own account, so you may lose access.</source>
         <translation>Dies betrifft Ihr eigenes Konto. Sie können dadurch den Zugriff verlieren.</translation>
+    </message>
+    <message>
+        <source>The table lists all of them.</source>
+        <translation>Die Tabelle führt alle auf.</translation>
     </message>
 </context>
 <context>
@@ -34395,6 +34480,10 @@ Browser: %3</translation>
     <message>
         <source>in several organisations</source>
         <translation>in mehreren Organisationen</translation>
+    </message>
+    <message>
+        <source>%L1 late</source>
+        <translation>%L1 verspätet</translation>
     </message>
 </context>
 <context>
@@ -35671,8 +35760,8 @@ Browser: %3</translation>
         <translation>Sie können %1 nicht löschen.</translation>
     </message>
     <message>
-        <source>It is still in use.</source>
-        <translation>Es wird noch verwendet.</translation>
+        <source>Other objects still use what you are deleting:</source>
+        <translation>Andere Objekte verwenden noch, was Sie löschen:</translation>
     </message>
 </context>
 <context>
@@ -36125,10 +36214,6 @@ Browser: %3</translation>
         <translation>Alle fehlgeschlagenen Benachrichtigungen ausblenden</translation>
     </message>
     <message>
-        <source>Every node evaluates every rule, and the owner of its shard stores the result.</source>
-        <translation>Jeder Knoten wertet jede Regel aus; der Besitzer ihres Shards speichert das Ergebnis.</translation>
-    </message>
-    <message>
         <source>Each node evaluates the rules of the shards that it owns.</source>
         <translation>Jeder Knoten wertet die Regeln seiner Shards aus.</translation>
     </message>
@@ -36151,6 +36236,10 @@ Browser: %3</translation>
     <message>
         <source>HA status</source>
         <translation>HA-Status</translation>
+    </message>
+    <message>
+        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
+        <translation>Jeder auswertende Knoten wertet alle Regeln aus; der Besitzer des Shards einer Regel speichert ihr Ergebnis.</translation>
     </message>
 </context>
 <context>

@@ -27726,11 +27726,6 @@ IP 地址：%2
         <translation>关联</translation>
     </message>
     <message>
-        <source>Created public links, which stay valid</source>
-        <comment>references.createdPublicLinks</comment>
-        <translation>已创建的公开链接（仍然有效）</translation>
-    </message>
-    <message>
         <source>Created tokens, which stay valid</source>
         <comment>references.createdTokens</comment>
         <translation>已创建的令牌（仍然有效）</translation>
@@ -29214,11 +29209,6 @@ IP 地址：%2
         <source>The last backup was sent, but its client has not confirmed that it was saved.</source>
         <comment>checks.backupUnconfirmed</comment>
         <translation>上次备份已发送，但客户端尚未确认已保存。</translation>
-    </message>
-    <message>
-        <source>Use the console or the backup command, or make the script confirm its download.</source>
-        <comment>checks.backupUnconfirmedAdvice</comment>
-        <translation>请使用控制台或 backup 命令，或让脚本确认其下载。</translation>
     </message>
     <message>
         <source>Raise the limit (%1), or lower [server] worker_threads.</source>
@@ -31605,6 +31595,101 @@ IP 地址：%2
         <comment>expected.brokerUrl</comment>
         <translation>以 tcp://、ssl://、ws:// 或 wss:// 开头的 URL</translation>
     </message>
+    <message>
+        <source>Open invitations as %1: %2. Whoever accepts one gets the access of that role.</source>
+        <comment>audience.invitations</comment>
+        <translation>角色为 %1 的未接受邀请：%2。接受邀请的人将获得该角色的访问权限。</translation>
+    </message>
+    <message>
+        <source>The present secret key cannot restore any recorded backup.</source>
+        <comment>checks.backupOfFormerKey</comment>
+        <translation>当前密钥无法恢复任何已记录的备份。</translation>
+    </message>
+    <message>
+        <source>Pass the saved file&apos;s SHA-256 to the command admin confirm-backup, or to the API.</source>
+        <comment>checks.backupUnconfirmedAdvice</comment>
+        <translation>请将所保存文件的 SHA-256 传给命令 admin confirm-backup 或 API。</translation>
+    </message>
+    <message>
+        <source>The load balancer still sent requests to %1 after it was drained.</source>
+        <comment>checks.drainIgnored</comment>
+        <translation>%1 排空后，负载均衡器仍向其发送请求。</translation>
+    </message>
+    <message>
+        <source>Make it check /readyz?allow=outage instead of /api/health, and notice a failure within [server] drain_delay.</source>
+        <comment>checks.drainIgnoredAdvice</comment>
+        <translation>请让它检查 /readyz?allow=outage 而不是 /api/health，并在 [server] drain_delay 之内发现故障。</translation>
+    </message>
+    <message>
+        <source>Turn on [unified_alerting] enabled and execute_alerts on another node.</source>
+        <comment>checks.oneEvaluatorAdvice</comment>
+        <translation>请在另一个节点上开启 [unified_alerting] enabled 和 execute_alerts。</translation>
+    </message>
+    <message>
+        <source>Requests to %1 also reach another installation, which has other users, sessions and data.</source>
+        <comment>checks.urlShared</comment>
+        <translation>发往 %1 的请求还会到达另一个安装实例，其用户、会话和数据均不相同。</translation>
+    </message>
+    <message>
+        <source>SQLite supports only one node. Stop the other, or move all nodes to one PostgreSQL or MySQL database.</source>
+        <comment>checks.urlSharedAdvice</comment>
+        <translation>SQLite 仅支持一个节点。请停止另一个，或将所有节点迁移到同一个 PostgreSQL 或 MySQL 数据库。</translation>
+    </message>
+    <message>
+        <source>No rule is evaluated, because these nodes are drained or lost: %1.</source>
+        <comment>cluster.evaluationStopped</comment>
+        <translation>没有规则被评估，因为这些节点已排空或已失联：%1。</translation>
+    </message>
+    <message>
+        <source>Resume or start one of them, or turn on execute_alerts on another node.</source>
+        <comment>cluster.evaluationStoppedAdvice</comment>
+        <translation>请恢复或启动其中一个节点，或在另一个节点上开启 execute_alerts。</translation>
+    </message>
+    <message>
+        <source>Without %1, no node evaluates rules or sends notifications.</source>
+        <comment>cluster.lossOfAlerting</comment>
+        <translation>没有 %1，就没有节点评估规则或发送通知。</translation>
+    </message>
+    <message>
+        <source>Without %1, no node serves users, evaluates rules or sends notifications.</source>
+        <comment>cluster.lossOfAll</comment>
+        <translation>没有 %1，就没有节点为用户提供服务、评估规则或发送通知。</translation>
+    </message>
+    <message>
+        <source>Without %1, no node evaluates rules.</source>
+        <comment>cluster.lossOfEvaluation</comment>
+        <translation>没有 %1，就没有节点评估规则。</translation>
+    </message>
+    <message>
+        <source>Created or changed public links, which stay valid</source>
+        <comment>references.createdPublicLinks</comment>
+        <translation>已创建或更改的公开链接（仍然有效）</translation>
+    </message>
+    <message>
+        <source>An inhibition rule uses that label.</source>
+        <comment>references.movedInhibitions</comment>
+        <translation>有抑制规则使用该标签。</translation>
+    </message>
+    <message>
+        <source>Policies match that label, so these contact points can gain or lose alerts: %1.</source>
+        <comment>references.movedPolicies</comment>
+        <translation>有策略匹配该标签，因此这些联络点收到的告警可能增加或减少：%1。</translation>
+    </message>
+    <message>
+        <source>Alert rules whose label grafana_folder can change: %1. Their firing alerts then resolve and fire again.</source>
+        <comment>references.movedRules</comment>
+        <translation>标签 grafana_folder 可能改变的告警规则：%1。其正在触发的告警会先恢复，然后重新触发。</translation>
+    </message>
+    <message>
+        <source>Silences that match that label: %1.</source>
+        <comment>references.movedSilences</comment>
+        <translation>匹配该标签的静默：%1。</translation>
+    </message>
+    <message>
+        <source>It needs a former secret key.</source>
+        <comment>tasks.formerKey</comment>
+        <translation>它需要以前的密钥。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -33986,10 +34071,6 @@ IP 地址：%2
         <translation>状态</translation>
     </message>
     <message>
-        <source>The table below lists all of them.</source>
-        <translation>下表列出了全部更改。</translation>
-    </message>
-    <message>
         <source>Apply %1 changes?</source>
         <translation>应用 %1 项更改？</translation>
     </message>
@@ -34012,6 +34093,10 @@ IP 地址：%2
     <message>
         <source>This affects your own account, so you may lose access.</source>
         <translation>这会影响您自己的账户，您可能会失去访问权限。</translation>
+    </message>
+    <message>
+        <source>The table lists all of them.</source>
+        <translation>表格列出了全部内容。</translation>
     </message>
 </context>
 <context>
@@ -34334,6 +34419,10 @@ IP 地址：%2
     <message>
         <source>in several organisations</source>
         <translation>涉及多个组织</translation>
+    </message>
+    <message>
+        <source>%L1 late</source>
+        <translation>%L1 条延迟</translation>
     </message>
 </context>
 <context>
@@ -35610,8 +35699,8 @@ IP 地址：%2
         <translation>无法删除 %1。</translation>
     </message>
     <message>
-        <source>It is still in use.</source>
-        <translation>它仍在使用中。</translation>
+        <source>Other objects still use what you are deleting:</source>
+        <translation>其他对象仍在使用您要删除的内容：</translation>
     </message>
 </context>
 <context>
@@ -36064,10 +36153,6 @@ IP 地址：%2
         <translation>忽略所有失败的通知</translation>
     </message>
     <message>
-        <source>Every node evaluates every rule, and the owner of its shard stores the result.</source>
-        <translation>每个节点评估所有规则，由分片的持有者存储结果。</translation>
-    </message>
-    <message>
         <source>Each node evaluates the rules of the shards that it owns.</source>
         <translation>每个节点评估其持有的分片中的规则。</translation>
     </message>
@@ -36090,6 +36175,10 @@ IP 地址：%2
     <message>
         <source>HA status</source>
         <translation>高可用状态</translation>
+    </message>
+    <message>
+        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
+        <translation>每个参与评估的节点都会评估所有规则，由规则所在分片的持有者存储结果。</translation>
     </message>
 </context>
 <context>

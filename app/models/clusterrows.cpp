@@ -23,10 +23,11 @@ bool isReporting(const MemberReport &node)
     return node.state == "ready"_L1 || node.state == "draining"_L1 || node.state == "starting"_L1;
 }
 
-/// Whether the node has handed over all its work, and another node is ready.
+/// Whether the node has handed over all its work, and other nodes are ready to do it.
 bool isSafeToStop(const MemberReport &node, const ClusterReport &cluster)
 {
-    return node.state == "draining"_L1 && node.shards == 0 && std::ranges::count(cluster.leases, node.name, &LeaseReport::node) == 0 &&
+    return node.state == "draining"_L1 && node.ifLost.isEmpty() && node.shards == 0 &&
+           std::ranges::count(cluster.leases, node.name, &LeaseReport::node) == 0 &&
            std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state) > 0;
 }
 
@@ -210,7 +211,7 @@ std::vector<Row> eventRows(const EventList &events)
         const QString text = serverText(event.text);
         const State state = states.value(event.kind, State::None);
         const QString node = event.kind.startsWith("finding-"_L1) ? QString() : event.node; // that node only recorded the warning
-        rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {node, {}}, {text, {}, state, text}}});
+        rows.push_back({QString::number(event.id), {{timeText(event.time), event.time}, {node, {}}, {text, {}, state, text}}});
     }
     return rows;
 }

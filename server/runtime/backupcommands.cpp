@@ -12,6 +12,7 @@
 #include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
 
+#include <QCryptographicHash>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QLoggingCategory>
@@ -19,6 +20,7 @@
 #include <QTextStream>
 
 #include <filesystem>
+#include <sys/stat.h>
 #include <unistd.h>
 
 using namespace Qt::Literals::StringLiterals;
@@ -100,6 +102,18 @@ public:
         return require(from.error() == QFile::NoError, from);
     }
 
+    /// Empty if the backup is certainly saved, because the shell has redirected it to a file.
+    Result<QString> checksumToConfirm()
+    {
+        if (struct stat status{}; fstat(m_pipe.handle(), &status) == 0 && S_ISREG(status.st_mode) && fsync(m_pipe.handle()) == 0)
+            return QString();
+        QFile file(path());
+        QCryptographicHash hash(QCryptographicHash::Sha256);
+        return require(file.open(QIODevice::ReadOnly) && hash.addData(&file), file).map([&] {
+            return QString::fromLatin1(hash.result().toHex());
+        });
+    }
+
 private:
     static Result<void> require(bool isDone, const QFile &file)
     {
@@ -134,23 +148,27 @@ Result<void> restoreFromFile(const NodeOptions &options, const QString &path, co
 
 } // namespace
 
-Result<void> backUpDatabase(const NodeOptions &options, const QString &path)
+Result<QString> backUpDatabase(const NodeOptions &options, const QString &path)
 {
     const auto database = TRY(openServedDatabase(options));
     TRY(requireServable(*database, options));
     RowProgress progress{u"copying: %1 rows"_s, isBackupPipe(path) ? stderr : stdout};
+    QString unconfirmed;
     if (isBackupPipe(path)) {
         PipedBackup piped(options, path);
         TRY(piped.open(QIODevice::WriteOnly));
         TRY(writeBackup(*database, piped.path(), std::ref(progress)));
         TRY(piped.copy());
+        unconfirmed = TRY(piped.checksumToConfirm());
     } else {
         TRY(writeBackup(*database, path, std::ref(progress)));
     }
     const QString key = options.security.secretKey.isEmpty() ? options.dataPath + "/secret_key"_L1 : u"[security] secret_key"_s;
     QTextStream(progress.output) << "backed up " << progress.rows << " rows of " << databaseName(options.database) << " to " << path << '\n'
-                                 << "a restore also needs " << key << ", which is not in the backup\n";
-    return {};
+                                 << "a restore also needs " << key << ", which is not in the backup\n"
+                                 << (unconfirmed.isEmpty() ? ""
+                                                           : "it counts once you pass the saved file's SHA-256 to admin confirm-backup\n");
+    return unconfirmed;
 }
 
 Result<void> restoreDatabase(const NodeOptions &options, const QString &path, const QString &by)

@@ -33,6 +33,8 @@ ServerOptions readServer(const Settings &settings)
     ServerOptions server;
     server.isHttps = QStringList{u"https"_s, u"h2"_s}.contains(settings.text(u"server"_s, u"protocol"_s));
     server.address = settings.text(u"server"_s, u"http_addr"_s);
+    if (server.address.startsWith(u'[') && server.address.endsWith(u']'))
+        server.address = server.address.mid(1).chopped(1);
     server.port = static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s));
     server.domain = settings.text(u"server"_s, u"domain"_s);
     server.enforceDomain = settings.boolean(u"server"_s, u"enforce_domain"_s);

@@ -115,7 +115,7 @@ struct ServerRuntime::Private
     bool isReached = false; // the database, in this run or an earlier one
     bool hasBusLooked = false;
     std::atomic<bool> isDrainOrdered{false}; // by an administrator, or by the schema
-    bool isDrainedForRestart = false, isRestarting = false;
+    bool isDrainedForRestart = false, isBalancerBehind = false, isRestarting = false;
     QTimer tick;
     QTimer drainLook;
     QTimer pauseEnd; // should the program that moves the database die in the pause
@@ -428,14 +428,15 @@ void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QS
             followDrainOrder();
         });
     };
-    process.restart = [this, &runtime] {
-        QMetaObject::invokeMethod(&runtime, [this, &runtime] {
+    process.restart = [this, &runtime](bool isDrainIgnored) {
+        QMetaObject::invokeMethod(&runtime, [this, &runtime, isDrainIgnored] {
+            isBalancerBehind = isDrainIgnored;
             if (!node.health.isEnding() && !std::exchange(isRestarting, true))
                 runtime.drain();
         });
     };
     features->parts().get<MaintenanceNode>().setHost(
-        {database.kind == DatabaseKind::Sqlite ? QString() : publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
+        {publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
 }
 
 void ServerRuntime::Private::prepareOutageMode(OutageHost host)
@@ -575,7 +576,7 @@ void ServerRuntime::drain()
     d->node.health.beginEnd();
     d->http->beginDrain();
     d->cluster->wake();
-    const bool hasBalancerNoticed = d->isRestarting && d->isDrainedForRestart;
+    const bool hasBalancerNoticed = d->isRestarting && d->isDrainedForRestart && !d->isBalancerBehind;
     QTimer::singleShot(hasBalancerNoticed ? 0ms : d->options.server.drainDelay, this, [this] {
         d->http->stopAccepting();
         d->drainEnd = std::chrono::steady_clock::now() + LongestDrain;

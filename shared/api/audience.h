@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/described.h"
+#include "base/usertext.h"
 
 #include <QString>
 
@@ -63,10 +64,11 @@ struct MovePreview
 {
     AffectedCallers gain, raised, lowered; // those who gain access have none now, and those who lose it count as lowered
     bool opensToAnonymous = false;
+    UserTextList notes{}; // what else changes
 };
 template<>
 inline constexpr auto members<MovePreview> =
     MemberList{member("gain", &MovePreview::gain), member("raised", &MovePreview::raised), member("lowered", &MovePreview::lowered),
-               member("opensToAnonymous", &MovePreview::opensToAnonymous)};
+               member("opensToAnonymous", &MovePreview::opensToAnonymous), sparse("notes", &MovePreview::notes)};
 
 } // namespace mdash

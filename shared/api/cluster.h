@@ -41,6 +41,7 @@ struct MemberReport
     qint64 shards = 0;
     bool self = false; // this is the responding node
     QString url; // base URL for clients, ending in '/'; older nodes omit it
+    UserText ifLost{}; // the work that no other node would take over; empty if there is none
     friend bool operator==(const MemberReport &, const MemberReport &) = default;
 };
 template<>
@@ -60,7 +61,8 @@ inline constexpr auto members<MemberReport> = MemberList{member("id", &MemberRep
                                                          member("waitsFor", &MemberReport::waitsFor),
                                                          member("shards", &MemberReport::shards),
                                                          member("self", &MemberReport::self),
-                                                         sparse("url", &MemberReport::url)};
+                                                         sparse("url", &MemberReport::url),
+                                                         sparse("ifLost", &MemberReport::ifLost)};
 
 struct ClusterWarningReport
 {

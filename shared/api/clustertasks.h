@@ -40,16 +40,18 @@ struct TaskDetail
 {
     UserText message{}; // why it failed, or who cancelled it
     std::vector<RestartStep> steps{};
-    qint64 bytes = 0; // of a downloaded backup
+    qint64 bytes = 0; // of a backup that was downloaded
     QString sha256{}; // in hex, once it is complete
     std::optional<bool> isConfirmed{}; // by its client; absent until it is complete, and in version 0.3.0
+    bool isOfFormerKey = false; // the secret key has changed since this backup
 
     [[nodiscard]] bool isUnconfirmedDownload() const { return !sha256.isEmpty() && isConfirmed != true; }
 };
 template<>
 inline constexpr auto members<TaskDetail> =
-    MemberList{sparse("message", &TaskDetail::message), sparse("steps", &TaskDetail::steps), sparse("bytes", &TaskDetail::bytes),
-               sparse("sha256", &TaskDetail::sha256), member("confirmed", &TaskDetail::isConfirmed)};
+    MemberList{sparse("message", &TaskDetail::message),       sparse("steps", &TaskDetail::steps),
+               sparse("bytes", &TaskDetail::bytes),           sparse("sha256", &TaskDetail::sha256),
+               member("confirmed", &TaskDetail::isConfirmed), sparse("formerKey", &TaskDetail::isOfFormerKey)};
 
 /// POST /api/cluster/tasks/:id/confirm
 struct BackupReceipt

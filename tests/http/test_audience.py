@@ -265,3 +265,34 @@ def test_the_preview_of_a_move_has_names_only_for_admins(admin, salaries):
     assert editor("POST", path, move)["gain"] == {"count": admin("POST", path, move)["gain"]["count"]}
     editor("POST", path, move | {"folderUid": "salaries"}, status=403)
     assert "got 1001" in admin("POST", path, move | {"dashboards": ["pay"] * 1001}, status=400)["message"]
+
+
+def test_the_preview_of_a_move_names_what_depends_on_the_path_of_alert_rules(admin):
+    def notes(destination):
+        return " ".join(admin("POST", "content/move/preview", {"folderUid": destination, "folders": ["payments"]}).get("notes", []))
+
+    for uid, parent in (("services", ""), ("payments", ""), ("cards", "payments")):
+        admin("POST", "folders", {"uid": uid, "title": uid, "parentUid": parent})
+    assert not notes("services")
+    step = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "0"}}
+    rule = {"title": "Declined", "condition": "A", "data": [step], "noDataState": "OK", "execErrState": "Error"}
+    admin("PUT", "v1/provisioning/folder/cards/rule-groups/all", {"interval": 3600, "rules": [rule]})
+    admin("POST", "v1/provisioning/contact-points", {"name": "pager", "type": "email", "settings": {"addresses": "a@example.org"}})
+    route = {"receiver": "pager", "object_matchers": [["grafana_folder", "=", "payments/cards"]]}
+    admin("PUT", "v1/provisioning/policies", admin("GET", "v1/provisioning/policies") | {"routes": [route]})
+    assert "can change: 1." in notes("services") and "lose alerts: pager." in notes("services")
+    assert not notes("")
+
+
+def test_open_invitations_are_mentioned(admin, salaries):
+    admin("POST", "org/invites", {"loginOrEmail": "outsider@example.org", "role": "Admin", "sendEmail": False})
+    assert "Open invitations as Admin: 1." in " ".join(admin("GET", "access-control/folders/salaries/audience")["notes"])
+
+
+def test_offboarding_lists_a_public_link_that_the_user_has_turned_on(admin):
+    leaver = admin.add_user("leaver", "Admin")
+    admin.save("figures")
+    link = admin("POST", "dashboards/uid/figures/public-dashboards", {"isEnabled": False})
+    assert "figures" not in str(admin("GET", f"users/{leaver.id}/offboarding"))
+    leaver("PATCH", f"dashboards/uid/figures/public-dashboards/{link['uid']}", {"isEnabled": True})
+    assert "figures" in str(admin("GET", f"users/{leaver.id}/offboarding"))

@@ -4,8 +4,10 @@ The unit's ExecStart replaces systemctl. Two kinds of blocks are left out: `apt-
 (tests/install checks the package), and the MariaDB backup, because test_cluster_backup.py covers it without starting another server.
 """
 import contextlib
+import grp
 import json
 import os
+import pwd
 import re
 import shlex
 import shutil
@@ -26,6 +28,7 @@ from receiver import Receiver
 pytestmark = pytest.mark.only_on("sqlite")
 
 GUIDE = "docs/operate/high-availability.md"
+BY_HAND = "docs/reference/manual-cluster-setup.md"
 BACKUP = "docs/operate/backup-and-restore.md"
 WORKER_THREADS = 4  # the default with two CPUs, whatever this machine has
 
@@ -114,47 +117,107 @@ def load_balancer_machine(root, haproxy, names):
         haproxy.stop()
         variables = {name: value for name, value in haproxy.process.environment.items() if not name.startswith("MD_NODE_")}
         variables |= dict(line.split("=") for line in (root / "etc/default/haproxy").read_text().split())
+        variables |= {"MD_USER": pwd.getpwuid(os.getuid()).pw_name, "MD_GROUP": grp.getgrgid(os.getgid()).gr_name}
         variables["MD_CERTIFICATE"] = str(root / "etc/haproxy/metrics-dashboard.pem")
         haproxy.process = Process(["haproxy", "-db", "-f", root / "etc/haproxy/haproxy.cfg"], root / "journal", environment=variables)
         haproxy.start().wait_ready()
 
     machine.services["haproxy"] = restart
+    (root / "etc/default/haproxy").touch()
     shutil.copy(haproxy.folder / "server.pem", machine.home / "site.pem")
     shutil.copy(haproxy.folder / "server.key", machine.home / "site.key")
     return machine
 
 
-@pytest.fixture(scope="module")
-def installed(tmp_path_factory):
-    """The cluster after steps 1 to 4 of the guide."""
-    root, page = tmp_path_factory.mktemp("guide"), Page(GUIDE)
+@contextlib.contextmanager
+def machines(root):
+    """Those of the guide, with their packages and certificates."""
     with own_database_server("postgres") as server, contextlib.ExitStack() as stack:
         nodes = [Machine(root / f"node-{number}", {}, {"MD_SERVER_WORKER_THREADS": str(WORKER_THREADS)}) for number in (1, 2, 3)]
         haproxy = HaProxy(root / "haproxy", [types.SimpleNamespace(port=node.port, is_running=True) for node in nodes])
         stack.callback(haproxy.stop)
         names = {"https://metrics.example.org": haproxy.url, "db.example.org:5432": f"127.0.0.1:{server.port}",
-                 "10.0.0.1, 10.0.0.2": "127.0.0.1", **{f"10.0.0.1{i}:3000": f"127.0.0.1:{node.port}" for i, node in enumerate(nodes, 1)}}
-        database, first = database_machine(root / "database", server), nodes[0]
-        load_balancer = load_balancer_machine(root / "load-balancer", haproxy, names)
-
-        first.run(*page.take("1. Install the package"))
-        for node in nodes[1:]:
-            copy(first, node, "database-password", "secret-key", "admin-password")
-        copy(first, database, "postgresql.sql", "database-password")
-        copy(first, load_balancer, "haproxy.cfg")
-        database.run(*page.take("2. Create the database"))
-        ini, start = page.take("3. Start the nodes")
+                 "10.0.0.1, 10.0.0.2": "127.0.0.1", "10.0.0.1,10.0.0.2": "127.0.0.1",
+                 **{f"10.0.0.1{i}:3000": f"127.0.0.1:{node.port}" for i, node in enumerate(nodes, 1)}}
         for node in nodes:
             stack.callback(node.server.kill)
             node.names |= names
             node.environment["CURL_CA_BUNDLE"] = str(haproxy.authority)
             shutil.copy(server.process.folder.parent / "tls/ca.pem", node.home / "database-ca.pem")
+        yield types.SimpleNamespace(nodes=nodes, server=server, database=database_machine(root / "database", server), haproxy=haproxy,
+                                    load_balancer=load_balancer_machine(root / "load-balancer", haproxy, names))
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory):
+    """The cluster after steps 1 to 4 of the guide."""
+    with machines(tmp_path_factory.mktemp("guide")) as site:
+        site.page = page = Page(GUIDE)
+        first, *others = site.nodes
+        site.told = first.run(*page.take("1. Set up the first node"))
+        copy(first, site.database, "postgresql.sql")
+        copy(first, site.load_balancer, "haproxy.cfg")
+        site.database.run(*page.take("2. Create the database"))
+        join, start = page.take("3. Start the nodes")
+        first.run(start)
+        for node in others:
+            copy(first, node, "cluster.join")
+            node.run(join + start)
+        site.load_balancer.run(*page.take("4. Start the load balancer"))
+        site.password = (first.settings / "admin-password").read_text()
+        yield site
+
+
+def test_the_manual_steps_give_a_cluster_too(tmp_path):
+    with machines(tmp_path) as site:
+        page, first = Page(BY_HAND), site.nodes[0]
+        first.run(*page.take("1. Install the package"))
+        for node in site.nodes[1:]:
+            copy(first, node, "database-password", "secret-key", "admin-password")
+        copy(first, site.database, "postgresql.sql", "database-password")
+        copy(first, site.load_balancer, "haproxy.cfg")
+        site.database.run(*page.take("2. Create the database"))
+        ini, start = page.take("3. Start the nodes")
+        for node in site.nodes:
             node.ini.write_text(node.localise(ini.replace("10.0.0.11:3000", f"127.0.0.1:{node.port}")))
             node.run(start)
-        load_balancer.run(*page.take("4. Start the load balancer"))
-        password = (first.home / "admin-password").read_text().strip()
-        yield types.SimpleNamespace(page=page, nodes=nodes, server=server, database=database, password=password, haproxy=haproxy,
-                                    load_balancer=load_balancer)
+        site.load_balancer.run(*page.take("4. Start the load balancer"))
+
+        auth = ("admin", (first.home / "admin-password").read_text().strip())
+        cluster = requests.get(f"{site.haproxy.url}/api/cluster", auth=auth, verify=site.haproxy.authority, timeout=30).json()
+        assert [node["state"] for node in cluster["nodes"]] == ["ready"] * 3
+
+
+def test_the_commands_keep_secrets_private_and_give_each_node_its_address(installed):
+    first = installed.nodes[0]
+    secrets = [first.settings / name for name in ("secret-key", "database-password", "admin-password")]
+    assert not any(file.read_text() in installed.told for file in secrets)
+    assert {file.stat().st_mode & 0o777 for file in (*secrets, first.ini)} == {0o640}
+    assert {(first.home / name).stat().st_mode & 0o777 for name in ("cluster.join", "postgresql.sql")} == {0o600}
+    assert all(f"advertise_url = http://127.0.0.1:{node.port}/" in node.ini.read_text() for node in installed.nodes)
+    assert installed.server.sql("SELECT pg_has_role('metrics_dashboard', 'pg_monitor', 'member')") == [["t"]]
+
+
+def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tmp_path):
+    def refusal(command):
+        before = {file: file.read_bytes() for file in other.settings.iterdir()}
+        told = other.run(f"! {command.strip()} 2>&1\n")
+        assert {file: file.read_bytes() for file in other.settings.iterdir()} == before
+        return told
+
+    first, other = installed.nodes[0], Machine(tmp_path / "node-4", installed.nodes[0].names)
+    [init], join = Page(GUIDE).take("1. Set up the first node"), "metrics-dashboard-server cluster join cluster.join"
+    key, password = ((first.settings / name).read_text() for name in ("secret-key", "database-password"))
+    first.run(init)
+    assert (first.settings / "secret-key").read_text() == key
+    copy(first, other, "cluster.join", "database-ca.pem")
+    assert "cluster join" in refusal(init.replace("postgres://", f"postgres://metrics_dashboard:{password}@"))
+    assert "another node is named" in refusal(f"MD_DEFAULT_INSTANCE_NAME=node-2 {join}")
+    assert "another secret key" in refusal(f"MD_SECURITY_SECRET_KEY={'x' * 40} {join}")
+    other.ini.write_text(other.ini.read_text() + "[log]\nlevel = debug\n")
+    assert "--replace" in refusal(join)
+    assert "add it to each backend" in other.run(f"{join} --replace\n")
+    assert sum("level = debug" in file.read_text() for file in other.settings.iterdir()) == 1
 
 
 def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_path):
@@ -224,6 +287,6 @@ def test_the_load_balancer_reaches_nodes_that_use_tls(installed):
 
 
 def test_the_files_that_the_guide_names_are_shipped():
-    named = set(re.findall(r"(?:resources|/usr/share/metrics-dashboard)/([\w./-]+\w)", Page(GUIDE).text))
+    named = set(re.findall(r"(?:resources|/usr/share/metrics-dashboard)/([\w./-]+\w)", Page(GUIDE).text + Page(BY_HAND).text))
     assert len(named) >= 5
     assert [name for name in named if not (ROOT / "resources" / name).exists()] == []

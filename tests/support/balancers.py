@@ -50,6 +50,12 @@ class HaProxy(Balancer):
                   **{f"MD_NODE_{number}": f"127.0.0.1:{port}" for number, port in enumerate(self.node_ports, 1)}}
         self.process = Process(["haproxy", "-db", "-f", SHIPPED / "haproxy.cfg"], folder / "log", environment=values)
 
+    def check(self, path):
+        """Before the start: makes it check `path` instead of /readyz."""
+        changed = self.folder / "haproxy.cfg"
+        changed.write_text((SHIPPED / "haproxy.cfg").read_text().replace("GET /readyz\n", f"GET {path}\n"))
+        self.process.command[-1] = str(changed)
+
     def listens(self):
         try:
             return accepts(self.port) and bool(self.command("show info"))

@@ -172,7 +172,7 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
         return last ? std::optional(Confirmation{last->title() + u'?', (warning + last->impact).trimmed(), last->what, destroyed.value(0)})
                     : std::nullopt;
     if (count > maxNamed)
-        messages.append(tr("The table below lists all of them."));
+        messages.append(tr("The table lists all of them."));
     return Confirmation{tr("Apply %1 changes?").arg(count), warning + messages.join(u'\n'), tr("Apply %1 changes").arg(count),
                         destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
 }

@@ -109,7 +109,7 @@ void DeletionBar::showImpact()
             messages.append(message.arg(dependantNames(inside).join(u", "_s)));
     }
     if (!others.empty())
-        messages.append(tr("It is still in use."));
+        messages.append(tr("Other objects still use what you are deleting:"));
     const QString uses = (dependantsText(others) + u'\n' + m_warning).trimmed();
     messages.append(uses.isEmpty() ? tr("Nothing else depends on it.") : uses);
     messages.append(tr("You can restore it from “Recently deleted” for 30 days."));

@@ -1,6 +1,7 @@
 #include "pages/dashboards/movebar.h"
 
 #include "api/audience.h"
+#include "languages/servertexts.h"
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
@@ -34,7 +35,11 @@ QString accessChangeText(const MovePreview &preview)
         if (callers.count > 0)
             lines.append(text.arg(callers.names.empty() ? count : u"%1 (%2)"_s.arg(count, names.join(u", "_s))));
     }
-    return lines.isEmpty() ? MoveBar::tr("Nobody's access changes.") : lines.join(u'\n');
+    if (lines.isEmpty())
+        lines.append(MoveBar::tr("Nobody's access changes."));
+    for (const UserText &note : preview.notes)
+        lines.append(serverText(note));
+    return lines.join(u'\n');
 }
 
 } // namespace

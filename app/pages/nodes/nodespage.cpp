@@ -1,6 +1,7 @@
 #include "pages/nodes/nodespage.h"
 
 #include "client/fileio.h"
+#include "languages/servertexts.h"
 #include "models/clusterrows.h"
 #include "models/writerequests.h"
 #include "pages/nodes/allnodestab.h"
@@ -232,7 +233,8 @@ void NodesPage::confirmDrain()
         return;
     const qsizetype others = countInState(*cluster, u"ready"_s) - 1;
     const QString impact =
-        others > 0
+        others > 0 && !node->ifLost.isEmpty() ? serverText(node->ifLost)
+        : others > 0
             ? tr("Load balancers stop sending it requests. Its live connections and alert rules move to other nodes. Nodes that stay ready: %1.")
                   .arg(others)
             : tr("No other node is ready: load balancers will have no node to send requests to, and no node will record alerts.");

@@ -36,6 +36,9 @@ SummaryValue rulesSummary(const RuleListPage &rules)
         parts.append(ClusterSummary::tr("%L1 firing").arg(firing));
     if (failing > 0)
         parts.append(ClusterSummary::tr("%L1 failing").arg(failing));
+    const qint64 late = count(u"late"_s);
+    if (late > 0)
+        parts.append(ClusterSummary::tr("%L1 late").arg(late));
     if (pending > 0)
         parts.append(ClusterSummary::tr("%L1 pending").arg(pending));
     const qint64 unknown = count(u"unknown"_s);
@@ -43,7 +46,7 @@ SummaryValue rulesSummary(const RuleListPage &rules)
         parts.append(ClusterSummary::tr("%L1 not evaluated yet").arg(unknown));
     parts.append(ClusterSummary::tr("%L1 normal").arg(count(u"normal"_s)));
     const State quiet = unknown > 0 ? State::Unknown : State::Ok;
-    const State state = firing > 0 ? State::Firing : failing > 0 ? State::Warning : pending > 0 ? State::Degraded : quiet;
+    const State state = firing > 0 ? State::Firing : failing + late > 0 ? State::Warning : pending > 0 ? State::Degraded : quiet;
     return {state, parts.first(), parts.sliced(1).join(u", "_s)};
 }
 

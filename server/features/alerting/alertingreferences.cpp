@@ -13,6 +13,50 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
+const QString folderRulesSql = u"SELECT f.id AS target, r.title FROM alert_rule r"
+                               " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid WHERE r.org_id = ?"_s;
+
+bool readsFolder(const std::vector<LabelMatcher> &matchers)
+{
+    return std::ranges::count(matchers, "grafana_folder", &LabelMatcher::label) > 0;
+}
+
+void addPoliciesOnFolder(QStringList &receivers, const NotificationPolicy &policy, QString receiver)
+{
+    receiver = policy.receiver.isEmpty() ? receiver : policy.receiver;
+    if (readsFolder(policy.matchers) && !receivers.contains(receiver))
+        receivers.append(receiver);
+    for (const NotificationPolicy &child : policy.routes)
+        addPoliciesOnFolder(receivers, child, receiver);
+}
+
+/// The path of a rule's folder is a label of its alerts.
+Result<UserTextList> moveEffectsOnAlerts(AlertingWorker &alerting, Database &database, const Principal &caller,
+                                         const ReferenceTargets &moved)
+{
+    qint64 rules = 0;
+    TRY(ReferencesStore(database).forEachReferring(folderRulesSql, moved, Referent::Folder, [&](const Row &) { ++rules; }));
+    if (rules == 0)
+        return UserTextList();
+    UserTextList effects{
+        userText("references.movedRules",
+                 u"Alert rules whose label grafana_folder can change: %1. Their firing alerts then resolve and fire again."_s, rules)};
+    const NotificationDocument document = TRY(alerting.notifications.document(moved.orgId));
+    QStringList receivers;
+    addPoliciesOnFolder(receivers, document.policies, {});
+    if (!receivers.isEmpty())
+        effects.append(userText("references.movedPolicies",
+                                u"Policies match that label, so these contact points can gain or lose alerts: %1."_s,
+                                caller.role >= OrgRole::Editor ? receivers.join(u", "_s) : u"…"_s));
+    const TimePoint now = TRY(alerting.silencesStore.now());
+    const auto silences = TRY(alerting.silencesStore.list(moved.orgId, now));
+    if (const auto count = std::ranges::count_if(silences, readsFolder, &Silence::matchers); count > 0)
+        effects.append(userText("references.movedSilences", u"Silences that match that label: %1."_s, static_cast<qint64>(count)));
+    if (document.otherSettings.find("grafana_folder") != std::string::npos)
+        effects.append(userText("references.movedInhibitions", u"An inhibition rule uses that label."_s));
+    return effects;
+}
+
 void declareRuleDependants(References &references)
 {
     const DependantKind rules{u"rules"_s, userText("references.rules", u"Alert rules"_s)};
@@ -21,8 +65,7 @@ void declareRuleDependants(References &references)
                              u"SELECT d.id AS target, r.title FROM alert_rule r"
                              " JOIN dashboard d ON d.org_id = r.org_id AND d.uid = r.dashboard_uid WHERE r.org_id = ?"_s);
     references.addDependants({u"folderRules"_s, userText("references.folderRules", u"Alert rules in the folder"_s)}, Referent::Folder,
-                             u"SELECT f.id AS target, r.title FROM alert_rule r"
-                             " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid WHERE r.org_id = ?"_s);
+                             folderRulesSql);
     references.addDependants(
         {u"recordingRules"_s, userText("references.recordingRules", u"Recording rules that write to it"_s)}, Referent::DataSource,
         jsonMentionsOfSource(
@@ -116,6 +159,7 @@ void AlertingWorker::declareReferences(References &references)
                            "alert_rule_version.folder_uid", "alert_rule_version.dashboard_uid", "alert_rule_version.updated_by",
                            "alert_rule_version.deleted_by"});
     declareRuleDependants(references);
+    references.addMoveEffects(std::bind_front(moveEffectsOnAlerts, std::ref(*this), std::ref(references.database())));
     references.addOwned({u"silences"_s, "silence", userText("references.silences", u"Silences"_s),
                          userText("offboarding.revokeSilence", u"The silence expires, so its alerts notify again."_s),
                          std::bind_front(silenceItemsOf, std::ref(silencesStore)), [this](const OffboardingChange &change) {

@@ -62,7 +62,8 @@ void MaintenanceNode::stop()
 void MaintenanceNode::report(JsonWriter &heartbeat) const
 {
     heartbeat.member(restartableField, true).member(plansRestartField, true);
-    heartbeat.member("publicUrl", m_host.publicUrl).rawMember("network", jsonOf(m_monitor.network()));
+    heartbeat.member("publicUrl", m_node.database.kind == DatabaseKind::Sqlite ? QString() : m_host.publicUrl);
+    heartbeat.rawMember("network", jsonOf(m_monitor.network()));
 }
 
 void MaintenanceNode::tick()

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/usertextjson.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/cluster/nodeturnover.h"
 
@@ -155,6 +156,26 @@ void addNoRedundancy(std::vector<Finding> &findings, const ClusterState &state)
                         missingNodesAdvice()});
 }
 
+void addStoppedEvaluation(std::vector<Finding> &findings, const ClusterState &state)
+{
+    const LossPrediction present = predictLoss(state);
+    QStringList nodes;
+    for (const ClusterNode &node : state.nodes) {
+        const bool isDrained = node.state == NodeState::Draining && !isShuttingDown(node);
+        if ((isDrained || isMissed(node, state)) && canEvaluate(node))
+            nodes.append(node.name);
+    }
+    if (nodes.isEmpty() || present.serving.isEmpty() || !present.evaluating.isEmpty()) // without a ready node, the cluster is down
+        return;
+    findings.push_back({.kind = u"alert-evaluation-stopped"_s,
+                        .level = FindingLevel::Red,
+                        .nodes = nodes,
+                        .text = userText("cluster.evaluationStopped",
+                                         u"No rule is evaluated, because these nodes are drained or lost: %1."_s, nodes.join(u", "_s)),
+                        .advice = userText("cluster.evaluationStoppedAdvice",
+                                           u"Resume or start one of them, or turn on execute_alerts on another node."_s)});
+}
+
 void addOwn(std::vector<Finding> &findings, const ClusterState &state)
 {
     for (const ClusterNode *node : liveNodes(state)) {
@@ -219,6 +240,7 @@ std::vector<Finding> findingsOf(const ClusterState &state)
     addMigration(findings, state);
     addLost(findings, state);
     addNoRedundancy(findings, state);
+    addStoppedEvaluation(findings, state);
     addOwn(findings, state);
     for (Finding &finding : findings)
         finding.since = state.openFindings.value(finding.id());

@@ -37,7 +37,8 @@ Result<void> reencryptDataKeys(DataKeysStore &store, const Secret &previous, con
 
 } // namespace
 
-Result<void> changeSecretKey(Database &database, const Secret &present, const std::optional<Secret> &previous)
+Result<void> changeSecretKey(Database &database, const Secret &present, const std::optional<Secret> &previous,
+                             const std::function<Result<void>()> &alongside)
 {
     SchemaStore schema(database);
     const auto cluster = TRY(schema.state());
@@ -51,6 +52,7 @@ Result<void> changeSecretKey(Database &database, const Secret &present, const st
         DataKeysStore keys(database);
         TRY(requireNoRunningNodes(database));
         TRY(previous ? reencryptDataKeys(keys, *previous, present) : keys.removeAll());
+        TRY(alongside());
         return schema.replaceKeyCheck(wanted);
     });
 }

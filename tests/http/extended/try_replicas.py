@@ -30,7 +30,8 @@ def prometheus(stack, folder, config):
     folder.mkdir()
     (folder / "config.yml").write_text(yaml.safe_dump(config))
     port = free_port()
-    process = Process(["prometheus", "--config.file=config.yml", f"--web.listen-address=127.0.0.1:{port}"], folder / "log", folder).start()
+    command = ["prometheus", "--config.file=config.yml", "--storage.tsdb.path=data", f"--web.listen-address=127.0.0.1:{port}"]
+    process = Process(command, folder / "log", folder).start()
     process.url, process.data = f"http://127.0.0.1:{port}", folder / "data"
     stack.callback(process.kill)
     wait_until(lambda: accepts(port), 60, "Prometheus listens")

@@ -226,7 +226,8 @@ void HaPage::showNodes()
     if (m_statusFeed.error())
         showFailure(*m_nodesView, *m_statusFeed.error());
     const QString mode = m_shards ? m_shards->mode : QString();
-    m_mode->setText(mode == "all"_L1     ? tr("Every node evaluates every rule, and the owner of its shard stores the result.")
+    m_mode->setText(mode == "all"_L1
+                        ? tr("Each node that evaluates rules evaluates all of them, and the owner of a rule's shard stores its result.")
                     : mode == "shard"_L1 ? tr("Each node evaluates the rules of the shards that it owns.")
                                          : QString());
 }

@@ -7,6 +7,7 @@
 #include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/templates/templateprint.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/config/alertingswitches.h"
 #include "platform/feature/registeredmetrics.h"
 
@@ -115,7 +116,8 @@ void EvaluationNode::follow(EventBus &bus)
 void EvaluationNode::report(JsonWriter &heartbeat) const
 {
     const std::lock_guard lock(m_mutex);
-    heartbeat.member("evaluates", m_isEnabled && m_options.executes && !(m_evaluation && m_evaluation->isStandingBack()));
+    heartbeat.member(notifiesField, m_isEnabled);
+    heartbeat.member(evaluatesField, m_isEnabled && m_options.executes && !(m_evaluation && m_evaluation->isStandingBack()));
     if (m_options.isOnlyForPanels)
         heartbeat.member(onlyPanelAlertsField, true);
     if (const auto report = m_evaluation ? m_evaluation->report() : EvaluationReport(); report.othersEvaluatedTo > 0)

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "base/try.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/cluster/nodemembership.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,7 +17,7 @@ Result<Evaluators> findEvaluators(Database &database)
                              const auto detail = JsonDocument::parse(row.utf8(0));
                              const JsonValue node = detail ? detail->root() : JsonValue();
                              const bool isOnlyForPanels = asBoolean(node[onlyPanelAlertsField]).value_or(false);
-                             if (asBoolean(node["evaluates"]).value_or(true))
+                             if (asBoolean(node[evaluatesField]).value_or(true))
                                  most = std::max(most, isOnlyForPanels ? Evaluators::OnlyForPanels : Evaluators::ForAllRules);
                          }));
     return most;

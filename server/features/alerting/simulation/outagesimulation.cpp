@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/cluster/nodesstore.h"
 
 using namespace Qt::StringLiterals;
@@ -71,14 +72,17 @@ Result<NodesInOutage> liveNodesInOutage(Database &database, const QStringList &d
 {
     const auto cluster = TRY(NodesStore(database).state());
     NodesInOutage nodes;
-    QStringList known;
+    QStringList known, lostIds;
     for (const ClusterNode &node : cluster.nodes) {
         if (!node.isLive())
             continue;
-        const bool isDown = down.contains(node.name);
-        nodes[node.id] = {.name = node.name, .isDown = isDown, .sends = !isDown && node.state == NodeState::Ready};
+        nodes[node.id] = {.name = node.name, .isDown = down.contains(node.name)};
         known.append(node.name);
+        if (down.contains(node.name))
+            lostIds.append(node.id);
     }
+    for (const QString &id : predictLoss(cluster, lostIds).sending)
+        nodes[id].sends = true;
     for (const QString &name : down) {
         if (!known.contains(name))
             return fail(ErrorCode::InvalidInput, withLabel(u"down"_s, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s,

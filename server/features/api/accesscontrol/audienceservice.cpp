@@ -99,9 +99,28 @@ Result<Audience> AudienceService::of(const Principal &caller, const SecuredObjec
     return audience;
 }
 
-Result<MovePreview> AudienceService::previewMove(OrgId orgId, const std::vector<SecuredObject> &objects,
+Result<UserTextList> AudienceService::effectsOfMoving(const Principal &caller, const std::vector<SecuredObject> &objects,
+                                                      const std::vector<FolderId> &destination)
+{
+    ReferenceTargets moved{caller.orgId};
+    for (const SecuredObject &object : objects) {
+        if (object.kind != SecuredObject::Kind::Folder || object.folders == destination)
+            continue;
+        ReferenceTargets inside = TRY(m_content.of(caller.orgId, object));
+        moved.objects[Referent::Folder].merge(inside.objects[Referent::Folder]);
+    }
+    UserTextList effects;
+    for (const References::FindMoveEffects &find : m_references.moveEffects()) {
+        const UserTextList found = TRY(find(caller, moved));
+        effects += found;
+    }
+    return effects;
+}
+
+Result<MovePreview> AudienceService::previewMove(const Principal &caller, const std::vector<SecuredObject> &objects,
                                                  const std::vector<FolderId> &destination, bool showsNames)
 {
+    const OrgId orgId = caller.orgId;
     MovedObjects moved;
     std::set<std::pair<SecuredObject::Kind, qint64>> holders;
     for (const SecuredObject &object : objects) {
@@ -123,6 +142,7 @@ Result<MovePreview> AudienceService::previewMove(OrgId orgId, const std::vector<
             addKeptRoles(builder, object);
     }
     MovePreview preview;
+    preview.notes = TRY(effectsOfMoving(caller, objects, destination));
     for (const References::FindCallers &find : m_references.callers()) {
         const std::vector<PossibleCaller> callers = TRY(find(orgId));
         for (const PossibleCaller &each : callers)

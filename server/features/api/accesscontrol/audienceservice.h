@@ -21,10 +21,12 @@ public:
     /// Does not check the caller's permission on @p object. @p parents are the folders above it.
     [[nodiscard]] Result<Audience> of(const Principal &caller, const SecuredObject &object, const std::vector<FolderEntry> &parents);
     /// Checks no permission. @p destination is the new folder with those above it, the root first.
-    [[nodiscard]] Result<MovePreview> previewMove(OrgId orgId, const std::vector<SecuredObject> &objects,
+    [[nodiscard]] Result<MovePreview> previewMove(const Principal &caller, const std::vector<SecuredObject> &objects,
                                                   const std::vector<FolderId> &destination, bool showsNames);
 
 private:
+    Result<UserTextList> effectsOfMoving(const Principal &caller, const std::vector<SecuredObject> &objects,
+                                         const std::vector<FolderId> &destination);
     Result<void> addContentGrants(AudienceBuilder &builder, const SecuredObject &folder, const ReferenceTargets &targets);
 
     const References &m_references;

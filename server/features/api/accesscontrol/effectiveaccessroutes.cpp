@@ -134,7 +134,7 @@ Result<Response> EffectiveAccessRoutes::previewMove(const Request &request, cons
         destination = folder.folders;
         destination.push_back(FolderId{folder.id});
     }
-    const MovePreview preview = TRY(m_audiences.previewMove(caller.orgId, objects, destination, showsNames));
+    const MovePreview preview = TRY(m_audiences.previewMove(caller, objects, destination, showsNames));
     return Response::json(jsonOf(preview));
 }
 

@@ -18,6 +18,16 @@ void InvitationsWorker::declareReferences(References &references)
                          .values = {store.lifetimeMs()},
                          .detail = u"r.role"_s,
                          .describe = [](const QString &role) { return userText("offboarding.invitedAs", u"Role: %1"_s, role); }});
+    references.addShares(
+        [this, &database = references.database()](const Principal &, const ReferenceTargets &targets, DashboardShares &shares) {
+            return database.forEach(
+                u"SELECT role, COUNT(*) FROM invitation WHERE org_id = ? AND created_at > DBNOW - ? GROUP BY role ORDER BY role"_s,
+                {targets.orgId, store.lifetimeMs()}, [&](const Row &row) {
+                    shares.notes.append(userText("audience.invitations",
+                                                 u"Open invitations as %1: %2. Whoever accepts one gets the access of that role."_s,
+                                                 row.text(0), row.integer(1)));
+                });
+        });
 }
 
 } // namespace mdash

@@ -46,6 +46,9 @@ public:
     using FindEmbedders = std::function<Result<ReferenceTargets::ById>(const ReferenceTargets &)>;
     using FindShares = std::function<Result<void>(const Principal &caller, const ReferenceTargets &, DashboardShares &)>;
 
+    /// What else changes when the folders among the targets get another path.
+    using FindMoveEffects = std::function<Result<UserTextList>(const Principal &caller, const ReferenceTargets &)>;
+
     explicit References(Database &database) : m_database(database), m_store(database) {}
 
     /// Declares columns that refer to a user, team, folder, dashboard or data source, each as `table.column`.
@@ -59,6 +62,7 @@ public:
     void addOwned(OwnedKind kind, const CreatedRows &rows);
     void addCallers(FindCallers find) { m_callers.push_back(std::move(find)); }
     void addEmbedders(FindEmbedders find) { m_embedders.push_back(std::move(find)); }
+    void addMoveEffects(FindMoveEffects find) { m_moveEffects.push_back(std::move(find)); }
     void addShares(FindShares find) { m_shares.push_back(std::move(find)); }
 
     /// Kinds without dependants are omitted.
@@ -72,6 +76,7 @@ public:
     [[nodiscard]] const std::map<std::string_view, Handling> &columns() const { return m_columns; }
     [[nodiscard]] const std::vector<OwnedKind> &owned() const { return m_owned; }
     [[nodiscard]] const std::vector<FindCallers> &callers() const { return m_callers; }
+    [[nodiscard]] const std::vector<FindMoveEffects> &moveEffects() const { return m_moveEffects; }
     [[nodiscard]] Database &database() const { return m_database; }
 
 private:
@@ -91,6 +96,7 @@ private:
     std::vector<FindCallers> m_callers;
     std::vector<FindEmbedders> m_embedders;
     std::vector<FindShares> m_shares;
+    std::vector<FindMoveEffects> m_moveEffects;
 };
 
 /// Finds the rows whose JSON has a @p member, at any depth, with the uid of a data source. @p sql selects the row's own data source uid or

@@ -36,17 +36,19 @@ Result<void> ReferencesStore::forEachReferring(const QString &sql, const Referen
 
 Result<OwnedKind::Items> ReferencesStore::createdBy(const CreatedRows &rows, const Principal &user)
 {
-    SqlConditions where(u"r.org_id = ? AND (creator.id = ? OR creator.id IS NULL OR creator.is_service_account = 1)"_s,
-                        {user.orgId, user.userId});
+    const QString editor = rows.editorColumn.isEmpty() ? rows.creatorColumn : rows.editorColumn;
+    SqlConditions where(
+        u"r.org_id = ? AND (creator.id = ? OR r.%1 = ? OR creator.id IS NULL OR creator.is_service_account = 1)"_s.arg(editor),
+        {user.orgId, user.userId, user.userId});
     where.add(rows.condition, rows.values);
     const QString sql =
-        u"SELECT r.%1, %2, r.%3, %4, creator.name FROM %5 r LEFT JOIN user_account creator ON creator.id = r.%3%6 ORDER BY 1"_s.arg(
-            rows.idColumn, rows.name, rows.creatorColumn, rows.detail, rows.table, where.sql);
+        u"SELECT r.%1, %2, r.%3, %4, creator.name, r.%7 FROM %5 r LEFT JOIN user_account creator ON creator.id = r.%3%6 ORDER BY 1"_s.arg(
+            rows.idColumn, rows.name, rows.creatorColumn, rows.detail, rows.table, where.sql, editor);
     return m_database.select(sql, where.values, [&](const Row &row) {
         OffboardingItem item{.id = QString::number(row.integer(0)), .name = row.text(1), .canTransfer = rows.canTransfer};
         if (rows.describe)
             item.detail = rows.describe(row.text(3));
-        if (row.id<UserId>(2) == user.userId)
+        if (row.id<UserId>(2) == user.userId || row.id<UserId>(5) == user.userId)
             return item;
         if (row.isNull(4))
             markCreatorUnknown(item, row.id<UserId>(2));
@@ -60,13 +62,17 @@ Result<OwnedKind::Items> ReferencesStore::createdBy(const CreatedRows &rows, con
 Result<void> ReferencesStore::apply(const CreatedRows &rows, const OffboardingChange &change)
 {
     const qint64 id = change.id.toLongLong();
-    if (change.successor)
-        TRY(m_database.execute(u"UPDATE %1 SET %2 = ? WHERE %3 = ?"_s.arg(rows.table, rows.creatorColumn, rows.idColumn),
-                               {change.successor->userId, id}));
-    else if (rows.remove)
+    const QString editor = rows.editorColumn.isEmpty() ? QString() : u", %1 = ?"_s.arg(rows.editorColumn);
+    if (change.successor) {
+        SqlValues values(editor.isEmpty() ? 1 : 2, change.successor->userId);
+        values.emplace_back(id);
+        TRY(m_database.execute(u"UPDATE %1 SET %2 = ?%3 WHERE %4 = ?"_s.arg(rows.table, rows.creatorColumn, editor, rows.idColumn),
+                               values));
+    } else if (rows.remove) {
         TRY(rows.remove(id));
-    else
+    } else {
         TRY(m_database.execute(u"DELETE FROM %1 WHERE %2 = ?"_s.arg(rows.table, rows.idColumn), {id}));
+    }
     return {};
 }
 

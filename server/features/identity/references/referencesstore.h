@@ -15,6 +15,7 @@ struct CreatedRows
     SqlValues values{}; // of the condition
     QString detail = QStringLiteral("''"); // the argument of `describe`
     std::function<UserText(const QString &)> describe{};
+    QString editorColumn{}; // if set, a row also belongs to the user who changed it last
     bool canTransfer = true;
     std::function<Result<void>(qint64 id)> remove{}; // by default, the row is deleted
 };

@@ -63,6 +63,22 @@ CheckVerdict strangerAtPublicUrl(const QString &url)
             userText("checks.strangerAdvice", u"Remove it from the load balancer, or correct its database and secret key."_s)};
 }
 
+CheckVerdict installationSharesUrl(const QString &url)
+{
+    return {
+        CheckState::Bad,
+        userText("checks.urlShared", u"Requests to %1 also reach another installation, which has other users, sessions and data."_s, url),
+        userText("checks.urlSharedAdvice",
+                 u"SQLite supports only one node. Stop the other, or move all nodes to one PostgreSQL or MySQL database."_s)};
+}
+
+CheckVerdict drainIgnored(const QString &node)
+{
+    return {CheckState::Bad, userText("checks.drainIgnored", u"The load balancer still sent requests to %1 after it was drained."_s, node),
+            userText("checks.drainIgnoredAdvice",
+                     u"Make it check /readyz?allow=outage instead of /api/health, and notice a failure within [server] drain_delay."_s)};
+}
+
 CheckVerdict judgePublicUrl(const SurvivalFacts &facts)
 {
     const BalancerView view = balancerViewOf(facts);

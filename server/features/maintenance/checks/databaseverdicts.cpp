@@ -147,8 +147,11 @@ CheckVerdict judgeBackup(const SurvivalFacts &facts)
         return {CheckState::Unknown,
                 userText("checks.backupUnconfirmed", u"The last backup was sent, but its client has not confirmed that it was saved."_s),
                 userText("checks.backupUnconfirmedAdvice",
-                         u"Use the console or the backup command, or make the script confirm its download."_s)};
+                         u"Pass the saved file's SHA-256 to the command admin confirm-backup, or to the API."_s)};
     const std::optional<ClusterTask> &last = received ? received : facts.backups.unconfirmed;
+    if (!last && facts.backups.hasOneOfFormerKey)
+        return {CheckState::Bad, userText("checks.backupOfFormerKey", u"The present secret key cannot restore any recorded backup."_s),
+                advice};
     if (!last)
         return {CheckState::Unknown, userText("checks.noBackup", u"No backup by the backup command or the console is recorded."_s), advice};
     const Millis age = ageOf(*last);

@@ -40,7 +40,7 @@ NetworkReport NetworkProbe::report() const
     return m_report;
 }
 
-QStringList NetworkProbe::survey(const QString &url)
+QStringList NetworkProbe::survey(const QString &url, bool isDrained)
 {
     std::unique_lock lock(m_mutex);
     std::vector<CheckedNode> nodes = m_nodes;
@@ -48,7 +48,7 @@ QStringList NetworkProbe::survey(const QString &url)
     nodes.push_back({.id = m_nodeId, .network = NetworkReport()}); // it may not have read its own heartbeat yet
     QStringList ids;
     for (const Responder &responder : identify(QStringList(mostSurveyRequests, url), nodes, true)) {
-        if (responder.nodeId && responder.isServing && !ids.contains(*responder.nodeId))
+        if (responder.nodeId && (responder.isServing || (isDrained && isSelf(responder))) && !ids.contains(*responder.nodeId))
             ids.append(*responder.nodeId);
     }
     return ids;
@@ -62,7 +62,7 @@ void NetworkProbe::run()
     const QString clusterId = m_clusterId;
     NetworkReport report = m_report;
     lock.unlock();
-    if (!m_publicUrl.isEmpty() && !nodes.empty())
+    if (!m_publicUrl.isEmpty() && !nodes.empty() && (!isAlone() || m_nextSurvey.hasExpired()))
         probePublicUrl(nodes, report);
     probePeers(nodes, report);
     if (!clusterId.isEmpty() && m_nextHostProbe.hasExpired()) {
@@ -94,8 +94,13 @@ bool NetworkProbe::hasLastingStranger(const std::vector<Responder> &responders)
 void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report)
 {
     const bool isSurvey = m_failedRounds == 1 || m_nextSurvey.hasExpired();
-    const qsizetype requests = isSurvey ? std::min<qsizetype>(surveyRequestsPerNode * std::ssize(nodes), mostSurveyRequests) : 1;
+    const qsizetype servers = isAlone() ? 3 : std::ssize(nodes);
+    const qsizetype requests = isSurvey ? std::min(surveyRequestsPerNode * servers, mostSurveyRequests) : 1;
+    const auto begin = std::chrono::steady_clock::now();
     const std::vector<Responder> responders = identify(QStringList(requests, m_publicUrl), nodes, true);
+    if (std::ranges::any_of(responders, [this](const Responder &each) { return isSelf(each) && !each.isServing; }) &&
+        std::ranges::any_of(responders, [this](const Responder &each) { return each.nodeId && !isSelf(each) && each.isServing; }))
+        m_reachedUnreadyAt = begin;
     if (isSurvey) {
         m_nextSurvey.setRemainingTime(surveyInterval);
         report.certificateExpiresAt = 0;
@@ -172,7 +177,8 @@ NetworkProbe::Responder NetworkProbe::responderOf(const EgressResponse &response
     const QString id =
         QString::fromStdString(m_cipher.open(PeerCipher::Message::Identity, challenge, body[identityField].string()).value_or(""));
     const bool mayBeOlderNode = !body[identityField].exists() && body["database"].isString();
-    Responder responder{id, response.certificate, response.status < 500 && response.status != 429, id};
+    const bool isOtherProduct = isAlone() && !body["database"].isString(); // such as a proxy's sign-in page
+    Responder responder{id, response.certificate, response.status < 500 && response.status != 429 && !isOtherProduct, id};
     if (std::ranges::none_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
         responder.nodeId =
             fail(ErrorCode::BadGateway,

@@ -11,7 +11,7 @@
 namespace mdash {
 
 /// Requests /readyz through the load balancer and from the other nodes, on its own thread and without credentials. Also tries
-/// each configured database server. Thread-safe.
+/// each configured database server. On SQLite, it only looks for another installation at the public URL. Thread-safe.
 class NetworkProbe
 {
 public:
@@ -25,8 +25,11 @@ public:
     /// Nothing is probed before the first call.
     void setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes);
     [[nodiscard]] NetworkReport report() const;
-    /// The ids of the nodes that respond at @p url now, and are ready. Blocks for up to 2 s.
-    [[nodiscard]] QStringList survey(const QString &url);
+    /// The ids of the nodes that respond at @p url now, and are ready. With @p isDrained, this node counts although it is not. Blocks for
+    /// up to 2 s.
+    [[nodiscard]] QStringList survey(const QString &url, bool isDrained);
+    /// When the last survey began that reached this node although it was not ready, and also another node that was.
+    [[nodiscard]] std::chrono::steady_clock::time_point reachedUnreadyAt() const { return m_reachedUnreadyAt; }
 
 private:
     struct Responder
@@ -43,6 +46,8 @@ private:
     std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes, bool isPublic);
     [[nodiscard]] Responder responderOf(const EgressResponse &response, const std::string &challenge,
                                         const std::vector<CheckedNode> &nodes) const;
+    [[nodiscard]] bool isAlone() const { return m_database.kind == DatabaseKind::Sqlite; }
+    [[nodiscard]] bool isSelf(const Responder &responder) const { return responder.nodeId.value_or(QString()) == m_nodeId; }
     bool hasLastingStranger(const std::vector<Responder> &responders);
 
     const PeerCipher m_cipher;
@@ -51,6 +56,7 @@ private:
     const std::function<void()> m_onChanged;
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
     Egress m_egress{{}};
+    std::atomic<std::chrono::steady_clock::time_point> m_reachedUnreadyAt{};
 
     // Used only by the probe's thread:
     QMap<QString, QDeadlineTimer> m_seenUntil; // by node id

@@ -1,6 +1,7 @@
 #include "features/maintenance/checks/verdicts.h"
 
 #include "platform/cluster/clusterfindings.h"
+#include "platform/cluster/lossprediction.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -63,6 +64,11 @@ CheckVerdict judgeNodeCount(const SurvivalFacts &facts)
     if (ready == 1 && facts.cluster.expectedNodes != 1)
         return {CheckState::Bad, evidence,
                 userText("checks.oneNodeAdvice", u"Add a node that can take over, or set the expected number of nodes to 1."_s)};
+    for (const ClusterNode &node : facts.cluster.nodes) {
+        if (const UserText loss = ready > 1 && node.isLive() ? consequenceOfLosing(facts.cluster, node) : UserText(); !loss.isEmpty())
+            return {CheckState::Bad, evidence + u' ' + loss,
+                    userText("checks.oneEvaluatorAdvice", u"Turn on [unified_alerting] enabled and execute_alerts on another node."_s)};
+    }
     return {CheckState::Good,
             ready > 1 ? evidence : userText("checks.oneNodeExpected", u"One node is running, as expected. No node can take over."_s)};
 }

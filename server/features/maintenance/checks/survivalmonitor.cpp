@@ -19,13 +19,18 @@ SurvivalMonitor::SurvivalMonitor(NodeBase &node)
     m_checks.insert(notificationsCheck, {});
 }
 
+bool SurvivalMonitor::isAlone() const
+{
+    return m_node.database.kind == DatabaseKind::Sqlite;
+}
+
 void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()> &sendHeartbeat)
 {
     {
         const std::lock_guard lock(m_mutex);
         m_publicUrl = publicUrl;
         m_sendHeartbeat = sendHeartbeat;
-        if (m_node.database.kind != DatabaseKind::Sqlite)
+        if (!isAlone() || !publicUrl.isEmpty())
             m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database, sendHeartbeat);
     }
     publish();
@@ -51,6 +56,8 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
     m_currentUntil.setRemainingTime(30s);
     if (!m_probe)
         return;
+    if (isAlone())
+        return m_probe->setNodes({}, {{.id = m_node.nodeId, .network = NetworkReport()}});
     m_probe->setNodes(facts.cluster.clusterId, facts.nodes);
     warnOfUnreachedPeers(facts);
 }
@@ -67,25 +74,34 @@ void SurvivalMonitor::warnOfUnreachedPeers(const SurvivalFacts &facts)
                         m_node.boot.now() - m_allReachedAt > NodeMembership::goneAfter + 5s && !m_checks.value(u"outage-mode"_s).handled);
 }
 
+void SurvivalMonitor::warnOfIgnoredDrain()
+{
+    if (m_node.health.state() != NodeState::Draining)
+        m_undrainedAt = std::chrono::steady_clock::now();
+    const CheckVerdict verdict = drainIgnored(m_node.name());
+    m_node.warnings.set({u"drain-ignored"_s, FindingLevel::Yellow, {}, {}, verdict.evidence, verdict.advice},
+                        m_probe && m_probe->reachedUnreadyAt() > m_undrainedAt + std::max<Millis>(m_node.drainDelay, 5s));
+}
+
 NetworkReport SurvivalMonitor::network() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_probe ? m_probe->report() : NetworkReport();
+    return m_probe && !isAlone() ? m_probe->report() : NetworkReport();
 }
 
 QString SurvivalMonitor::publicUrl() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_publicUrl;
+    return isAlone() ? QString() : m_publicUrl;
 }
 
-QStringList SurvivalMonitor::survey(const QString &url) const
+QStringList SurvivalMonitor::survey(const QString &url, bool isDrained) const
 {
     const std::shared_lock surveys(m_surveys);
     std::unique_lock lock(m_mutex);
     NetworkProbe *const probe = m_probe.get();
     lock.unlock();
-    return probe && !url.isEmpty() ? probe->survey(url) : QStringList();
+    return probe && !url.isEmpty() ? probe->survey(url, isDrained) : QStringList();
 }
 
 void SurvivalMonitor::publish()
@@ -105,6 +121,10 @@ void SurvivalMonitor::publish()
                            delivery.state == CheckState::Bad && !delivery.handled);
     m_node.warnings.set({u"public-url-unreachable"_s, FindingLevel::Red, {}, {}, url.evidence, url.advice}, raised.first);
     m_node.warnings.set({u"notifications-undelivered"_s, FindingLevel::Yellow, {}, {}, delivery.evidence, delivery.advice}, raised.second);
+    const CheckVerdict shared = installationSharesUrl(m_publicUrl);
+    m_node.warnings.set({u"public-url-shared"_s, FindingLevel::Red, {}, {}, shared.evidence, shared.advice},
+                        isAlone() && m_probe && m_probe->report().hasStranger);
+    warnOfIgnoredDrain();
     if (std::exchange(m_raised, raised) != raised)
         m_sendHeartbeat();
 }

@@ -23,13 +23,15 @@ public:
     /// Call every second. Without updates, the checks become unknown.
     void publish();
     [[nodiscard]] NetworkReport network() const;
-    /// Empty if it is not probed.
+    /// Empty if it is not probed, and on SQLite.
     [[nodiscard]] QString publicUrl() const;
     /// See NetworkProbe::survey().
-    [[nodiscard]] QStringList survey(const QString &url) const;
+    [[nodiscard]] QStringList survey(const QString &url, bool isDrained = false) const;
 
 private:
     void warnOfUnreachedPeers(const SurvivalFacts &facts);
+    void warnOfIgnoredDrain();
+    [[nodiscard]] bool isAlone() const;
 
     NodeBase &m_node;
     prometheus::Family<prometheus::Gauge> &m_gauges;
@@ -38,10 +40,11 @@ private:
     mutable std::mutex m_mutex; // guards the members below
     QString m_publicUrl;
     std::function<void()> m_sendHeartbeat;
-    std::unique_ptr<NetworkProbe> m_probe; // null on SQLite
+    std::unique_ptr<NetworkProbe> m_probe; // null if there is nothing to probe
     QMap<QString, SurvivalCheck> m_checks; // by id
     QDeadlineTimer m_currentUntil{0};
     Millis m_allReachedAt{0}; // by the boot clock
+    std::chrono::steady_clock::time_point m_undrainedAt;
     std::pair<bool, bool> m_raised; // the two warnings
 };
 

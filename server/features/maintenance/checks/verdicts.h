@@ -21,6 +21,8 @@ struct CheckVerdict
 [[nodiscard]] CheckVerdict judgeCertificate(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict publicUrlFailure(const QString &url, const UserText &error);
 [[nodiscard]] CheckVerdict strangerAtPublicUrl(const QString &url);
+[[nodiscard]] CheckVerdict installationSharesUrl(const QString &url);
+[[nodiscard]] CheckVerdict drainIgnored(const QString &node);
 
 // databaseverdicts.cpp
 [[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);

@@ -16,8 +16,8 @@ struct RestartHost
     /// Whether the address would be free once this process has ended.
     std::function<Result<void>(const StartListener &)> tryListener;
     std::function<void(bool)> setDraining;
-    /// Further calls have no effect.
-    std::function<void()> restart;
+    /// If the load balancer has ignored the drain, /api/health fails for `drain_delay` first. Further calls have no effect.
+    std::function<void(bool isDrainIgnored)> restart;
 };
 
 /// Whom a node has reached through the load balancer.

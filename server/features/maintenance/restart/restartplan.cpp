@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/maintenance/restart/restartsteps.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/cluster/nodeturnover.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -71,6 +72,8 @@ RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<Cluster
             own.risks.prepend(userText(
                 "restart.downtime",
                 u"No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database."_s));
+        else if (const UserText loss = consequenceOfLosing(cluster, node); !loss.isEmpty())
+            own.notes.append(loss);
         parts += QStringList{own.nodeId, own.digest} + englishOf(own.risks);
     }
     for (const ClusterNode &node : cluster.nodes) {

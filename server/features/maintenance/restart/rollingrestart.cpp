@@ -2,6 +2,8 @@
 
 #include "base/try.h"
 #include "features/maintenance/checks/survivalmonitor.h"
+#include "features/maintenance/checks/verdicts.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/feature/nodebase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -60,7 +62,7 @@ PublicReach RollingRestart::pollReach(const ClusterTask &task, const QString &ur
     if (!m_survey.valid()) {
         if (std::exchange(m_surveyedPhase, phase) != phase)
             m_reached.clear();
-        m_survey = std::async(std::launch::async, &SurvivalMonitor::survey, &m_monitor, url);
+        m_survey = std::async(std::launch::async, &SurvivalMonitor::survey, &m_monitor, url, m_isDraining);
     }
     return reachOf(url, m_surveyedPhase == phase ? m_reached : QStringList());
 }
@@ -68,8 +70,13 @@ PublicReach RollingRestart::pollReach(const ClusterTask &task, const QString &ur
 Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, RestartStep step, const ClusterState &cluster)
 {
     const NodeRestartPlan *checked = step.phase == RestartPhase::Checking ? pollPlan(task.id) : nullptr;
-    if (checked)
+    if (checked) {
         step = TRY(recheckRestart(step, *checked));
+        const auto node = std::ranges::find(cluster.nodes, step.nodeId, &ClusterNode::id);
+        if (const UserText loss = node == cluster.nodes.end() || step.isOnlyNode ? UserText() : consequenceOfLosing(cluster, *node);
+            !loss.isEmpty())
+            step.findings.append(loss.english());
+    }
     if (step.phase == RestartPhase::Restarting && step.digest.isEmpty())
         step.publicUrl = urlThatLedTo(step.nodeId, cluster);
     RestartingNode self{m_node.drainDelay, checked != nullptr, m_isDraining};
@@ -77,6 +84,11 @@ Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, Restart
         if (const QString url = m_monitor.publicUrl(); !url.isEmpty()) // the restart may have changed it
             step.publicUrl = url;
         self.reach = pollReach(task, step.publicUrl);
+    }
+    if (step.phase == RestartPhase::Drained) {
+        m_isDrainIgnored = self.reach.reachesSelf && self.reach.reachesOther;
+        if (const CheckVerdict verdict = drainIgnored(step.name); m_isDrainIgnored)
+            step.findings += QStringList{verdict.evidence.english(), verdict.advice.english()};
     }
     return advanceRestart(step, task.updatedAt, cluster, self);
 }
@@ -102,7 +114,7 @@ Result<void> RollingRestart::follow(TasksStore &store, ClusterTask task, const C
             return {};
     }
     if (isOwn && step->phase == Restarting && m_checkedTask == task.id) // the new process has checked nothing
-        m_host.restart();
+        m_host.restart(m_isDrainIgnored);
     else
         setDraining(isOwn && (step->phase == Draining || step->phase == Drained));
     return {};

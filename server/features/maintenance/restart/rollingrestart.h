@@ -42,7 +42,7 @@ private:
     std::future<QStringList> m_survey;
     std::pair<qint64, qint64> m_surveyedPhase; // the task's id and revision
     QStringList m_reached; // in that phase
-    bool m_isDraining = false;
+    bool m_isDraining = false, m_isDrainIgnored = false;
 };
 
 /// For a process that a restart has begun, and that cannot serve. Ends the job with @p reason, if it waits for the node @p nodeId.

@@ -65,10 +65,37 @@ Result<ClusterTask> TasksStore::begin(const QString &kind, const QString &login,
     });
 }
 
-Result<void> TasksStore::recordBackup(const QString &login)
+Result<void> TasksStore::recordBackup(const QString &login, const QString &sha256)
 {
-    return insert(ClusterTask::backup, ClusterTask::done, login, {userText("tasks.byCommand", u"Made with the backup command."_s)})
-        .map([](qint64) {});
+    const TaskDetail detail{.message = userText("tasks.byCommand", u"Made with the backup command."_s),
+                            .sha256 = sha256,
+                            .isConfirmed = sha256.isEmpty() ? std::nullopt : std::optional(false)};
+    return insert(ClusterTask::backup, ClusterTask::done, login, detail).map([](qint64) {});
+}
+
+Result<void> TasksStore::confirmBackup(const QString &sha256)
+{
+    auto tasks = TRY(latest());
+    const auto task = std::ranges::find(tasks, sha256.toLower(), [](const ClusterTask &each) { return each.detail.sha256; });
+    if (task == tasks.end() || sha256.isEmpty())
+        return fail(ErrorCode::NotFound,
+                    u"no recent backup has the SHA-256 \"%1\", so the saved file is incomplete or another one"_s.arg(sha256.left(80)));
+    task->detail.isConfirmed = true;
+    return update(*task).map([](bool) {});
+}
+
+Result<void> TasksStore::outdateBackups()
+{
+    auto tasks = TRY(latest());
+    for (ClusterTask &task : tasks) {
+        if (task.kind != ClusterTask::backup || task.state != ClusterTask::done)
+            continue;
+        task.detail.isOfFormerKey = true;
+        task.detail.message = userText("tasks.formerKey", u"It needs a former secret key."_s);
+        TRY(m_database.execute(u"UPDATE cluster_task SET detail = ?, revision = revision + 1 WHERE id = ?"_s,
+                               {SqlValue::text(jsonOf(task.detail)), task.id}));
+    }
+    return {};
 }
 
 Result<bool> TasksStore::update(ClusterTask &task)
@@ -112,7 +139,9 @@ Result<LastBackups> TasksStore::lastBackups()
         if (last.received)
             return;
         ClusterTask task = readTask(row);
-        if (auto &newest = task.detail.isUnconfirmedDownload() ? last.unconfirmed : last.received; !newest)
+        if (task.detail.isOfFormerKey)
+            last.hasOneOfFormerKey = true;
+        else if (auto &newest = task.detail.isUnconfirmedDownload() ? last.unconfirmed : last.received; !newest)
             newest = std::move(task);
     };
     TRY(m_database.forEach(taskColumns.select(u"FROM cluster_task WHERE state = 'done' AND kind = 'backup' ORDER BY started_at DESC"_s), {},

@@ -9,6 +9,7 @@ struct LastBackups
 {
     std::optional<ClusterTask> received; // by the command, or confirmed
     std::optional<ClusterTask> unconfirmed; // if it is newer
+    bool hasOneOfFormerKey = false; // those count as neither
 };
 
 /// The table cluster_task.
@@ -21,8 +22,12 @@ public:
     Result<void> requireNoneRunning();
     /// Fails likewise. If @p detail has a message, the task is recorded as failed.
     Result<ClusterTask> begin(const QString &kind, const QString &login, const TaskDetail &detail);
-    /// For the backup command.
-    Result<void> recordBackup(const QString &login);
+    /// For the backup command. With @p sha256, the backup counts only once it is confirmed.
+    Result<void> recordBackup(const QString &login, const QString &sha256);
+    /// Fails with NotFound unless a backup has that checksum.
+    Result<void> confirmBackup(const QString &sha256);
+    /// Call in the transaction that changes the secret key, because the new one restores none of the backups.
+    Result<void> outdateBackups();
     /// False if the stored task has changed since it was read. A restart also makes each node send a heartbeat and read the task.
     Result<bool> update(ClusterTask &task);
     /// A node that has left for this task, and is not back, counts as lost from then on.

@@ -2,6 +2,7 @@
 
 #include "api/cluster.h"
 #include "api/describedjson.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/http/response.h"
 #include "platform/work/crash.h"
 
@@ -72,7 +73,8 @@ ClusterWarningReport reportOf(const Finding &finding)
 
 LeaseReport reportOf(const ClusterLease &lease, const ClusterState &state)
 {
-    const auto holder = std::find_if(state.nodes.begin(), state.nodes.end(), [&](const ClusterNode &node) { return node.id == lease.nodeId; });
+    const auto holder =
+        std::find_if(state.nodes.begin(), state.nodes.end(), [&](const ClusterNode &node) { return node.id == lease.nodeId; });
     return {lease.name, holder == state.nodes.end() ? lease.nodeId : holder->name, lease.epoch, lease.takenAt, lease.leaseUntil};
 }
 
@@ -166,6 +168,7 @@ ClusterReport clusterReportOf(const ClusterOverview &overview, const QString &se
                          {database.kind, database.version, u"primary"_s, database.latencyMs, sinceOf(overview)}};
     for (const ClusterNode &node : overview.state.nodes) {
         report.nodes.push_back(reportOf(node, node.id == selfId));
+        report.nodes.back().ifLost = node.isLive() ? consequenceOfLosing(overview.state, node) : UserText();
         report.nodes.back().shards = overview.shards.value(u"%1/%2"_s.arg(node.id).arg(node.incarnation));
         if (const auto detail = JsonDocument::parse(node.detail.toStdString()); detail && node.id == selfId)
             report.publicUrl = detail->root()["publicUrl"].text();

@@ -24,29 +24,31 @@ Result<void> findPublicLinkShares(Database &database, const Principal &, const R
 void PublicDashboardsWorker::declareReferences(References &references)
 {
     references.addColumns(References::Handling::Reported,
-                          {"public_dashboard.dashboard_id", "public_dashboard.created_by", "trash_public_dashboard.created_by"});
+                          {"public_dashboard.dashboard_id", "public_dashboard.created_by", "public_dashboard.updated_by",
+                           "trash_public_dashboard.created_by", "trash_public_dashboard.updated_by"});
     references.addColumns(References::Handling::Internal, {"trash_public_dashboard.dashboard_id"});
-    references.addColumns(References::Handling::History, {"public_dashboard.updated_by", "trash_public_dashboard.updated_by"});
     Database &database = references.database();
     const DependantKind links{u"publicLinks"_s, userText("references.publicLinks", u"Public links"_s)};
     references.addDependants(links, Referent::Organisation, publicLinksSql.arg(u"org_id"_s));
     references.addDependants(links, Referent::DashboardData, publicLinksSql.arg(u"id"_s));
     references.addOwned({links.kind, "public-dashboard",
-                         userText("references.createdPublicLinks", u"Created public links, which stay valid"_s),
+                         userText("references.createdPublicLinks", u"Created or changed public links, which stay valid"_s),
                          userText("offboarding.revokeLink", u"The link stops working."_s)},
                         {.table = u"public_dashboard"_s,
                          .idColumn = u"dashboard_id"_s,
                          .creatorColumn = u"created_by"_s,
                          .name = u"(SELECT d.title FROM dashboard d WHERE d.id = r.dashboard_id)"_s,
+                         .editorColumn = u"updated_by"_s,
                          .remove = [&database](qint64 id) { return PublicDashboardsStore(database).remove(id); }});
-    references.addOwned(
-        {u"trashedPublicLinks"_s, "public-dashboard", userText("references.trashedPublicLinks", u"Public links of deleted dashboards"_s),
-         userText("offboarding.revokeTrashedLink", u"The link is not restored with its dashboard."_s)},
-        {.table = u"trash_public_dashboard"_s,
-         .idColumn = u"dashboard_id"_s,
-         .creatorColumn = u"created_by"_s,
-         .name = u"(SELECT MAX(c.title) FROM content_change c WHERE c.org_id = r.org_id AND c.kind = %1"
-                 " AND c.object_id = r.dashboard_id AND c.is_deletion = 1)"_s.arg(static_cast<int>(ContentKind::Dashboard))});
+    references.addOwned({u"trashedPublicLinks"_s, "public-dashboard",
+                         userText("references.trashedPublicLinks", u"Public links of deleted dashboards"_s),
+                         userText("offboarding.revokeTrashedLink", u"The link is not restored with its dashboard."_s)},
+                        {.table = u"trash_public_dashboard"_s,
+                         .idColumn = u"dashboard_id"_s,
+                         .creatorColumn = u"created_by"_s,
+                         .name = u"(SELECT MAX(c.title) FROM content_change c WHERE c.org_id = r.org_id AND c.kind = %1"
+                                 " AND c.object_id = r.dashboard_id AND c.is_deletion = 1)"_s.arg(static_cast<int>(ContentKind::Dashboard)),
+                         .editorColumn = u"updated_by"_s});
     if (service.isEnabled())
         references.addShares(std::bind_front(findPublicLinkShares, std::ref(database)));
 }

@@ -12,7 +12,7 @@ const loadDecoder = object({
 const nodeDecoder = object({
   id: string, name: string, incarnation: withDefault(number, 0), address: withDefault(string, ''), version: withDefault(string, ''), release: withDefault(number, 0), state: string,
   startedAt: withDefault(number, 0), heartbeatAt: withDefault(number, 0), clockOffsetMs: optional(number), lastEvent: withDefault(number, 0), schema: optional(number), load: optional(loadDecoder),
-  waitsFor: optional(string), shards: withDefault(number, 0), self: withDefault(boolean, false),
+  waitsFor: optional(string), ifLost: optional(string), shards: withDefault(number, 0), self: withDefault(boolean, false),
 } satisfies Reads<MemberReport>)
 const findingDecoder = object({
   id: string, level: withDefault(string, 'yellow'), kind: string, key: optional(string), nodes: withDefault(array(string), []), since: withDefault(number, 0), messageId: withDefault(string, ''), text: string, advice: withDefault(string, ''),

@@ -28,7 +28,7 @@ function summary(nodes: ClusterNode[]): string {
 /** Takes work from a node after asking; the last one that serves needs its name typed. */
 async function drain(node: ClusterNode, nodes: ClusterNode[]): Promise<boolean> {
   const isLast = countWith(nodes, 'ready') === 1 && node.state === 'ready'
-  const effect = isLast ? t('node.drainLast') : t('node.drainEffect')
+  const effect = isLast ? t('node.drainLast') : node.ifLost ?? t('node.drainEffect')
   if (!await ask({ title: t('node.drainTitle', node.name), effect, act: t('node.drain'), danger: true, ...(isLast ? { typed: node.name } : {}) })) return false
   const answer = await drainNode(node.id)
   toast(answer.ok ? t('node.drainAsked', node.name) : errorSentence(answer.error), answer.ok ? {} : { state: 'warning' })

@@ -1,0 +1,142 @@
+#include "runtime/clusterfiles.h"
+
+#include "base/json.h"
+#include "base/try.h"
+
+#include <QFile>
+#include <QRegularExpression>
+#include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr int joinFileFormat = 1;
+
+QString shippedFile(const QString &path)
+{
+    QFile file(u":/setup/"_s + path);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+Result<QStringList> nodeAddressesOf(const QStringList &given)
+{
+    static const QRegularExpression address(uR"(\A([\w.-]+|\[[\da-fA-F:]+\])(:\d{1,5})?\z)"_s);
+    QStringList nodes;
+    for (const QString &each : given) {
+        const auto match = address.match(each);
+        if (!match.hasMatch())
+            return fail(ErrorCode::InvalidInput, u"--nodes: expected a host with an optional port, got \"%1\""_s.arg(each));
+        nodes.append(match.hasCaptured(2) ? each : each + ":3000"_L1);
+    }
+    return nodes;
+}
+
+} // namespace
+
+Result<DatabaseAddress> DatabaseAddress::parse(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(\A(postgres|postgresql|mysql|mariadb)://(?:(\w+)(?::(.*))?@)?([\w.:,\[\]-]+)(?:/(\w*))?(?:\?sslmode=([\w-]+))?\z)"_s);
+    const auto match = form.match(text);
+    if (!match.hasMatch())
+        return fail(
+            ErrorCode::InvalidInput,
+            u"--database: expected postgres://[user[:password]@]host[:port][,host…][/name][?sslmode=MODE], or the same with mysql://"_s);
+    const auto nameAt = [&](int group) { return match.captured(group).isEmpty() ? u"metrics_dashboard"_s : match.captured(group); };
+    return DatabaseAddress{.type = text.startsWith(u'p') ? u"postgres"_s : u"mysql"_s,
+                           .user = nameAt(2),
+                           .password = QUrl::fromPercentEncoding(match.captured(3).toUtf8()),
+                           .hosts = match.captured(4),
+                           .name = nameAt(5),
+                           .sslMode = match.captured(6)};
+}
+
+Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const DatabaseAddress &database)
+{
+    const QUrl url(request.publicUrl, QUrl::StrictMode);
+    if (!url.scheme().startsWith("http"_L1) || url.host().isEmpty() || url.hasQuery() || url.hasFragment() ||
+        request.publicUrl.contains(u';'))
+        return fail(ErrorCode::InvalidInput,
+                    u"--url: expected a URL such as https://metrics.example.org/, got \"%1\""_s.arg(request.publicUrl));
+    const bool hasCa = !request.databaseCa.isEmpty();
+    QStringList lines{
+        u"; Written by metrics-dashboard-server cluster init. To list all settings: metrics-dashboard-server config defaults"_s,
+        u"\n[paths]\ndata = <data>\nprovisioning = <provisioning>"_s, u"\n[server]\nroot_url = "_s + url.toString(QUrl::FullyEncoded),
+        u"advertise_url = <own>"_s, u"trusted_proxies = "_s + request.proxies.join(u", "_s).simplified()};
+    if (url.path().size() > 1)
+        lines << u"serve_from_sub_path = true"_s;
+    lines << u"\n[database]\ntype = %1\nhost = %2\nname = %3\nuser = %4"_s.arg(database.type, database.hosts, database.name, database.user)
+          << u"password = $__file{<folder>/%1}"_s.arg(databasePassword)
+          << u"ssl_mode = "_s + (!database.sslMode.isEmpty() ? database.sslMode
+                                 : hasCa                     ? u"verify-full"_s
+                                                             : u"require"_s);
+    if (hasCa)
+        lines << u"ca_cert_path = <folder>/%1"_s.arg(databaseCa);
+    if (request.allowsBackupApi)
+        lines << u"backup_api_enabled = true"_s;
+    lines << u"\n[security]\nsecret_key = $__file{<folder>/%1}\nadmin_password = $__file{<folder>/%2}\n"_s.arg(secretKey, adminPassword);
+    return nodeAddressesOf(request.nodes).map([&](const QStringList &nodes) { return ClusterFiles{lines.join(u'\n'), nodes, {}}; });
+}
+
+QByteArray ClusterFiles::joinFile() const
+{
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject().member("joinFile", joinFileFormat).member("settings", settings).member("nodes", nodes.join(u','));
+    for (auto file = files.begin(); file != files.end(); ++file)
+        json.member(file.key().toStdString(), file.value().toBase64().toStdString());
+    json.endObject();
+    return QByteArray::fromStdString(text + '\n');
+}
+
+Result<ClusterFiles> ClusterFiles::fromJoinFile(const QByteArray &text)
+{
+    const auto document = JsonDocument::parse(text.toStdString());
+    const JsonValue root = document ? document->root() : JsonValue();
+    if (root["joinFile"].integer(0) != joinFileFormat)
+        return fail(ErrorCode::InvalidInput, u"expected the file cluster.join that cluster init has written"_s);
+    ClusterFiles read{root["settings"].text(), root["nodes"].text().split(u',', Qt::SkipEmptyParts), {}};
+    for (const QLatin1StringView name : {secretKey, databasePassword, adminPassword, databaseCa}) {
+        if (const JsonValue file = root[name.data()]; file.isString())
+            read.files[name] = QByteArray::fromBase64(file.text().toLatin1());
+    }
+    return read;
+}
+
+QByteArray ClusterFiles::iniFile(const QString &folder, const QString &data, const QString &provisioning, const QString &ownUrl) const
+{
+    QString text = settings;
+    text.replace("<folder>"_L1, folder).replace("<data>"_L1, data).replace("<provisioning>"_L1, provisioning);
+    return text.replace("<own>"_L1, ownUrl).toUtf8();
+}
+
+QByteArray ClusterFiles::haproxyFile() const
+{
+    static const QRegularExpression variables(uR"((    presetenv MD_NODE_.*\n)+)"_s), servers(uR"((    server node-.*\n)+)"_s);
+    QString lines;
+    for (qsizetype i = 0; i < nodes.size(); ++i)
+        lines += u"    server node-%1 %2\n"_s.arg(i + 1).arg(nodes[i]);
+    QString text = shippedFile(u"balancers/haproxy.cfg"_s);
+    text.replace(variables, u"    presetenv MD_USER          haproxy\n    presetenv MD_GROUP         haproxy\n"_s);
+    return text.replace(servers, lines).toUtf8();
+}
+
+std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database)
+{
+    static const QRegularExpression comments(uR"(\A(--.*\n)+)"_s), names(uR"((DATABASE |ON )metrics_dashboard\b)"_s);
+    const bool isPostgres = database.type == "postgres"_L1;
+    const QString file = isPostgres ? u"postgresql.sql"_s : u"mariadb.sql"_s;
+    QString text = shippedFile(u"databases/"_s + file).remove(comments).replace(names, u"\\1<name>"_s);
+    text += isPostgres
+                ? u"-- Lets the cluster's checks see the standbys, if you may grant that.\n"
+                  "SELECT 'GRANT pg_monitor TO metrics_dashboard' WHERE pg_has_role('pg_monitor', 'MEMBER WITH ADMIN OPTION') \\gexec\n"_s
+                : u"-- Lets the cluster's checks see the standbys. The nodes work without it.\n"
+                  "GRANT PROCESS ON *.* TO 'metrics_dashboard'@'%';\n"_s;
+    QString password = QString(database.password).replace(u'\'', "''"_L1);
+    text.replace("metrics_dashboard"_L1, database.user).replace("<name>"_L1, database.name);
+    return {file, text.replace("change-me"_L1, isPostgres ? password : password.replace(u'\\', "\\\\"_L1)).toUtf8()};
+}
+
+} // namespace mdash

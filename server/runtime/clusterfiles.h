@@ -1,0 +1,47 @@
+#pragma once
+
+#include "base/error.h"
+
+#include <QMap>
+#include <QStringList>
+
+namespace mdash {
+
+/// What the operator has given to `cluster init` and `cluster join`.
+struct ClusterSetupRequest
+{
+    QString database, databaseCa, publicUrl, joinFile;
+    QStringList nodes, proxies;
+    bool allowsBackupApi = false, replaces = false;
+};
+
+struct DatabaseAddress
+{
+    QString type, user, password, hosts, name, sslMode;
+
+    /// Unlike a URL, @p text may list several hosts. An error never quotes it, because it can hold a password.
+    [[nodiscard]] static Result<DatabaseAddress> parse(const QString &text);
+};
+
+/// What all nodes of a cluster have in common. It holds secrets.
+struct ClusterFiles
+{
+    static constexpr QLatin1StringView secretKey{"secret-key"}, databasePassword{"database-password"}, adminPassword{"admin-password"},
+        databaseCa{"database-ca.pem"};
+
+    QString settings; // with placeholders for the node's own values
+    QStringList nodes; // as host:port
+    QMap<QString, QByteArray> files; // by one of the names above
+
+    [[nodiscard]] static Result<ClusterFiles> of(const ClusterSetupRequest &request, const DatabaseAddress &database);
+    [[nodiscard]] static Result<ClusterFiles> fromJoinFile(const QByteArray &text);
+    [[nodiscard]] QByteArray joinFile() const;
+    /// The ini file of a node that keeps the files in @p folder. @p ownUrl may be empty.
+    [[nodiscard]] QByteArray iniFile(const QString &folder, const QString &data, const QString &provisioning, const QString &ownUrl) const;
+    [[nodiscard]] QByteArray haproxyFile() const;
+};
+
+/// The name and the content of the script that creates @p database and its user.
+[[nodiscard]] std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database);
+
+} // namespace mdash

@@ -1,0 +1,254 @@
+#include "runtime/clustersetup.h"
+
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "features/maintenance/checks/survivalstore.h"
+#include "platform/cluster/nodeidentity.h"
+#include "platform/cluster/nodesstore.h"
+#include "platform/crypto/random.h"
+#include "platform/net/egress.h"
+#include "platform/storage/schemastore.h"
+#include "platform/work/executor.h"
+#include "runtime/checkconfig.h"
+#include "runtime/secretkey.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QHostInfo>
+#include <QNetworkInterface>
+#include <QRegularExpression>
+#include <QSaveFile>
+#include <QTemporaryDir>
+
+#include <unistd.h>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr QFile::Permissions ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
+
+/// Empty if there is no such file.
+QByteArray contentOfFile(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// With @p group, that group may read the file too. Its content never exists with wider permissions.
+Result<void> writeSetupFile(const QString &path, const QByteArray &content, std::optional<uint> group = {})
+{
+    QSaveFile file(path);
+    const bool isOpen = file.open(QIODevice::WriteOnly);
+    const bool isShared = isOpen && group && fchown(file.handle(), static_cast<uid_t>(-1), *group) == 0;
+    if (!isOpen || !file.setPermissions(isShared ? ownerOnly | QFile::ReadGroup : ownerOnly) || file.write(content) != content.size() ||
+        !file.commit())
+        return fail(ErrorCode::InvalidInput, u"cannot write %1: %2"_s.arg(path, file.errorString()));
+    return {};
+}
+
+/// The files of the node on this machine.
+class LocalNode
+{
+public:
+    LocalNode(SettingSources sources, const NodeOptions &present)
+        : m_sources(std::move(sources)), m_present(present), m_settings(*present.settings),
+          m_ini(m_settings.file().isEmpty() ? QDir(m_settings.homePath()).filePath(u"metrics-dashboard.ini"_s) : m_settings.file())
+    {}
+
+    [[nodiscard]] QString iniPath() const { return m_ini.absoluteFilePath(); }
+    [[nodiscard]] QByteArray existing(QLatin1StringView name) const { return contentOfFile(m_ini.dir().filePath(name)).trimmed(); }
+    [[nodiscard]] QByteArray configuredKey() const
+    {
+        return m_present.security.secretKey.isEmpty() ? existing(ClusterFiles::secretKey) : m_present.security.secretKey.reveal();
+    }
+
+    /// The entry of @p nodes that is this node, or nothing.
+    [[nodiscard]] QString ownUrl(const QStringList &nodes) const
+    {
+        const QList<QHostAddress> own = QNetworkInterface::allAddresses();
+        for (const QString &node : nodes) {
+            const QUrl url(u"http://%1/"_s.arg(node));
+            const QList<QHostAddress> addresses =
+                url.port() == m_present.server.port ? QHostInfo::fromName(url.host()).addresses() : QList<QHostAddress>();
+            if (std::ranges::any_of(addresses, [&](const QHostAddress &address) { return own.contains(address); }))
+                return url.toString();
+        }
+        return {};
+    }
+
+    /// The options that the node would have. They refer to files that last as long as this object.
+    [[nodiscard]] Result<NodeOptions> tryOut(const ClusterFiles &cluster) const
+    {
+        SettingSources sources = m_sources;
+        sources.configFile = m_trial.filePath(m_ini.fileName());
+        if (!m_trial.isValid())
+            return fail(ErrorCode::Internal, u"a temporary folder cannot be created: "_s + m_trial.errorString());
+        TRY(write(cluster, QFileInfo(sources.configFile)));
+        const Settings settings = TRY(Settings::load(sources));
+        const NodeOptions options = TRY(readNodeOptions(settings));
+        return checkConfiguration(options, false).map([&](const ConfigReport &) { return options; });
+    }
+
+    /// Keeps a copy of an ini file that somebody has changed.
+    [[nodiscard]] Result<void> install(const ClusterFiles &cluster, bool mayReplace, const AskOperator &ask) const
+    {
+        const QByteArray before = contentOfFile(iniPath());
+        if (hasOwnSettings() && before != iniText(cluster, m_ini)) {
+            if (!mayReplace &&
+                !ask(u"%1 has settings of your own. Replace it? [y/N]"_s.arg(iniPath())).startsWith(u'y', Qt::CaseInsensitive))
+                return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces it, and keeps a copy"_s.arg(iniPath()));
+            TRY(writeSetupFile(iniPath() + QDateTime::currentDateTimeUtc().toString(u".yyyyMMdd-HHmmss"_s), before));
+        }
+        return write(cluster, m_ini);
+    }
+
+private:
+    /// The package's file has only paths, which are kept.
+    [[nodiscard]] bool hasOwnSettings() const
+    {
+        static const QRegularExpression other(uR"(^(?!\s*(?:[;#\[]|data\s*=|provisioning\s*=|$)))"_s, QRegularExpression::MultilineOption);
+        return QString::fromUtf8(contentOfFile(iniPath())).contains(other);
+    }
+
+    [[nodiscard]] QByteArray iniText(const ClusterFiles &cluster, const QFileInfo &ini) const
+    {
+        return cluster.iniFile(ini.absolutePath(), m_present.dataPath, m_settings.path(u"paths"_s, u"provisioning"_s),
+                               ownUrl(cluster.nodes));
+    }
+
+    /// The package gives the folder to the node's group. The ini file comes last, so that it never names a missing file.
+    [[nodiscard]] Result<void> write(const ClusterFiles &cluster, const QFileInfo &ini) const
+    {
+        const uint group = QFileInfo(ini.absolutePath()).groupId();
+        for (auto file = cluster.files.begin(); file != cluster.files.end(); ++file)
+            TRY(writeSetupFile(ini.dir().filePath(file.key()), file.value(), group));
+        return writeSetupFile(ini.absoluteFilePath(), iniText(cluster, ini), group);
+    }
+
+    const SettingSources m_sources;
+    const NodeOptions &m_present;
+    const Settings &m_settings;
+    const QFileInfo m_ini;
+    const QTemporaryDir m_trial;
+};
+
+Result<void> askForMissing(ClusterSetupRequest &request, const AskOperator &ask)
+{
+    const bool isGuided = request.database.isEmpty();
+    const auto list = [&](const QString &question) { return ask(question).remove(u' ').split(u',', Qt::SkipEmptyParts); };
+    if (isGuided) {
+        request.database = ask(u"Database, such as postgres://db.example.org"_s);
+        request.databaseCa = ask(u"File with the certificate of the database's CA, if you have one"_s);
+    }
+    if (request.publicUrl.isEmpty())
+        request.publicUrl = ask(u"URL of the load balancer, such as https://metrics.example.org/"_s);
+    if (request.nodes.isEmpty())
+        request.nodes = list(u"Addresses of all nodes, separated by commas"_s);
+    if (request.database.isEmpty() || request.publicUrl.isEmpty() || request.nodes.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"cluster init: expected --database, --url and --nodes. See --help."_s);
+    if (isGuided && request.proxies.isEmpty())
+        request.proxies = list(u"IP addresses of the load balancers, separated by commas"_s);
+    if (isGuided && !request.allowsBackupApi)
+        request.allowsBackupApi =
+            ask(u"May server administrators download backups, which hold password hashes? [y/N]"_s).startsWith(u'y', Qt::CaseInsensitive);
+    return {};
+}
+
+/// Keeps each secret that this machine already has.
+Result<void> addClusterSecrets(ClusterFiles &cluster, DatabaseAddress &database, const LocalNode &node, const NodeOptions &present)
+{
+    const auto orNew = [](const QByteArray &kept, std::size_t length) {
+        return kept.isEmpty() ? QByteArray::fromStdString(randomAlphanumeric(length)) : kept;
+    };
+    const Secret key = TRY(existingSecretKey(Secret(node.configuredKey()), present.dataPath));
+    if (database.password.isEmpty())
+        database.password = QString::fromUtf8(orNew(node.existing(ClusterFiles::databasePassword), 32));
+    cluster.files[ClusterFiles::secretKey] = orNew(key.reveal(), 48);
+    cluster.files[ClusterFiles::adminPassword] = orNew(node.existing(ClusterFiles::adminPassword), 20);
+    cluster.files[ClusterFiles::databasePassword] = database.password.toUtf8();
+    return {};
+}
+
+Result<void> checkOtherNodes(const NodeOptions &options)
+{
+    const auto database = TRY(Database::open(options.database));
+    const bool hasSchema = TRY(SchemaStore(*database).exists());
+    if (!hasSchema)
+        return {};
+    const ClusterState cluster = TRY(NodesStore(*database).state());
+    const QString ownId = TRY(existingNodeId(options.dataPath));
+    Egress egress({});
+    for (const CheckedNode &other : checkedNodesOf(cluster)) {
+        if (other.id == ownId)
+            continue;
+        if (other.name == options.instanceName)
+            return fail(ErrorCode::Conflict, u"another node is named %1; give this machine a host name of its own"_s.arg(other.name));
+        auto pending = egress.send({.url = other.url.toStdString() + "livez",
+                                    .timeout = Millis(5'000),
+                                    .tlsSkipVerify = true,
+                                    .logsFailure = false,
+                                    .proxy = OutboundProxy()});
+        pending.waitForFinished();
+        if (const auto response = takeResultOf(pending); !response)
+            return fail(ErrorCode::Unavailable, u"cannot reach %1 at %2: %3"_s.arg(other.name, other.url, response.error().detail));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &sources, const NodeOptions &present, const AskOperator &ask)
+{
+    TRY(askForMissing(request, ask));
+    const LocalNode node(sources, present);
+    DatabaseAddress database = TRY(DatabaseAddress::parse(request.database));
+    ClusterFiles cluster = TRY(ClusterFiles::of(request, database));
+    TRY(addClusterSecrets(cluster, database, node, present));
+    if (!request.databaseCa.isEmpty() &&
+        !(cluster.files[ClusterFiles::databaseCa] = contentOfFile(request.databaseCa)).contains("BEGIN CERTIFICATE"))
+        return fail(ErrorCode::InvalidInput,
+                    u"--database-ca: expected a readable file with a PEM certificate, got \"%1\""_s.arg(request.databaseCa));
+    const NodeOptions options = TRY(node.tryOut(cluster));
+    const auto connected = Database::open(options.database);
+    if (const auto checked = connected ? checkConfiguration(options, true) : ConfigReport(); !checked)
+        return fail(ErrorCode::Conflict, u"%1. To add a node to an existing cluster, run cluster join."_s.arg(checked.error().detail));
+    TRY(node.install(cluster, request.replaces, ask));
+    TRY(writeSetupFile(u"cluster.join"_s, cluster.joinFile()));
+    TRY(writeSetupFile(u"haproxy.cfg"_s, cluster.haproxyFile()));
+    QStringList lines{u"Wrote %1, and its secrets beside it. Keep a copy of secret-key: a restore needs it."_s.arg(node.iniPath())};
+    if (!connected) {
+        const auto [name, script] = creationScriptOf(database);
+        TRY(writeSetupFile(name, script));
+        lines << u"The database is not usable yet: %1\nRun %2 as its administrator, and allow connections from the nodes."_s.arg(
+            connected.error().detail, name);
+    }
+    if (present.database.kind == DatabaseKind::Sqlite && QFile::exists(present.database.path))
+        lines << u"The data in %1 is not used any more. To keep it, restore a backup of it before you start a node."_s.arg(
+            present.database.path);
+    lines << u"Install haproxy.cfg on the load balancers. On each other node, run: metrics-dashboard-server cluster join cluster.join"_s
+          << u"Then start the nodes, and sign in as admin with the password in admin-password. Delete the copies of cluster.join."_s;
+    return lines.join(u'\n');
+}
+
+Result<QString> joinCluster(const ClusterSetupRequest &request, const SettingSources &sources, const NodeOptions &present,
+                            const AskOperator &ask)
+{
+    const LocalNode node(sources, present);
+    const ClusterFiles cluster = TRY(ClusterFiles::fromJoinFile(contentOfFile(request.joinFile)).map_error([&](Error error) {
+        error.detail = withLabel(request.joinFile, error.detail);
+        return error;
+    }));
+    if (const QByteArray key = node.configuredKey(); !key.isEmpty() && key != cluster.files.value(ClusterFiles::secretKey))
+        return fail(ErrorCode::Conflict, u"this node has another secret key; if nothing needs it any more, remove it first"_s);
+    const NodeOptions options = TRY(node.tryOut(cluster));
+    TRY(checkConfiguration(options, true));
+    TRY(checkOtherNodes(options));
+    TRY(node.install(cluster, request.replaces, ask));
+    const QString unlisted = u" This machine was not among the nodes of cluster init, so add it to each backend in haproxy.cfg."_s;
+    return u"Wrote %1. You can start the node %2."_s.arg(node.iniPath(), options.instanceName) +
+           (node.ownUrl(cluster.nodes).isEmpty() ? unlisted : QString());
+}
+
+} // namespace mdash
