@@ -68,10 +68,13 @@ void addSourceNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhere, co
 
 UnreadItems itemsReportedTo(ConfigNotices &notices)
 {
-    const auto add = [&notices](const QString &fault) { // without the value, which may be a misplaced secret
-        notices.push_back({ConfigNotice::Level::LostFunction, {}, fault.section(u", got \""_s, 0, 0)});
+    const auto addAs = [&notices](ConfigNotice::Level level) {
+        return [&notices, level](const QString &fault) { // without the value, which may be a misplaced secret
+            notices.push_back({level, {}, fault.section(u", got \""_s, 0, 0)});
+        };
     };
-    return UnreadItems({.publish = add, .report = add, .reportFile = add});
+    const auto add = addAs(ConfigNotice::Level::LostFunction);
+    return UnreadItems({.publish = add, .report = add, .reportFile = add, .reportSilentReceiver = addAs(ConfigNotice::Level::Error)});
 }
 
 void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings)

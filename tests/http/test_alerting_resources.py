@@ -101,7 +101,7 @@ def test_a_rule_notifies_through_its_tree_which_the_older_routes_neither_show_no
     assert (rule["notification_settings"], rule["labels"]) == ({"policy": "payments"}, {"team": "db"})
     assert '"__grafana_managed_route__":"payments"' in scenario.api("GET", f"{PROVISIONING}/alert-rules/one/export?format=hcl").text
     for path in CONFIG, f"{PROVISIONING}/policies", f"{PROVISIONING}/policies/export":
-        assert "payments" not in scenario.api("GET", path).text
+        assert "payments" not in scenario.api("GET", path).text.partition("policyTrees:")[0]  # a key that older readers ignore
     scenario.call("PUT", f"{PROVISIONING}/policies", {"receiver": "rest"})
     scenario.call("DELETE", f"{PROVISIONING}/policies")
     scenario.call("DELETE", CONFIG)

@@ -75,7 +75,7 @@ def test_a_redacted_secret_and_a_missing_tree_are_named(make_node):
                    threshold_rule("paying", notification_settings={"policy": "payments"})])
     new = start(make_node())
     provision(new, exports(old, ("alert-rules", "contact-points")))
-    assert "the secret password is redacted" in checked(new.node)
+    assert "the secret password is redacted" in checked(new.node) and new.node.run("check-config", "--strict").returncode == 1
     wait_for_warning(new, '"own" leads to "pager", which notifies nobody: the secret password is missing', 'no policy tree "payments"')
     provision(new, exports(old, decrypt="true"))
     wait_for_warning(new)

@@ -9,6 +9,7 @@ import requests
 from accessclient import Client
 from alertscenario import AlertScenario, threshold_rule
 from faultproxy import FaultProxy
+from httpmock import HttpMock
 from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus, empty_prometheus
@@ -100,6 +101,33 @@ def test_an_alert_is_notified_once_through_the_loss_of_a_replica(scenario, pair)
     assert [each["status"] for each in scenario.notified("load", 2)] == ["firing", "resolved"]
     assert not scenario.notified("DatasourceError")
     scenario.call("DELETE", "/api/v1/provisioning/alert-rules/load")
+
+
+def test_an_incomplete_result_of_one_replica_resolves_nothing(scenario, pair):
+    pair.servers[0].set(disk=9), pair.servers[1].set(disk=0)
+    scenario.put_rules([threshold_rule("disk", pair.uid)])
+    scenario.notified("disk", 1)
+    pair.servers[0].warnings["disk"] = ["receive series from Addr: 10.0.0.1:10901: rpc error: code = Unavailable"]
+    wait_until(lambda: pair.uid in warning(scenario), 60, "the warning", 0.3)
+    seen = len(pair.servers[1].asked)
+    wait_until(lambda: len(pair.servers[1].asked) > seen, 60, "another evaluation", 0.3)
+    assert len(scenario.notified("disk")) == 1
+    pair.servers[0].warnings.clear(), pair.servers[0].set(disk=0)
+    assert scenario.notified("disk", 2)[1]["status"] == "resolved"
+    scenario.call("DELETE", "/api/v1/provisioning/alert-rules/disk")
+
+
+def test_a_frozen_replica_of_a_target_does_not_delay_the_writes_to_the_other(scenario, pair):
+    with HttpMock() as healthy:
+        pair.servers[0].set(raw=1), pair.servers[1].set(raw=1)
+        add_source(scenario, "target", healthy.url, "http://127.0.0.1:" + str(pair.links[1].port)).raise_for_status()
+        pair.links[1].silent()
+        rule = threshold_rule("raw", pair.uid, record={"metric": "copy", "from": "A", "target_datasource_uid": "target"})
+        scenario.put_rules([rule | {"data": rule["data"][:1], "condition": ""}])
+        wait_until(lambda: 'server 2 of "target"' in warning(scenario) and len(healthy.requests) >= 2, 60, "the warning and two writes", 0.3)
+        assert scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid="raw")["data"]["groups"][0]["rules"][0]["health"] == "ok"
+        scenario.call("DELETE", "/api/v1/provisioning/alert-rules/raw")
+        scenario.call("DELETE", "/api/datasources/uid/target")
 
 
 def test_a_recording_rule_writes_to_each_replica_its_own_result(scenario, tmp_path_factory):

@@ -47,7 +47,7 @@ def test_the_default_message_starts_with_the_summary(node, services):
 
 def test_teams_gets_empty_lines_except_within_lists(node, services):
     text = sent(node, services, "teams").body["attachments"][0]["content"]["body"][1]["text"]
-    assert not re.search(r"[^\n]\n\w", text) and "TestAlert\n - " in text and "\n\nSilence:" in text
+    assert not re.search(r"[^\n]\n\w", text) and "TestAlert\n - " in text and "\n\nAcknowledge or silence:" in text
 
 
 @pytest.mark.parametrize("path, reply, status", [

@@ -65,6 +65,7 @@ def test_a_mistake_in_a_provisioning_file_is_named_and_deletes_nothing(make_node
                                   ("  - name: Second", "    name: Second", "line 8: the key name is written twice, first in line 4"),
                                   ("  - name: Second", "datasources:\n  - name: Second", "line 8: the key datasources is written twice"),
                                   (': "#ops"', ':ops', "line 10: expected a key, a colon and a space"),
+                                  ("  - name: Second", "---\n  - name: Second", "only the first of its 2 YAML documents"),
                                   ("apiVersion", ",apiVersion", "line 1: unknown token"),
                                   ("apiVersion", " apiVersion", "line 2: the document ends before this line")]:
         write(node, "datasources/a.yaml", SOURCES.replace(right, wrong))

@@ -46,18 +46,24 @@ void AlertGrouping::add(const AlertInstance &instance, TimePoint tick, bool hasS
 bool AlertGrouping::hasIncidents(const QString &integrationUid) const
 {
     const Integration *integration = findIntegration(m_config, integrationUid).second;
-    return integration && integrationTypeOf(integration->type).hasIncidents;
+    return integration && integrationTypeOf(integration->type).holdsIncidents();
+}
+
+QStringList AlertGrouping::integrationsOf(const std::vector<AlertGroupKey> &keys) const
+{
+    QStringList all;
+    for (const AlertGroupKey &key : keys) {
+        for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
+            all.append(each.integration.uid);
+    }
+    return all;
 }
 
 /// A group retracts the alerts that were notified to an integration it does not have, unless another group continues with that integration.
 /// Only the former group can close an incident.
 void AlertGrouping::move(const Member &member, const std::vector<AlertGroupKey> &keys)
 {
-    QStringList &all = m_leaving[member];
-    for (const AlertGroupKey &key : keys) {
-        for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
-            all.append(each.integration.uid);
-    }
+    const QStringList &all = m_leaving[member] = integrationsOf(keys);
     for (const AlertGroupKey &key : keys) {
         QStringList others = all, own;
         for (const Recipient &each : recipientsOf(m_config, key.route->receiver)) {
@@ -85,11 +91,9 @@ Result<std::map<std::string, AlertGrouping::Grouped>> AlertGrouping::readGrouped
             instance.labels = readLabels(row.utf8(columns["labels"]));
             if (row.isNull(columns["group_id"]))
                 return;
-            if (row.integer(columns["missed_stored_at"]) < 0)
-                instance.formerGroups.insert(row.utf8(columns["group_id"]));
-            else
-                instance.groups[row.utf8(columns["group_id"])] = {
-                    row.utf8(columns["route_uid"]), readLabels(row.utf8(columns["group_labels"])), {}, row.utf8(columns["own_route"])};
+            auto &groups = row.integer(columns["missed_stored_at"]) < 0 ? instance.formerGroups : instance.groups;
+            groups[row.utf8(columns["group_id"])] = {
+                row.utf8(columns["route_uid"]), readLabels(row.utf8(columns["group_labels"])), {}, row.utf8(columns["own_route"])};
         }));
     return instances;
 }
@@ -107,7 +111,7 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid, const s
         for (const AlertGroupKey &key : keys) {
             if (wasGrouped && !instance.groups.contains(key.groupId))
                 m_arriving[key.groupId].push_back(instanceHashOf(ruleUid, hash));
-            if (instance.formerGroups.contains(key.groupId))
+            if (instance.formerGroups.erase(key.groupId) > 0)
                 m_returning.insert({key.groupId, orgId, ruleUid, hash});
             if (const auto known = instance.groups.extract(key.groupId); !known || known.mapped().ownRoute != key.route->own) {
                 record({key});
@@ -118,6 +122,12 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid, const s
             record(keys);
             m_groups.try_emplace(old, group);
             move({old, orgId, ruleUid, hash}, keys);
+        }
+        for (const auto &[old, group] : instance.formerGroups) { // another move can take the alert from a service that had kept it
+            if (instance.groups.empty())
+                break;
+            m_groups.try_emplace(old, group);
+            m_leaving[{old, orgId, ruleUid, hash}] = integrationsOf(keys);
         }
     }
     return {};

@@ -57,10 +57,11 @@ private:
     {
         Labels labels;
         std::map<std::string, Group> groups; // by id
-        std::set<std::string> formerGroups; // see Departure
+        std::map<std::string, Group> formerGroups; // see Departure
     };
     [[nodiscard]] Result<std::map<std::string, Grouped>> readGrouped(OrgId orgId, const QString &ruleUid);
     [[nodiscard]] bool hasIncidents(const QString &integrationUid) const;
+    [[nodiscard]] QStringList integrationsOf(const std::vector<AlertGroupKey> &keys) const;
     Result<void> leave();
     void record(const std::vector<AlertGroupKey> &keys);
     void move(const Member &member, const std::vector<AlertGroupKey> &keys);

@@ -102,6 +102,7 @@ AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const Que
             joined = std::move(outcome);
     }
     AlertOutcome outcome = std::move(joined).value_or(AlertOutcome());
+    outcome.keepsAlerts |= std::ranges::any_of(data, [](const auto &each) { return each.second.isIncompleteElsewhere; });
     if (recordsEach)
         outcome.ofReplicas = std::make_shared<const decltype(ofReplicas)>(std::move(ofReplicas));
     return outcome;

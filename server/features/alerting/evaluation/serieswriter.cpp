@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "features/alerting/evaluation/remotewrite.h"
 #include "features/alerting/routing/originbranches.h"
+#include "features/datasources/queries/replicarequest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -37,7 +38,7 @@ void addToWritten(TrackedRule &rule, WrittenSeries series)
     rule.setWritten(std::make_shared<const WrittenSeries>(std::move(series)));
 }
 
-using OnWritten = std::function<void(const Result<EgressResponse> &, const std::string &url)>;
+using OnWritten = SeriesWriter::OnWritten;
 
 /// Tries @p alternative, if there is one, after a 404. If both return that, the first response counts, because Prometheus explains it.
 void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, const std::string &alternative, const OnWritten &done)
@@ -57,25 +58,18 @@ void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, cons
     });
 }
 
-/// Calls @p end after @p count calls: with the first failure, or else with the last response.
-OnWritten afterAllWrites(std::size_t count, OnWritten end)
+struct WriteResponse
 {
-    struct Writes
-    {
-        std::mutex mutex;
-        std::size_t ended = 0;
-        std::optional<Result<EgressResponse>> failure;
-    };
-    return
-        [count, end = std::move(end), writes = std::make_shared<Writes>()](const Result<EgressResponse> &response, const std::string &url) {
-            std::unique_lock lock(writes->mutex);
-            if (!writes->failure && !remoteWriteResult(response))
-                writes->failure = response;
-            if (++writes->ended < count)
-                return;
-            lock.unlock();
-            end(writes->failure.value_or(response), url);
-        };
+    Result<EgressResponse> response;
+    std::string url{};
+
+    [[nodiscard]] bool isOfFailingServer() const { return !response || response->status >= 500; }
+};
+
+/// The cluster warns of a replica that fails while another one works, so that is no error of the rule.
+int weightOfWrite(const std::pair<std::size_t, WriteResponse> &write)
+{
+    return write.second.isOfFailingServer() ? 0 : remoteWriteResult(write.second.response) ? 1 : 2;
 }
 
 } // namespace
@@ -115,7 +109,7 @@ Result<std::vector<SeriesWriter::Write>> SeriesWriter::writesOf(const AlertOutco
         std::string alternative = alternativeWriteUrl(server, request);
         if (previous && !alternative.empty() && previous->url == alternative)
             request.url.swap(alternative);
-        writes.push_back({std::move(request), std::move(alternative)});
+        writes.push_back({std::move(request), std::move(alternative), server.replica});
     }
     return writes;
 }
@@ -149,11 +143,39 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
     };
     if (!writes)
         return end(tl::unexpected(writes.error()), {});
-    const OnWritten onWritten = afterAllWrites(writes->size(), end);
-    for (const auto &[request, alternative] : *writes) {
-        if (m_shared.egress)
-            sendWrite(m_shared, request, alternative, onWritten);
-    }
+    if (m_shared.egress)
+        send(*writes, end);
+}
+
+void SeriesWriter::send(const std::vector<Write> &writes, const OnWritten &done)
+{
+    const auto target = m_shared.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
+    if (!target || (*target)->replicas.empty())
+        return sendWrite(m_shared, writes.front().request, writes.front().alternativeUrl, done);
+    using Request = ReplicaRequest<WriteResponse>;
+    const auto sendTo = [&shared = m_shared, writes](const DataSourceSettings &server, const Request::Unwanted &isUnwanted) {
+        const auto write = std::ranges::find(writes, server.replica, &Write::replica);
+        if (write == writes.end()) // it has not responded to the query
+            return readyFuture(
+                WriteResponse{fail(ErrorCode::Unavailable, userText("queries.replicaTooSlow", u"The server did not respond in time"_s))});
+        const auto promise = std::make_shared<QPromise<WriteResponse>>();
+        promise->start();
+        EgressRequest request = write->request;
+        request.isUnwanted = isUnwanted;
+        sendWrite(shared, request, write->alternativeUrl, [promise](const Result<EgressResponse> &response, const std::string &url) {
+            promise->addResult(WriteResponse{response, url});
+            promise->finish();
+        });
+        return promise->future();
+    };
+    const Request::Steps steps{sendTo, &WriteResponse::isOfFailingServer,
+                               [](const Error &error) { return WriteResponse{tl::unexpected(error)}; }};
+    thenOn(m_shared.executor, Request::run(m_shared.queries.replicas(), **target, ReplicaMonitor::Choice::Reachable, steps),
+           [done](const Request::Values &all) {
+               const WriteResponse &decisive = std::ranges::max_element(all, {}, weightOfWrite)->second;
+               done(decisive.response, decisive.url);
+               return true;
+           });
 }
 
 /// The former owner can have written once more after the last evaluation that it recorded.

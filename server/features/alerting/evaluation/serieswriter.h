@@ -13,6 +13,8 @@ public:
     /// Called once on an evaluation thread, with the error if the write failed.
     using Done = std::function<void(std::optional<AlertOutcome::EvaluationError>)>;
 
+    using OnWritten = std::function<void(const Result<EgressResponse> &, const std::string &url)>;
+
     SeriesWriter(EvaluationSharedState &shared, std::shared_ptr<TrackedRule> tracked, PreparedRulePtr rule);
 
     /// Writes the samples of @p outcome, and a stale marker for each series of the previous write that has ended.
@@ -35,7 +37,9 @@ private:
     {
         EgressRequest request;
         std::string alternativeUrl;
+        std::size_t replica = 0;
     };
+    void send(const std::vector<Write> &writes, const OnWritten &done);
     [[nodiscard]] Result<std::vector<Write>> writesOf(const AlertOutcome &outcome, const std::vector<std::string> &ended) const;
     [[nodiscard]] bool isInShadowMode();
 

@@ -43,7 +43,8 @@ public:
         return m_json.beginObject().member("orgId", orgId.value).member("name", escaped(name.toStdString()));
     }
 
-    Result<Response> finish()
+    /// @p omitted names what this kind of file cannot hold. JSON has no comment to say so.
+    Result<Response> finish(const std::string &omitted = {})
     {
         if (m_format != "json"_L1 && m_format != "yaml"_L1 && !isHcl())
             return fail(ErrorCode::InvalidInput, withLabel(u"format"_s, userText("provisioning.invalidExportFormat",
@@ -52,7 +53,8 @@ public:
         Response response = Response::json(m_text);
         if (m_format != "json"_L1) {
             const auto document = TRY(parseWithRules(m_text));
-            response = Response::text(isHcl() ? hclText(document.root()) : yamlText(document.root()));
+            response = Response::text((isHcl() ? hclText(document.root()) : yamlText(document.root())) +
+                                      (omitted.empty() ? "" : "# Not exported: " + omitted + '\n'));
             response.contentType = isHcl() ? "text/hcl" : "application/yaml";
         }
         if (m_request.queryBoolean("download"))
@@ -175,7 +177,9 @@ Result<Response> ExportRoutes::policies(const Request &request, const Principal 
         tree.matchers.clear();
         write(tree, name);
     }
-    return file.finish();
+    const auto others = JsonDocument::parse(document.otherSettings);
+    const bool inhibits = others && !others->root()["inhibit_rules"].elements().empty();
+    return file.finish(inhibits ? "the inhibition rules. Copy them with the resource API." : "");
 }
 
 Result<Response> ExportRoutes::muteTimings(const Request &request, const Principal &caller)
@@ -228,7 +232,7 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
         }
         json.endArray().endObject();
     }
-    return file.finish();
+    return file.finish(document.templates.empty() ? "" : "the templates. Copy them with /api/v1/provisioning/templates.");
 }
 
 } // namespace mdash

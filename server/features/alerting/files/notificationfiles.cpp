@@ -236,8 +236,9 @@ void warnAboutFileIntegration(const QString &path, const QString &pointName, con
                                  u"the secret %1 is redacted, so it is missing on a new server: export with decrypt=true"_s, name));
     for (const UserText &warning : warnings) {
         const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
-        (isSent ? rules.publish
-                : rules.report)(withLabel(path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
+        const bool isSilent = !isSent || warning.id() == "provisioning.secretRedacted"_L1;
+        const auto &tell = isSilent && rules.reportSilentReceiver ? rules.reportSilentReceiver : isSent ? rules.publish : rules.report;
+        tell(withLabel(path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));
     }
 }
 

@@ -118,6 +118,13 @@ ExplainedReceiver suppressionBy(const MutingInterval &interval)
                                                                u"outside the active time interval \"%1\""_s, interval.name));
 }
 
+const PastNotification *AlertExplainer::lastDelivered(const Messages &messages, TimePoint before)
+{
+    const auto last =
+        std::ranges::find_if(messages, [&](const PastNotification *each) { return each->isNotified() && each->decidedAt < before; });
+    return last == messages.end() ? nullptr : *last;
+}
+
 struct AlertExplainer::Case
 {
     const AlertInstance &instance;
@@ -130,9 +137,8 @@ struct AlertExplainer::Case
     /// The last notification that the integration received before the given time, if it listed the instance as firing.
     [[nodiscard]] const PastNotification *notifiedBefore(TimePoint timestamp) const
     {
-        const auto last =
-            std::ranges::find_if(messages, [&](const PastNotification *each) { return each->isNotified() && each->decidedAt < timestamp; });
-        return last != messages.end() && (*last)->notifiedSet.has(hash) ? *last : nullptr;
+        const PastNotification *last = lastDelivered(messages, timestamp);
+        return last && last->notifiedSet.has(hash) ? last : nullptr;
     }
 };
 
@@ -167,21 +173,25 @@ std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &w
     return std::nullopt;
 }
 
-/// A policy change may have moved the instance to another group, together with its notification log.
-const PastNotification *AlertExplainer::notifiedInAnotherGroup(const Case &which) const
+/// As Case::notifiedBefore(), also if a change of the routing has since moved the instance to this group, together with its log.
+const PastNotification *AlertExplainer::notifiedInAnyGroup(const Case &which, TimePoint before) const
 {
-    for (const PastNotification &each : m_past.messages) {
-        if (each.decidedAt < which.instance.since)
-            break;
-        if (each.isNotified() && each.integrationUid == which.recipient.integration.uid && each.notifiedSet.has(which.hash))
-            return &each;
+    if (const PastNotification *own = which.notifiedBefore(before))
+        return own;
+    const PastNotification *lastOwn = lastDelivered(which.messages, before);
+    const QString &integration = which.recipient.integration.uid;
+    for (auto group = m_messages.lower_bound({integration, {}}); group != m_messages.end() && group->first.first == integration; ++group) {
+        const PastNotification *last = lastDelivered(group->second, before);
+        if (last && last->notifiedSet.has(which.hash) && (!lastOwn || lastOwn->decidedAt < last->decidedAt) &&
+            (!which.instance.isFiring() || last->decidedAt >= which.instance.since))
+            return last;
     }
     return nullptr;
 }
 
 ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
 {
-    const PastNotification *notified = which.messages.empty() ? notifiedInAnotherGroup(which) : which.notifiedBefore(m_past.at + Millis(1));
+    const PastNotification *notified = notifiedInAnyGroup(which, m_past.at + Millis(1));
     auto quiet = suppressionReason(which, m_past.at);
     if (notified) {
         ExplainedReceiver deliveryStatus = deliveryStatusText(*notified, userText("history.thatItFires", u"that it is firing"_s));
@@ -217,7 +227,7 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
 ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
 {
     const TimePoint resolvedAt = which.instance.since;
-    if (!which.notifiedBefore(resolvedAt)) {
+    if (!notifiedInAnyGroup(which, resolvedAt)) {
         const auto quiet = suppressionReason(which, resolvedAt - Millis(1));
         ExplainedReceiver reason = quiet.value_or(
             reasonSuffix("resolved", userText("history.resolvedBeforeDelivery", u"over before a notification was delivered"_s)));

@@ -28,7 +28,8 @@ private:
     [[nodiscard]] ExplainedReceiver ofFiring(const Case &which) const;
     [[nodiscard]] ExplainedReceiver ofResolved(const Case &which) const;
     [[nodiscard]] std::optional<ExplainedReceiver> suppressionReason(const Case &which, TimePoint timestamp) const;
-    [[nodiscard]] const PastNotification *notifiedInAnotherGroup(const Case &which) const;
+    [[nodiscard]] const PastNotification *notifiedInAnyGroup(const Case &which, TimePoint before) const;
+    [[nodiscard]] static const PastNotification *lastDelivered(const Messages &messages, TimePoint before);
 
     const PastAlerting &m_past;
     const std::function<bool(const QString &)> m_mayName;

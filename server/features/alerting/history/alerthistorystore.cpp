@@ -23,7 +23,9 @@ constexpr Columns transitionColumns({"t.org_id",
                                      "t.reason",
                                      "t.value",
                                      "t.tick",
-                                     "t.routes"});
+                                     "t.routes",
+                                     "i.last_tick",
+                                     {"present", "CASE WHEN i.last_tick > t.tick THEN i.labels END"}});
 const QString selectTransition = transitionColumns.select(
     u"FROM alert_transition t"
     " LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s);
@@ -77,7 +79,14 @@ Result<std::vector<PastInstance>> AlertHistoryStore::instancesAt(OrgId orgId, Ti
                            " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
                            " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
                            " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
-        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor), ruleUid}, readPastInstance);
+        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor), ruleUid}, [at](const Row &row) {
+            PastInstance past = readPastInstance(row);
+            // Choosing another policy tree changes a label without a transition.
+            if (!row.isNull(transitionColumns["present"]) && row.integer(transitionColumns["last_tick"]) <= epochMillisOf(at) &&
+                past.instance.isFiring())
+                past.instance.labels = readLabels(row.utf8(transitionColumns["present"]));
+            return past;
+        });
 }
 
 Result<void> AlertHistoryStore::readDocument(OrgId orgId, PastAlerting &past)

@@ -134,7 +134,7 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
 Result<QFuture<AlertImportReport>> AlertImportService::importAndCheck(const Principal &caller, const AlertImportRequest &request,
                                                                       Purpose purpose)
 {
-    if (!m_deps.metricQueries)
+    if (!m_deps.metricQueries || (request.dryRun && !request.replicas.isEmpty())) // replicas that are not stored cannot be asked
         return import(caller, request, purpose).map(&readyFuture<AlertImportReport>);
     const auto check = std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, caller.sessionId, MetricCheck::patienceOfUser);
     AlertRulesStore stored(m_deps.database);

@@ -186,9 +186,12 @@ Result<void> RulesMerge::addReplicas()
             withLabel(u"replicas"_s, userText("import.replicasNeedSource",
                                               u"only an administrator can add them, and only to a Prometheus or Loki data source"_s)));
     DataSourceDraft draft{*chosen};
-    QStringList urls = replicaUrlsOf(*chosen) + m_request.replicas;
-    urls.removeDuplicates();
-    urls.removeAll(chosen->url);
+    QStringList urls = replicaUrlsOf(*chosen);
+    for (const QString &url : m_request.replicas) {
+        const auto isSame = [&](const QString &known) { return known == url || known + u'/' == url || known == url + u'/'; };
+        if (!isSame(chosen->url) && std::ranges::none_of(urls, isSame))
+            urls.append(url);
+    }
     setReplicaUrls(draft.source, urls);
     if (draft.source.jsonData == chosen->jsonData)
         return {};

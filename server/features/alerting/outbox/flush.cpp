@@ -246,7 +246,7 @@ bool FlushPlanner::isOwedAsMissed(quint64 hash, const ReceiverState &receiverSta
 
 bool FlushPlanner::isHiddenFrom(const Integration &integration, std::size_t index) const
 {
-    return hasDeparted(index) && !integrationTypeOf(integration.type).hasIncidents;
+    return hasDeparted(index) && !integrationTypeOf(integration.type).holdsIncidents();
 }
 
 bool FlushPlanner::keepsIncident(std::size_t index) const

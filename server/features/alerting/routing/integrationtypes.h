@@ -119,6 +119,7 @@ struct IntegrationType
     bool mayRepeat = true; // the service has no key for dropping duplicates
     bool hasIncidents = false; // see IncidentKeys
     bool sendsAlertmanagerGroupKey = false;
+    bool opensIncidentsByGroupKey = false;
     OfSettings<bool> hasAlertmanagerFormat = nullptr; // its group key, order of alerts and common labels
     bool isAlertmanager = false; // a cluster that needs firing alerts resent, and notifies by itself
     OfSettings<EarlierReceipt> earlierReceipt = nullptr;
@@ -133,6 +134,8 @@ struct IntegrationType
     std::map<std::string_view, std::string_view> terraformNames;
 
     [[nodiscard]] bool isDeliverable() const { return transport != Transport::None; }
+    /// Whether only the group that has notified an alert can close what the service has opened for it.
+    [[nodiscard]] bool holdsIncidents() const { return hasIncidents || opensIncidentsByGroupKey; }
     [[nodiscard]] bool isMail() const { return transport == Transport::Mail; }
     /// Whether settings may have been stored without a check. Their defects are warnings.
     [[nodiscard]] bool wasOnlyStored() const { return !formerOptions.empty() || !isDeliverable(); }

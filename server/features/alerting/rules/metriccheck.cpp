@@ -5,6 +5,7 @@
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/rules/metricuse.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/datasources/queries/replicamonitor.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/config/settings.h"
 
@@ -171,8 +172,8 @@ void MetricCheck::read(Source &source, std::size_t stage, const QueryResults &re
         for (const QueryResult &other : result.ofOtherReplicas)
             addLastSamples(times, other.frames);
         if (result.error || !times.contains({})) {
-            if (stage == 0)
-                source.missing.clear();
+            const bool keepsEarlier = result.error && isConnectivityError(*result.error); // an outage brings no metric back
+            std::erase_if(source.missing, [&](const auto &each) { return stage == 0 && (!keepsEarlier || each.second == notSearchedYet); });
             return finish();
         }
     }

@@ -94,7 +94,8 @@ Result<void> checkReplicas(const DataSource &source)
     const QStringList urls = replicaUrlsOf(source);
     const QString field = u"jsonData.replicas"_s;
     const bool isList = listed.isArray() && std::ranges::all_of(listed.elements(), &JsonValue::isString);
-    if ((!listed.isNull() && !isList) || urls.size() > maxReplicas)
+    const bool areJoined = urls.join(QString()).contains(u' '); // as by a missing dash in YAML
+    if ((!listed.isNull() && !isList) || urls.size() > maxReplicas || areJoined)
         return fail(ErrorCode::InvalidInput,
                     withLabel(field, userText("datasources.invalidReplicas", u"expected a list of at most %1 URLs"_s, maxReplicas)));
     for (const QString &url : urls)
@@ -146,8 +147,7 @@ void DataSourceSettingsCache::clear()
 
 DataSourcesService::DataSourcesService(Database &database, DataSourcesStore &store, SecretBox &secrets, DataSourceSettingsCache &cache)
     : m_database(database), m_store(store), m_secrets(secrets), m_cache(cache)
-{
-}
+{}
 
 Result<DataSource> DataSourcesService::found(Result<std::optional<DataSource>> source)
 {
@@ -202,7 +202,8 @@ Result<QMap<QString, QByteArray>> DataSourcesService::seal(OrgId orgId, const QS
     return sealed;
 }
 
-Result<void> DataSourcesService::write(OrgId orgId, DataSource &source, const QMap<QString, QByteArray> &sealed, std::optional<int> expectedVersion)
+Result<void> DataSourcesService::write(OrgId orgId, DataSource &source, const QMap<QString, QByteArray> &sealed,
+                                       std::optional<int> expectedVersion)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         if (source.isDefault) {

@@ -60,6 +60,7 @@ struct QueryResult
     // For the query of a rule, if its data source has replicas:
     std::optional<std::size_t> replica{}; // whose result this is
     std::vector<QueryResult> ofOtherReplicas{}; // that have returned one
+    bool isIncompleteElsewhere = false; // another replica has responded, but lacks a part of its data
 };
 using QueryResults = std::map<std::string, QueryResult>;
 
@@ -73,8 +74,8 @@ public:
     /// "Is it there and does it understand us": answers a sentence.
     [[nodiscard]] virtual QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) = 0;
     /// Values of a query variable (`label_values(up, job)` …): @p query is the variable's query as JSON text or string.
-    [[nodiscard]] virtual QFuture<Result<std::vector<std::string>>>
-    variableValues(const DataSourceSettings &source, std::string query, TimeRange range) = 0;
+    [[nodiscard]] virtual QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query,
+                                                                                   TimeRange range) = 0;
 };
 
 } // namespace mdash

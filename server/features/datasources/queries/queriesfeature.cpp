@@ -29,6 +29,7 @@
 #include "platform/work/cpulimit.h"
 
 #include <QRandomGenerator>
+#include <QThread>
 #include <QTimer>
 
 using namespace Qt::Literals::StringLiterals;
@@ -74,8 +75,9 @@ QueriesNode::QueriesNode(NodeBase &node, Dependencies deps)
       m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
                                       static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
       m_replicas(std::make_shared<ReplicaMonitor>([this](Millis wait, std::function<void()> job) {
-          QMetaObject::invokeMethod(&m_timers,
-                                    [this, wait, job = Work::current().bind(std::move(job))] { QTimer::singleShot(wait, &m_timers, job); });
+          if (m_timers.thread()->eventDispatcher()) // a command has none, and waits for the timeout
+              QMetaObject::invokeMethod(
+                  &m_timers, [this, wait, job = Work::current().bind(std::move(job))] { QTimer::singleShot(wait, &m_timers, job); });
       })),
       m_queries(registeredCounter(*node.registry, "md_queries_total", "Data source queries.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Data source queries that failed.")),

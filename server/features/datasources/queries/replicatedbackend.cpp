@@ -1,6 +1,7 @@
 #include "features/datasources/queries/replicatedbackend.h"
 
 #include "features/datasources/datasources/replicaurls.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/replicarequest.h"
 #include "features/datasources/queries/responselimits.h"
@@ -66,6 +67,7 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::string &refId
     });
     QueryResult first = std::move(all.front());
     for (QueryResult &other : std::span(all).subspan(1)) {
+        first.isIncompleteElsewhere |= other.error && isIncomplete(*other.error);
         if (!other.error)
             first.ofOtherReplicas.push_back(std::move(other));
         else if (!first.error && !isFailureOfReplica(other.error))
@@ -148,7 +150,9 @@ private:
             return inner->query(replica, std::move(own));
         };
         const auto hasFailed = [](const QueryResults &results) {
-            return std::ranges::any_of(results, [](const auto &each) { return isFailureOfReplica(each.second.error); });
+            return std::ranges::any_of(results, [](const auto &each) {
+                return isFailureOfReplica(each.second.error) || (each.second.error && isIncomplete(*each.second.error));
+            });
         };
         const auto ofError = [queries](const Error &error) {
             QueryResults results;

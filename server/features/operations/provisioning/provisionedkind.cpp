@@ -29,6 +29,12 @@ void UnreadItems::addFile(const Error &error)
     m_rules.reportFile(error.detail);
 }
 
+void UnreadItems::addRest(const QString &text)
+{
+    m_names.insert(QString());
+    m_rules.report(text);
+}
+
 void UnreadItems::warnAboutKeys(const QString &path, const YamlValue &value, int levels) const
 {
     for (const UnreadKey &key : value.unreadKeys(levels)) {

@@ -20,6 +20,8 @@ struct ProvisioningRules
     std::function<void(const QString &)> report = [](const QString &) {};
     /// The same for a whole file.
     std::function<void(const QString &)> reportFile = [](const QString &) {};
+    /// If set, it gets the integrations that cannot send, instead of the functions above.
+    std::function<void(const QString &)> reportSilentReceiver{};
     /// Takes the path of a directory that is missing or unreadable, and whose objects are therefore kept.
     std::function<void(const QString &)> reportDirectory = [](const QString &) {};
 };
@@ -43,6 +45,8 @@ public:
     /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
     [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
     void addFile(const Error &error);
+    /// For a file that is applied, although a part of it is skipped that may hold any item.
+    void addRest(const QString &text);
     /// Warns about the keys of @p value that were not read, down to @p levels below it, and about doubtful values. Call after reading it.
     void warnAboutKeys(const QString &path, const YamlValue &value, int levels = 128) const;
     [[nodiscard]] const ProvisioningRules &rules() const { return m_rules; }

@@ -114,7 +114,8 @@ std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString
     if (documents && documents->empty())
         return std::nullopt;
     if (documents && documents->size() > 1)
-        unread.rules().publish(u"%1: only the first of its %2 YAML documents is read"_s.arg(path).arg(documents->size()));
+        unread.addRest(
+            u"%1: only the first of its %2 YAML documents is read; remove the --- between them"_s.arg(path).arg(documents->size()));
     const auto good = documents.and_then([&](const std::vector<YamlValue> &all) { return checkKeys(all.front(), path, keys); });
     if (good)
         return documents->front();

@@ -61,6 +61,7 @@ IntegrationType incidentIoIntegration()
         .formerOptions = {"url", "max_alerts"},
         .maxBytes = 500u << 10, // the request may have 512 KiB
         .mayRepeat = false,
+        .opensIncidentsByGroupKey = true,
         .hasAlertmanagerFormat = always<true>,
         .requests = incidentIoRequests,
         .readResponse = rejectErrorInSuccess,

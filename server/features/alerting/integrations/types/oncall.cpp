@@ -48,6 +48,7 @@ IntegrationType onCallIntegration()
         .messageOption = "message",
         .mayRepeat = false,
         .sendsAlertmanagerGroupKey = true,
+        .opensIncidentsByGroupKey = true,
         .requests = onCallRequests,
         .readResponse = rejectErrorInSuccess,
         .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}},

@@ -30,6 +30,7 @@ import { isSilenced, SuppressionBadges } from './badges'
 const POLL_INTERVAL_MS = 5000
 const HOUR = 3_600_000
 const SILENCE_DURATIONS = [HOUR, 4 * HOUR, 24 * HOUR]
+const MOST_LABELS_ON_TOP = 4
 const POSTED = '(received)'
 
 /** The page of one alert, whose fingerprint is `uid`. What somebody on call needs first fits on the screen of a phone. */
@@ -51,6 +52,7 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
       </section>
     )
   const state = past?.state ?? 'Alerting'
+  const hasManyLabels = shownLabels(labels, RULE_LABELS).length > MOST_LABELS_ON_TOP
   return (
     <div class="stack">
       <section class="card card-body stack">
@@ -63,12 +65,13 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
           {alert && <SuppressionBadges alert={alert} />}
         </div>
         {alert && <Problem alert={alert} />}
-        <Labels of={labels} without={RULE_LABELS} />
+        {!hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
         {alert?.canSilence && <Actions alert={alert} onChanged={firing.again} />}
         <RequestState to={explained}>{() => past && <ExplainedReceivers of={past} />}</RequestState>
         <Links ruleUid={ruleUid} alert={alert} />
+        {hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
       </section>
-      {hasRule({ ruleUid }) && may('datasources:query') && <Graphs ruleUid={ruleUid} />}
+      {hasRule({ ruleUid }) && may('datasources:query') && <Graphs ruleUid={ruleUid} labels={labels} />}
       {alert && <Annotations alert={alert} />}
     </div>
   )
@@ -78,7 +81,7 @@ function Problem({ alert: { annotations, measured } }: { alert: ActiveAlert }): 
   const value = Object.keys(measured).length > 0 && `${t('alerting.value')}: ${measuredText(measured)}`
   return (
     <p>
-      <b class="strong">{annotations['Error'] ?? annotations['summary'] ?? annotations['description']}</b> <span class="soft">{value}</span>
+      <b class="strong">{annotations['Error'] ?? annotations['summary'] ?? annotations['description'] ?? annotations['message']}</b> <span class="soft">{value}</span>
     </p>
   )
 }
@@ -139,13 +142,13 @@ function Links({ ruleUid, alert }: { ruleUid: string; alert: ActiveAlert | undef
   )
 }
 
-function Graphs({ ruleUid }: { ruleUid: string }): JSX.Element {
+function Graphs({ ruleUid, labels }: { ruleUid: string; labels: Record<string, string> }): JSX.Element {
   const stored = useData(ruleUid, (signal) => getRule(ruleUid, signal))
   return (
     <section class="card card-body stack">
       <RequestState to={stored}>
         {({ rule }) =>
-          rule.data.filter((step) => !isExpression(step)).map((step) => <QueryChart key={step.refId} rule={rule} step={step} />)
+          rule.data.filter((step) => !isExpression(step)).map((step) => <QueryChart key={step.refId} rule={rule} step={step} only={labels} />)
         }
       </RequestState>
     </section>

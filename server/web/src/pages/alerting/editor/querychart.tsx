@@ -41,7 +41,16 @@ function QueryRows({ frame: { schema, data } }: { frame: Frame }): JSX.Element {
   )
 }
 
-async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Shown | null>> {
+type LabelSet = Record<string, string>
+
+/** The series that the alert with these labels comes from, or all if none fits. */
+function seriesOfAlert(frames: Frame[], labels: LabelSet | undefined): Frame[] {
+  const fits = ({ schema }: Frame): boolean =>
+    schema.fields.every((field) => Object.entries(field.labels ?? {}).every(([name, value]) => (labels?.[name] ?? value) === value))
+  return frames.some(fits) ? frames.filter(fits) : frames
+}
+
+async function graphOfQuery(step: Step, only: LabelSet | undefined, signal: AbortSignal): Promise<Result<Shown | null>> {
   const to = Date.now()
   const rangeSeconds = step.relativeTimeRange?.from ?? 0
   const from = to - 1000 * (isInstant(step) || rangeSeconds === 0 ? Math.max(MIN_SECONDS, rangeSeconds) : rangeSeconds)
@@ -55,7 +64,7 @@ async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Sho
   }
   const response = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
   return response.ok
-    ? ok({ graph: graphOf(response.value, { from, to }), table: response.value.find((frame) => frame.data.values[0]?.length) })
+    ? ok({ graph: graphOf(seriesOfAlert(response.value, only), { from, to }), table: response.value.find((frame) => frame.data.values[0]?.length) })
     : response
 }
 
@@ -75,9 +84,9 @@ function withThresholds(graph: TimeSeriesBody, conditions: Condition[]): TimeSer
 }
 
 /** Charts a rule's query over the recent past, with its firing and recovery thresholds. */
-export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Element {
+export function QueryChart({ rule, step, only }: { rule: Rule; step: Step; only?: LabelSet }): JSX.Element {
   const minute = Math.floor(Date.now() / 60_000)
-  const graph = useDebouncedRequest({ step, minute }, async (_, signal) => (isQueryEmpty(step) ? ok(null) : graphOfQuery(step, signal)))
+  const graph = useDebouncedRequest({ step, minute }, async (_, signal) => (isQueryEmpty(step) ? ok(null) : graphOfQuery(step, only, signal)))
   const none = useSignal([])
   const environment = useMemo(() => createEnvironment(timeZone, none, { select: noop, zoomIn: noop, zoomOut: noop }), [])
   const conditions = conditionsOn(rule, step.refId)
