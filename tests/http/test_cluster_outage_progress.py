@@ -94,6 +94,22 @@ def test_a_locked_row_of_one_group_holds_back_no_other_group(make_outage):
 
 
 @pytest.mark.once_on("postgres")
+@pytest.mark.parametrize("table", ["alert_group", "alert_outbox"])
+def test_the_copies_page_if_all_waiting_groups_or_notifications_are_locked(make_outage, table):
+    outage = make_outage(count=1, rules=("one", "two"), has_links=False)
+    outage.wait_for_copies()
+    outage.receiver.behave(status=503)
+    outage.source.set(one=9, two=9)
+    wait_until(lambda: outage.cluster.sql("SELECT COUNT(*) FROM alert_outbox") == [["2"]], 60, "both are waiting", 0.2)
+    due = "UPDATE alert_group SET next_flush_at = 0" if table == "alert_group" else "UPDATE alert_outbox SET state = 'queued'"
+    outage.nodes[0].freeze()
+    outage.cluster.sql(due)
+    with locked_rows(outage, due):
+        outage.nodes[0].thaw()
+        wait_until(outage.has_used_copies, 120, "outage mode", 1)
+
+
+@pytest.mark.once_on("postgres")
 def test_a_locked_notification_or_checkpoint_holds_back_no_other_notification(make_outage):
     outage = make_outage(count=2, has_links=False)
     outage.wait_for_copies()

@@ -66,6 +66,7 @@ const EXPECTED = {
     await showsLoad('staging7')
     assert.equal(await loads().count(), 1)
   },
+  'View alert': showsAlert,
   'View rule': showsAlert,
   Acknowledge: showsAlert,
   Silence: showsAlert,

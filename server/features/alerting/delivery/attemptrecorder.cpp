@@ -10,7 +10,6 @@
 #include "features/alerting/outbox/pausesstore.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
-#include "platform/storage/lockedrows.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
@@ -87,7 +86,7 @@ auto AttemptRecorder::writeUnlocked(DeliveryAttempts &attempts, Write write) -> 
     SqlValues keys;
     for (const DeliveryAttemptPtr &attempt : attempts)
         keys.push_back(SqlValue::text(attempt->message.idempotencyKey));
-    const auto locked = TRY(lockedRows(*m_database, u"alert_outbox"_s, u"nkey"_s, keys));
+    const auto locked = TRY(OutboxStore::lockedAmong(*m_database, keys));
     if (locked.empty() && !m_expectsLocks) // the lock is on a table, or on another row
         return tl::unexpected(toError(SqlFailure::LockTimeout));
     m_expectsLocks = true;

@@ -7,7 +7,6 @@
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"
-#include "platform/storage/lockedrows.h"
 #include "platform/storage/sqlfailure.h"
 #include "platform/work/work.h"
 
@@ -200,7 +199,7 @@ Result<void> Notifier::holdBackTakeovers()
         if (mayHaveArrived(each))
             keys.push_back(SqlValue::text(each.idempotencyKey));
     }
-    const auto locked = TRY(lockedRows(m_database, u"alert_outbox"_s, u"nkey"_s, keys));
+    const auto locked = TRY(OutboxStore::lockedAmong(m_database, keys));
     std::erase_if(m_notifications, [&](const PendingNotification &each) { return locked.contains(each.idempotencyKey); });
     if (!std::ranges::includes(locked, std::exchange(m_locked, locked)) || !m_takesOverAt) {
         TRY(tryDelivery(m_database));
@@ -239,14 +238,26 @@ Result<void> Notifier::findNotifications()
     return {};
 }
 
+/// Flushes and claims skip locked rows without an error, because another node usually has them. The probe tells whether that is so.
+void Notifier::noteSkipped(std::optional<Millis> &since, bool isAllSkipped)
+{
+    const Millis now = m_deps.boot.now();
+    since = isAllSkipped ? std::optional(since.value_or(now)) : std::nullopt;
+    if (since && now - *since >= WorkMonitor::patience)
+        m_deps.control.work->hasSkippedLockedRows = true;
+}
+
 Result<bool> Notifier::flushBatch()
 {
-    if (m_groups.empty())
+    if (m_groups.empty()) {
+        m_flushesSkippedSince.reset();
         return false;
+    }
     const auto end = m_groups.begin() + static_cast<qsizetype>(std::min(m_groups.size(), GroupFlusher::batchSize));
     const std::vector<std::string> batch(m_groups.begin(), end);
     m_groups.erase(m_groups.begin(), end);
     const int flushed = TRY(flushOrSplit(batch));
+    noteSkipped(m_flushesSkippedSince, flushed == 0);
     m_wasFlushUnavailable &= flushed == 0; // another node may have held the groups
     return !m_groups.empty() || (flushed > 0 && m_hasMoreGroups);
 }
@@ -336,9 +347,10 @@ Result<std::vector<ClaimedNotification>> Notifier::claimOrSplit(const std::vecto
 Result<bool> Notifier::claimBatch()
 {
     const auto sendable = takeSendable();
+    auto claimed = TRY(sendable.empty() ? std::vector<ClaimedNotification>() : claimOrSplit(sendable));
+    noteSkipped(m_claimsSkippedSince, claimed.empty() && !sendable.empty());
     if (sendable.empty())
         return false;
-    auto claimed = TRY(claimOrSplit(sendable));
     for (const PendingNotification &each : sendable) {
         if (each.state != NotificationState::Queued &&
             std::ranges::count(claimed, each.idempotencyKey, &ClaimedNotification::idempotencyKey) > 0)

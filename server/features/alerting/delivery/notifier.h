@@ -50,6 +50,7 @@ private:
     Result<void> holdBackTakeovers();
     Result<std::vector<ClaimedNotification>> claimOrSplit(const std::vector<PendingNotification> &messages);
     Result<bool> claimBatch();
+    void noteSkipped(std::optional<Millis> &since, bool isAllSkipped);
     Result<void> send(std::vector<ClaimedNotification> messages);
 
     Database &m_database;
@@ -79,6 +80,7 @@ private:
     bool m_hasRecovered = false; // previous incarnations have no claims left
     bool m_wasFlushUnavailable = false; // the last batch found the database unavailable
     std::optional<Millis> m_takesOverAt;
+    std::optional<Millis> m_flushesSkippedSince, m_claimsSkippedSince; // while work is due, and none of it could be locked
     std::set<std::string> m_locked; // notifications with an expired claim, at the last poll
 };
 

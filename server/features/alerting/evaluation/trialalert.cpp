@@ -30,6 +30,7 @@ Result<void> storeTrialAlert(Database &database, AlertRecord record, const While
                         .ruleUid = record.ruleUid,
                         .labelsHash = labelsHashOf(labels),
                         .labels = labels,
+                        .annotations = {{"text", randomAlphanumeric(4'000)}}, // a database keeps long values elsewhere, which can fail too
                         .startsAt = record.tick,
                         .since = record.tick,
                         .lastTick = record.tick};

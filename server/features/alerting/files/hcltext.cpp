@@ -90,8 +90,9 @@ std::string flatSettings(const std::string &type, const JsonValue &settings)
         for (const auto &[name, inner] : value.members())
             flat.emplace_back(prefix + std::string(name), inner.json());
     }
-    if (type == "sns" && !settings["topic"].exists() && !settings["topic_arn"].exists())
-        flat.emplace_back("topic", R"("")"); // the provider requires it
+    const std::string_view required = integrationTypeOf(type).terraformRequires;
+    if (!required.empty() && std::ranges::none_of(flat, [&](const auto &each) { return hclSettingName(type, each.first) == required; }))
+        flat.emplace_back(required, R"("")");
     return withMembersOfObject("{}", flat);
 }
 

@@ -4,6 +4,7 @@
 #include "features/alerting/outbox/queuesql.h"
 #include "platform/storage/backoff.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/lockedrows.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -141,6 +142,11 @@ Result<std::vector<PendingNotification>> OutboxStore::findDue(bool mayTakeOver, 
 Result<std::vector<PendingNotification>> OutboxStore::findOfPreviousIncarnations(const QString &condition)
 {
     return find(isInFlightSql + u" AND owner LIKE ? AND owner <> ?"_s, condition, {nodeOf(m_owner) + u"/%"_s, m_owner});
+}
+
+Result<std::set<std::string>> OutboxStore::lockedAmong(Database &database, const SqlValues &keys)
+{
+    return lockedRows(database, u"alert_outbox"_s, u"nkey"_s, keys);
 }
 
 Result<std::vector<OutboxStore::Claimable>> OutboxStore::lockClaimable(const std::vector<PendingNotification> &messages)

@@ -68,6 +68,8 @@ public:
     [[nodiscard]] Result<std::vector<PendingNotification>> findDue(bool mayTakeOver, const QString &condition = {});
     /// Notifications claimed by previous incarnations of this node, which have certainly stopped.
     [[nodiscard]] Result<std::vector<PendingNotification>> findOfPreviousIncarnations(const QString &condition = {});
+    /// Those of @p keys whose rows another transaction has locked.
+    [[nodiscard]] static Result<std::set<std::string>> lockedAmong(Database &database, const SqlValues &keys);
     /// Omits notifications for which another node was faster. Also omits those that may have been sent and must not be resent, and sets
     /// their state to unknown.
     [[nodiscard]] Result<std::vector<ClaimedNotification>> claimAll(const std::vector<PendingNotification> &messages);

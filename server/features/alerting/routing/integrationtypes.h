@@ -132,6 +132,7 @@ struct IntegrationType
     /// The irregular names of the type and its settings. An empty one means that the provider lacks it; such a setting goes into
     /// `settings`.
     std::map<std::string_view, std::string_view> terraformNames;
+    std::string_view terraformRequires; // an attribute that only the provider needs; it is exported empty
 
     [[nodiscard]] bool isDeliverable() const { return transport != Transport::None; }
     /// Whether only the group that has notified an alert can close what the service has opened for it.

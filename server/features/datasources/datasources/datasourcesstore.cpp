@@ -13,7 +13,8 @@ const DeclaredTables dataSourceTables{
     {.name = u"data_source"_s,
      .copied = Copied::ReadOnly,
      .alerting = AlertingUse::Definitions,
-     .audited = {{"data-source"_L1, "uid"_L1, "name"_L1}}},
+     .audited = {{"data-source"_L1, "uid"_L1, "name"_L1}},
+     .isAwaitedInRestore = true},
     {u"data_source_secret"_s, Copied::ReadOnly, AlertingUse::Definitions},
 };
 
@@ -46,8 +47,18 @@ DataSource readSource(const Row &row)
 
 SqlValues valuesOf(const DataSource &source)
 {
-    return {source.name, source.type, source.access, source.url, source.user, source.database, source.basicAuth, source.basicAuthUser,
-            source.withCredentials, source.isDefault, SqlValue::text(source.jsonData), source.isReadOnly};
+    return {source.name,
+            source.type,
+            source.access,
+            source.url,
+            source.user,
+            source.database,
+            source.basicAuth,
+            source.basicAuthUser,
+            source.withCredentials,
+            source.isDefault,
+            SqlValue::text(source.jsonData),
+            source.isReadOnly};
 }
 
 } // namespace
@@ -84,8 +95,9 @@ Result<std::optional<DataSource>> DataSourcesStore::findDefault(OrgId orgId)
 
 Result<QStringList> DataSourcesStore::secretNames(DataSourceId id)
 {
-    return m_database.select(u"SELECT name FROM data_source_secret WHERE data_source_id = ? ORDER BY name"_s, {id},
-                             [](const Row &row) { return row.text(0); })
+    return m_database
+        .select(u"SELECT name FROM data_source_secret WHERE data_source_id = ? ORDER BY name"_s, {id},
+                [](const Row &row) { return row.text(0); })
         .map([](const std::vector<QString> &names) { return QStringList(names.begin(), names.end()); });
 }
 
@@ -107,7 +119,8 @@ Result<DataSourceId> DataSourcesStore::insert(OrgId orgId, const DataSource &sou
     return m_database
         .insert(u"INSERT INTO data_source (name, type, access, url, user_name, database_name, basic_auth, basic_auth_user,"
                 " with_credentials, is_default, json_data, read_only, org_id, uid, version, created_at, updated_at)"
-                " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, DBNOW, DBNOW)"_s, values)
+                " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, DBNOW, DBNOW)"_s,
+                values)
         .map([](qint64 id) { return DataSourceId{id}; });
 }
 
@@ -119,7 +132,8 @@ Result<bool> DataSourcesStore::update(OrgId orgId, const DataSource &source, int
     return m_database
         .execute(u"UPDATE data_source SET name = ?, type = ?, access = ?, url = ?, user_name = ?, database_name = ?, basic_auth = ?,"
                  " basic_auth_user = ?, with_credentials = ?, is_default = ?, json_data = ?, read_only = ?, uid = ?, version = version + 1,"
-                 " updated_at = DBNOW WHERE org_id = ? AND id = ? AND version = ?"_s, values)
+                 " updated_at = DBNOW WHERE org_id = ? AND id = ? AND version = ?"_s,
+                 values)
         .map([](qint64 rows) { return rows == 1; });
 }
 

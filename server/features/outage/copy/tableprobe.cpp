@@ -61,23 +61,23 @@ Result<void> tryWrites(Database &database, const TableSchema &table, bool isLarg
 
 /// A few locked rows are the problem of their rules, and so are any that belong to one rule. Otherwise, half of a small table must be free,
 /// and enough of a large one.
-Result<void> requireUnlockedRows(Database &database, const QString &table)
+Result<void> requireUnlockedRows(Database &database, const QString &table, const QString &where = {})
 {
     constexpr qint64 enough = 256;
     const auto rulesOf = [&, column = table == "alert_instance"_L1 ? u"rule_uid"_s : u"''"_s](qint64 limit, const QString &lock) {
-        return database.select(u"SELECT %1 FROM %2 LIMIT ? %3"_s.arg(column, table, lock), {limit},
+        return database.select(u"SELECT %1 FROM %2%3 LIMIT ? %4"_s.arg(column, table, where, lock), {limit},
                                [](const Row &row) { return row.text(0); });
     };
     const auto rolledBack = TRY(Transaction::begin(database));
-    auto rows = TRY(rulesOf(2 * enough, {}));
-    const qint64 needed = rows.size() < 2 ? 0 : (std::ssize(rows) + 1) / 2;
-    std::vector<QString> unlocked, locked;
-    for (int tries = 0; tries < 5 && std::ssize(unlocked) < needed; ++tries) { // a node's own batch holds many rows for a moment
+    std::vector<QString> rows, unlocked, locked;
+    for (int tries = 0; tries < 5; ++tries) { // a node's own batch holds many rows for a moment
         QThread::msleep(tries > 0 ? 100 : 0);
-        unlocked = TRY(rulesOf(needed, u"{forupdate} {skiplocked}"_s));
+        rows = TRY(rulesOf(2 * enough, {}));
+        const qint64 needed = rows.size() < 2 ? 0 : (std::ssize(rows) + 1) / 2;
+        unlocked = TRY(needed == 0 ? std::vector<QString>() : rulesOf(needed, u"{forupdate} {skiplocked}"_s));
+        if (std::ssize(unlocked) == needed)
+            return {};
     }
-    if (std::ssize(unlocked) == needed)
-        return {};
     std::ranges::sort(rows);
     std::ranges::sort(unlocked);
     std::ranges::set_difference(rows, unlocked, std::back_inserter(locked));
@@ -92,6 +92,8 @@ Result<void> tryTable(Database &database, const TableDeclaration &table, const s
     const auto schema = std::ranges::find(schemas, table.name, &TableSchema::name);
     if (table.isAlertState() && schema != schemas.end())
         TRY(tryWrites(database, *schema, isLarge, clock));
+    if (table.name == "alert_outbox"_L1) // most of its rows are history
+        return requireUnlockedRows(database, table.name, u" WHERE state = 'queued'"_s);
     return table.alerting == AlertingUse::Updates ? requireUnlockedRows(database, table.name) : Result<void>();
 }
 

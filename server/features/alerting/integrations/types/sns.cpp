@@ -167,6 +167,7 @@ IntegrationType snsIntegration()
                            {"phone_number", ""},
                            {"attributes", ""},
                            {"api_url", ""}},
+        .terraformRequires = "topic",
     };
 }
 
