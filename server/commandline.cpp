@@ -24,7 +24,8 @@ const std::vector<Verb> &verbs()
         {u"check-config"_s, Kind::CheckConfig, u"check that the node will start, and list what a switch from Grafana would lose"_s},
         {u"check-cluster"_s, Kind::CheckCluster,
          u"check whether the cluster would survive a failure; the exit status is 0 if good, 2 if bad and 3 if unknown"_s},
-        {u"cluster init"_s, Kind::ClusterInit, u"set up the first node of a cluster, and write the files for its other machines; asks for what is missing"_s},
+        {u"cluster init"_s, Kind::ClusterInit,
+         u"set up the first node of a cluster, and write the files for its other machines; asks for what is missing"_s},
         {u"cluster join"_s, Kind::ClusterJoin, u"set up a further node from the FILE cluster.join that cluster init has written"_s},
         {u"config show"_s, Kind::ConfigShow, u"print every effective setting and its source; secrets are masked"_s},
         {u"config defaults"_s, Kind::ConfigDefaults, u"print the default configuration"_s},
@@ -86,7 +87,10 @@ QString helpText(const QString &words)
     const bool isOne = asked != verbs().end();
     const bool isImport = isOne && asked->kind == Command::Kind::ImportAlerts;
     const QString operands = isImport ? u"FILE …"_s : operandOf(words);
-    QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …] %2"_s.arg(isOne ? words : u"[command]"_s, operands).trimmed() + "\n\n"_L1;
+    QString text =
+        u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …] %2"_s.arg(isOne ? words : u"[command]"_s, operands)
+            .trimmed() +
+        "\n\n"_L1;
     if (isOne) {
         text += u"%1: %2\n"_s.arg(words, asked->sentence);
     } else {
@@ -105,13 +109,14 @@ QString helpText(const QString &words)
         text += u"  --strict               check-config: also fail on a lost protection or a sign-in problem\n"
                 "  --connect              check-config: also connect to the database and the sign-in providers\n"_s;
     if (!isOne || words.startsWith("cluster "_L1))
-        text += u"  --database URL         cluster init: postgres://[user[:password]@]host[,host…][/name] or mysql://…; - reads standard input\n"
-                "  --database-ca FILE     cluster init: certificate of the database's CA; default: TLS without verification\n"
-                "  --url URL              cluster init: the URL in the users' browsers\n"
-                "  --nodes HOST,…         cluster init: the addresses of all nodes, with a port unless it is 3000\n"
-                "  --proxies IP,…         cluster init: the addresses of the load balancers\n"
-                "  --backup-api           cluster init: let server administrators download backups\n"
-                "  --replace              cluster init, cluster join: replace an ini file that has settings of your own\n"_s;
+        text +=
+            u"  --database URL         cluster init: postgres://[user[:password]@]host[,host…][/name] or mysql://…; - reads standard input\n"
+            "  --database-ca FILE     cluster init: certificate of the database's CA; default: TLS without verification\n"
+            "  --url URL              cluster init: the URL in the users' browsers\n"
+            "  --nodes HOST,…         cluster init: the addresses of all nodes, with a port unless it is 3000\n"
+            "  --proxies IP,…         cluster init: the addresses of the load balancers\n"
+            "  --backup-api           cluster init: let server administrators download backups\n"
+            "  --replace              cluster init, cluster join: replace an ini file that has settings of your own\n"_s;
     if (!isOne || takesDryRun(asked->kind))
         text += u"  --dry-run              migrate, migrate-database, import-alerts: show what would be done without changing anything\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
@@ -223,20 +228,23 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
     return {};
 }
 
-const QList<QCommandLineOption> clusterOptions{{u"database"_s, {}, u"URL"_s}, {u"database-ca"_s, {}, u"FILE"_s}, {u"url"_s, {}, u"URL"_s},
-                                               {u"nodes"_s, {}, u"LIST"_s}, {u"proxies"_s, {}, u"LIST"_s}, QCommandLineOption(u"backup-api"_s), QCommandLineOption(u"replace"_s)};
+const QList<QCommandLineOption> clusterOptions{
+    {u"database"_s, {}, u"URL"_s}, {u"database-ca"_s, {}, u"FILE"_s},   {u"url"_s, {}, u"URL"_s},        {u"nodes"_s, {}, u"LIST"_s},
+    {u"proxies"_s, {}, u"LIST"_s}, QCommandLineOption(u"backup-api"_s), QCommandLineOption(u"replace"_s)};
 
 Result<void> readClusterOptions(Command &command, const QCommandLineParser &parser)
 {
     for (const QCommandLineOption &option : clusterOptions) {
         const QString name = option.names().value(0);
-        const bool fits = command.kind == Command::Kind::ClusterInit || (command.kind == Command::Kind::ClusterJoin && name == "replace"_L1);
+        const bool fits =
+            command.kind == Command::Kind::ClusterInit || (command.kind == Command::Kind::ClusterJoin && name == "replace"_L1);
         if (!fits && parser.isSet(option))
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with cluster init"_s.arg(name));
     }
     const auto list = [&](const QString &name) { return parser.values(name).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts); };
-    command.cluster = {parser.value(u"database"_s), parser.value(u"database-ca"_s), parser.value(u"url"_s), command.operand,
-                       list(u"nodes"_s), list(u"proxies"_s), parser.isSet(u"backup-api"_s), parser.isSet(u"replace"_s)};
+    command.cluster = {
+        parser.value(u"database"_s), parser.value(u"database-ca"_s), parser.value(u"url"_s),    command.operand, list(u"nodes"_s),
+        list(u"proxies"_s),          parser.isSet(u"backup-api"_s),  parser.isSet(u"replace"_s)};
     return {};
 }
 
@@ -288,7 +296,9 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         if (operand.isEmpty() || words.size() < length)
             continue;
         if (!parser.isSet(help) && (words.size() != length + 1 || words.back().isEmpty()))
-            return fail(ErrorCode::InvalidInput, u"%1: expected %2, got \"%3\""_s.arg(verb, length == 1 ? u"the path of one file or -"_s : u"one "_s + operand, words.mid(length).join(u' ')));
+            return fail(ErrorCode::InvalidInput,
+                        u"%1: expected %2, got \"%3\""_s.arg(verb, length == 1 ? u"the path of one file or -"_s : u"one "_s + operand,
+                                                             words.mid(length).join(u' ')));
         command.operand = std::exchange(words, words.first(length)).value(length);
     }
     if (parser.isSet(help)) {

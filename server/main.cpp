@@ -263,7 +263,8 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
 mdash::Result<void> changeBackupRecords(mdash::Database &database, const std::function<mdash::Result<void>(mdash::TasksStore &)> &change)
 {
     mdash::TasksStore tasks(database);
-    return mdash::readTableNames(database).and_then([&](const QStringList &tables) { return tables.contains("cluster_task"_L1) ? change(tasks) : mdash::Result<void>(); });
+    return mdash::readTableNames(database).and_then(
+        [&](const QStringList &tables) { return tables.contains("cluster_task"_L1) ? change(tasks) : mdash::Result<void>(); });
 }
 
 int changeSecretKey(const mdash::NodeOptions &options)
@@ -274,15 +275,14 @@ int changeSecretKey(const mdash::NodeOptions &options)
     if (!database)
         return reportFatal(database.error());
     const auto changed = mdash::secretKeyOf(options.security.secretKey, options.dataPath).and_then([&](const mdash::Secret &present) {
-        return mdash::changeSecretKey(**database, present, isLost ? std::nullopt : std::optional(former), [&] {
-            return changeBackupRecords(**database, &mdash::TasksStore::outdateBackups);
-        });
+        return mdash::changeSecretKey(**database, present, isLost ? std::nullopt : std::optional(former),
+                                      [&] { return changeBackupRecords(**database, &mdash::TasksStore::outdateBackups); });
     });
     if (!changed)
         return reportFatal(changed.error());
     audit(options, u"admin change-secret-key"_s, u"secret-key"_s);
     print(isLost ? u"the cluster now uses the configured secret key; data source passwords are lost and must be entered again"_s
-                        : u"the cluster now uses the configured secret key; all users must sign in again"_s);
+                 : u"the cluster now uses the configured secret key; all users must sign in again"_s);
     return print(u"make a new backup, because the earlier ones need the previous key"_s);
 }
 

@@ -435,8 +435,7 @@ void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QS
                 runtime.drain();
         });
     };
-    features->parts().get<MaintenanceNode>().setHost(
-        {publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
+    features->parts().get<MaintenanceNode>().setHost({publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
 }
 
 void ServerRuntime::Private::prepareOutageMode(OutageHost host)

@@ -47,7 +47,8 @@ def test_an_alert_keeps_its_state_and_fingerprint_in_whichever_tree(make_node, t
         choose("same")
         choose("other")
         scenario.notified("load", 3)
-        wait_until(lambda: [(each["receiver"], each["reason"]) for each in scenario.explain("load")] == [("others", "told")], 30, "who knows")
+        wait_until(lambda: [(each["receiver"], each["reason"]) for each in scenario.explain("load")] == [("others", "told")], 30,
+                   "the explanation names the new receiver")
         prometheus.set(load=0)
         sent = scenario.notified("load", 4)
         assert sorted((each["receiver"], each["status"], "Moved" in each["message"]) for each in sent) == [

@@ -81,7 +81,8 @@ function Problem({ alert: { annotations, measured } }: { alert: ActiveAlert }): 
   const value = Object.keys(measured).length > 0 && `${t('alerting.value')}: ${measuredText(measured)}`
   return (
     <p>
-      <b class="strong">{annotations['Error'] ?? annotations['summary'] ?? annotations['description'] ?? annotations['message']}</b> <span class="soft">{value}</span>
+      <b class="strong">{annotations['Error'] ?? annotations['summary'] ?? annotations['description'] ?? annotations['message']}</b>{' '}
+      <span class="soft">{value}</span>
     </p>
   )
 }
@@ -148,7 +149,9 @@ function Graphs({ ruleUid, labels }: { ruleUid: string; labels: Record<string, s
     <section class="card card-body stack">
       <RequestState to={stored}>
         {({ rule }) =>
-          rule.data.filter((step) => !isExpression(step)).map((step) => <QueryChart key={step.refId} rule={rule} step={step} only={labels} />)
+          rule.data
+            .filter((step) => !isExpression(step))
+            .map((step) => <QueryChart key={step.refId} rule={rule} step={step} only={labels} />)
         }
       </RequestState>
     </section>

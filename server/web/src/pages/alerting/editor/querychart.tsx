@@ -64,7 +64,10 @@ async function graphOfQuery(step: Step, only: LabelSet | undefined, signal: Abor
   }
   const response = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
   return response.ok
-    ? ok({ graph: graphOf(seriesOfAlert(response.value, only), { from, to }), table: response.value.find((frame) => frame.data.values[0]?.length) })
+    ? ok({
+        graph: graphOf(seriesOfAlert(response.value, only), { from, to }),
+        table: response.value.find((frame) => frame.data.values[0]?.length),
+      })
     : response
 }
 
@@ -86,7 +89,9 @@ function withThresholds(graph: TimeSeriesBody, conditions: Condition[]): TimeSer
 /** Charts a rule's query over the recent past, with its firing and recovery thresholds. */
 export function QueryChart({ rule, step, only }: { rule: Rule; step: Step; only?: LabelSet }): JSX.Element {
   const minute = Math.floor(Date.now() / 60_000)
-  const graph = useDebouncedRequest({ step, minute }, async (_, signal) => (isQueryEmpty(step) ? ok(null) : graphOfQuery(step, only, signal)))
+  const graph = useDebouncedRequest({ step, minute }, async (_, signal) =>
+    isQueryEmpty(step) ? ok(null) : graphOfQuery(step, only, signal),
+  )
   const none = useSignal([])
   const environment = useMemo(() => createEnvironment(timeZone, none, { select: noop, zoomIn: noop, zoomOut: noop }), [])
   const conditions = conditionsOn(rule, step.refId)
