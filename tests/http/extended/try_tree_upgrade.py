@@ -1,6 +1,7 @@
 """A named policy tree, and a contact point and a data source that are new in 0.4.0, at each step of an upgrade and a rollback.
 
 Run it with `sh tests/extended.sh upgrade`."""
+import json
 import os
 
 from alertingresources import TIMINGS, AlertingResources
@@ -10,6 +11,7 @@ from services import Services
 from sourceclient import SourceClient
 from test_alerting_resources import CHOICE
 from test_integrations import POINTS, request
+from test_unread_input import write
 from try_sign_in_upgrade import OLD, restart
 
 
@@ -36,3 +38,15 @@ def test_each_alert_is_notified_once_through_its_tree_whichever_release_has_writ
             assert len(trees.names()) == count + 2
             source.api = node.api()
             assert source.columns(source="inline", data="[7]") == {"A": [7]}
+
+
+def test_the_old_release_ignores_named_trees_in_a_file_and_keeps_the_stored_ones(make_node):
+    node = make_node()
+    write(node, "alerting/policies.yaml", json.dumps({
+        "apiVersion": 1, "policies": [{"receiver": "empty", "group_by": ["team"]}],
+        "policyTrees": [{"name": "payments", "receiver": "empty"}]}))
+    for binary, names in (OLD, []), (BINARY, ["payments"]), (OLD, ["payments"]), (BINARY, ["payments"]):
+        node.binary = binary
+        assert AlertingResources(node.start().api(), "RoutingTree").names() == [*names, "user-defined"]
+        assert node.api()("GET", "/api/v1/provisioning/policies").json()["group_by"] == ["team"]
+        node.stop()
