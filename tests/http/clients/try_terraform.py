@@ -5,6 +5,10 @@ import shutil
 from installed import CLIENTS, HERE, run
 from licences import install_licence, make_key
 from node import PASSWORD
+from services import SERVICES, Services
+
+POINTS = "/api/v1/provisioning/contact-points"
+OWN = {"delivery": "at_most_once", "timeout": "5s", "tlsConfig": {"insecureSkipVerify": True}}  # the provider has no attributes for them
 
 
 def test_everything_is_created_changed_and_destroyed_without_drift(make_node, tmp_path):
@@ -31,3 +35,15 @@ def test_everything_is_created_changed_and_destroyed_without_drift(make_node, tm
     terraform("destroy", "-auto-approve", "-var=round=2")
     assert titles() == before
     assert node.api()("GET", "/api/playlists").json() == []
+
+
+def test_the_export_of_each_type_of_contact_point_is_valid(make_node, tmp_path):
+    api = make_node().start().api()
+    with Services() as services:
+        for kind in SERVICES:
+            api("POST", POINTS, json={"name": kind, **services.integration(kind, kind, **OWN)}).raise_for_status()
+    (tmp_path / "main.tf").write_text('terraform {\n  required_providers {\n    grafana = { source = "hashicorp/grafana" }\n  }\n}\n')
+    (tmp_path / "export.tf").write_text(api("GET", f"{POINTS}/export?format=hcl&decrypt=true").text)
+    run(tmp_path, "terraform", "init", "-no-color", f"-plugin-dir={CLIENTS}/conda/plugins")
+    run(tmp_path, "terraform", "validate", "-no-color")
+    assert "sns {" in (tmp_path / "export.tf").read_text()

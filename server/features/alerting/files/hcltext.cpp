@@ -44,7 +44,8 @@ std::string hclSettingName(const std::string &type, std::string_view name)
     const auto &irregular = integrationTypeOf(type).terraformNames;
     if (const auto found = irregular.find(name); found != irregular.end())
         return std::string(found->second);
-    return name == "matchRe" || name.find('.') != name.npos ? std::string() : hclName(type, name);
+    const bool isOurs = name == "matchRe" || (findIntegrationType(type) && (name == "timeout" || isDeliverySetting(name)));
+    return isOurs || name.find('.') != name.npos ? std::string() : hclName(type, name);
 }
 
 /// The provider's rule group cannot choose a tree, but the label has the same effect.
@@ -76,14 +77,16 @@ bool isKnownToProvider(const JsonValue &integration)
     return !hclSettingName(type, type).empty();
 }
 
-/// Dissolves the groups of settings whose members have irregular names.
+/// Dissolves the groups of settings for which the provider has no block.
 std::string flatSettings(const std::string &type, const JsonValue &settings)
 {
     std::vector<std::pair<std::string, std::string>> flat;
     for (const auto &[key, value] : settings.members()) {
         const std::string prefix = std::string(key) + '.';
         const auto isInside = [&](const auto &name) { return name.first.starts_with(prefix); };
-        if (!value.isObject() || std::ranges::none_of(integrationTypeOf(type).terraformNames, isInside)) {
+        const auto &names = integrationTypeOf(type).terraformNames;
+        const bool isOfConnection = (key == "tlsConfig" || key == "http_config") && !names.contains(key);
+        if (!value.isObject() || (!isOfConnection && std::ranges::none_of(names, isInside))) {
             flat.emplace_back(key, value.json());
             continue;
         }

@@ -82,6 +82,7 @@ IntegrationType discordIntegration()
         .uploadsImage = always<true>,
         .requests = discordRequests,
         .import = {{"discord"}, {{"webhook_url", "url"}, {"title"}, {"message"}, {"avatar_url"}}},
+        .terraformNames = {{"use_embed_description", ""}},
     };
 }
 

@@ -35,6 +35,7 @@ IntegrationType emailIntegration()
         .uploadsImage = always<true>,
         .mayRepeat = false,
         .import = {{"email"}, {{"to", "addresses"}, {"text", "message"}, {"html"}, {"headers.subject", "subject"}}, false},
+        .terraformNames = {{"html", ""}},
     };
 }
 

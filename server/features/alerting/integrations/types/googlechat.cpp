@@ -56,6 +56,7 @@ IntegrationType googleChatIntegration()
         .maxBytes = 26'000, // the whole request may have 32,000
         .escape = always<escapedAngles>,
         .requests = googleChatRequests,
+        .terraformNames = {{"hide_open_button", ""}},
     };
 }
 

@@ -201,7 +201,7 @@ IntegrationType opsgenieIntegration()
                    {{"api_key", "apiKey"}, {"api_url", "apiUrl"}, {"message"}, {"description"}, {"priority"}, {"responders"}},
                    true,
                    adaptOpsgenieImport},
-        .terraformNames = {{"apiUrl", "url"}},
+        .terraformNames = {{"priority", ""}, {"apiUrl", "url"}},
     };
 }
 

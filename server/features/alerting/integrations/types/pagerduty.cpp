@@ -141,6 +141,7 @@ IntegrationType pagerDutyIntegration()
                     {"images"}},
                    true,
                    adaptPagerDutyImport},
+        .terraformNames = {{"links", ""}, {"images", ""}},
     };
 }
 

@@ -113,7 +113,7 @@ IntegrationType pushoverIntegration()
                     {"html"}},
                    true,
                    adaptPushoverImport},
-        .terraformNames = {{"html", ""}},
+        .terraformNames = {{"apiUrl", ""}, {"html", ""}},
     };
 }
 

@@ -165,7 +165,7 @@ IntegrationType telegramIntegration()
                     {"message_thread_id"}},
                    true,
                    adaptTelegramImport},
-        .terraformNames = {{"bottoken", "token"}, {"chatid", "chat_id"}, {"escapeValues", ""}},
+        .terraformNames = {{"apiUrl", ""}, {"bottoken", "token"}, {"chatid", "chat_id"}, {"escapeValues", ""}},
     };
 }
 

@@ -171,7 +171,10 @@ IntegrationType webhookIntegration()
                     {"http_config.oauth2.proxy_from_environment", "http_config.oauth2.proxy_config.proxy_from_environment"}},
                    true,
                    adaptWebhookImport},
-        .terraformNames = {{"username", "basic_auth_user"}, {"password", "basic_auth_password"}, {"payloadFormat", ""}},
+        .terraformNames = {{"username", "basic_auth_user"},
+                           {"password", "basic_auth_password"},
+                           {"payloadFormat", ""},
+                           {"http_config", "http_config"}},
     };
 }
 
