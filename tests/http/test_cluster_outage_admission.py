@@ -46,7 +46,7 @@ def test_a_node_that_returns_while_data_sources_are_being_restored_waits_for_the
     outage.begin_outage()
     sql("CREATE TABLE late_rows AS SELECT * FROM data_source; DELETE FROM data_source")
     outage.links[node].restore()
-    outage.wait_for_reason("A restore may still be loading rows")
+    outage.wait_for_reason("The table data_source is still empty")
     outage.source.set(new=9)
     assert outage.statuses("new", 1) == ["firing"]
 
