@@ -8,7 +8,8 @@ namespace mdash {
 enum class FeatureLevel {
     AllReceivers = 1, // also named policy trees
     MoreSources = 2, // the data source types whose descriptors have this featureLevel
-    Current = MoreSources,
+    TreesInFiles = 3,
+    Current = TreesInFiles,
 };
 inline constexpr std::string_view featureLevelField = "featureLevel";
 

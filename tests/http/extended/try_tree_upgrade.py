@@ -47,7 +47,7 @@ def test_the_old_release_ignores_named_trees_in_a_file_and_keeps_the_stored_ones
         "policyTrees": [{"name": "payments", "receiver": "empty"}]}))
     for binary, names in (OLD, []), (BINARY, ["payments"]), (OLD, ["payments"]), (BINARY, ["payments"]):
         node.binary = binary
-        node.start().api()("POST", "/api/admin/provisioning/alerting/reload").raise_for_status()
+        node.start()
         assert AlertingResources(node.api(), "RoutingTree").names() == [*names, "user-defined"]
         assert node.api()("GET", "/api/v1/provisioning/policies").json()["group_by"] == ["team"]
         node.stop()

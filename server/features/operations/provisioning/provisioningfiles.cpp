@@ -250,6 +250,14 @@ std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const
     return files;
 }
 
+bool mayHaveNamedTrees(const QString &root)
+{
+    return std::ranges::any_of(yamlFilesIn(root + u"/alerting"_s), [](const QString &path) {
+        const std::string bytes = bytesOfFile(path).toStdString();
+        return decodeText(bytes, "#").value_or(bytes).find("policyTrees") != std::string::npos;
+    });
+}
+
 QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);

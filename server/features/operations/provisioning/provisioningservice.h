@@ -23,6 +23,7 @@ public:
     /// See hashOfFiles().
     [[nodiscard]] QString filesHash() const;
     [[nodiscard]] QString yamlHash() const;
+    [[nodiscard]] const QString &root() const { return m_root; }
     /// The shortest `updateIntervalSeconds` of the providers: the cluster agrees on all files at once.
     [[nodiscard]] qint64 updateSeconds() const;
     /// Whether unchanged files have to be applied again, to delete a dashboard whose grace period is over.

@@ -1,6 +1,9 @@
 #include "features/operations/provisioning/provisioningturn.h"
 
+#include "base/try.h"
 #include "features/operations/compatibility/compatibilitystore.h"
+#include "features/operations/provisioning/provisioningfiles.h"
+#include "platform/cluster/featurelevel.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/affectedobjects.h"
@@ -59,12 +62,17 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
     return resume(again);
 }
 
-/// Of the print, since the files may name secrets. The compatibility switch changes what files mean, so it is part of the hash.
+/// Of the print, since the files may name secrets. The compatibility switch changes what files mean, so it is part of the hash. So does
+/// the end of an upgrade from 0.4.0, which records files as applied without their named trees.
 Result<QString> ProvisioningTurn::hashToKeep(const QString &print)
 {
-    return CompatibilityStore(m_database).behaviour().map([&](Behaviour behaviour) {
-        return QString::fromLatin1(sha256Hex(print.toUtf8() + (behaviour == Behaviour::Legacy ? "" : " current")));
-    });
+    const Behaviour behaviour = TRY(CompatibilityStore(m_database).behaviour());
+    QByteArray text = print.toUtf8() + (behaviour == Behaviour::Legacy ? "" : " current");
+    if (mayHaveNamedTrees(m_provisioning.root())) {
+        const QStringList older = TRY(nodesBelow(m_database, FeatureLevel::TreesInFiles));
+        text += older.isEmpty() ? " with trees" : "";
+    }
+    return QString::fromLatin1(sha256Hex(text));
 }
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
