@@ -237,3 +237,17 @@ def test_what_a_service_account_created_is_listed_as_of_an_unknown_creator(admin
     listed = items(admin, user, unknown=True)
     assert "service account" in listed["silences", "by-script"]["detail"]
     assert listed["publicLinks", "by-script"]["detail"] == "It is not recorded whose token of scripter created it."
+
+
+def test_former_addresses_and_invited_accounts_are_listed(admin):
+    leaver = admin.add_user("mover", "Admin")
+    add_contact_point(admin, "night shift", "old@example.org;b@example.org")
+    for address in ("old@example.org", "new@example.org"):
+        leaver("PUT", "user", {"login": "mover", "email": address})
+    leaver("POST", "org/invites", {"loginOrEmail": "second@example.org", "role": "Admin"})
+    [code] = (each["code"] for each in admin("GET", "org/invites") if each["email"] == "second@example.org")
+    Client(admin.node)("POST", "user/invite/complete", {"inviteCode": code, "username": "second", "password": PASSWORD})
+    assert {("contactPoints", "night shift"), ("invitedAccounts", "second")} <= set(items(admin, leaver))
+
+    admin("POST", "admin/users", {"login": "successor", "email": "old@example.org", "password": PASSWORD})
+    assert ("contactPoints", "night shift") not in items(admin, leaver)

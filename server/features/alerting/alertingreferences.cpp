@@ -74,7 +74,7 @@ void declareRuleDependants(References &references)
             u"target_datasource_uid"_s));
 }
 
-Result<OwnedKind::Items> silenceItemsOf(SilencesStore &store, const Principal &user)
+Result<OwnedKind::Items> silenceItemsOf(SilencesStore &store, const Leaver &user)
 {
     const auto silences = TRY(store.possiblyCreatedBy(user.orgId, user.userId));
     OwnedKind::Items items;
@@ -100,7 +100,7 @@ QString mailAddressListOf(const StoredIntegration &integration)
     return integrationTypeOf(integration.type).isMail() && settings ? settings->root()["addresses"].text() : QString();
 }
 
-std::optional<OffboardingItem> contactPointItemOf(const QString &name, const StoredIntegration &integration, const Principal &user)
+std::optional<OffboardingItem> contactPointItemOf(const QString &name, const StoredIntegration &integration, const Leaver &user)
 {
     static const QRegularExpression templateSyntax(uR"([{}"`()])"_s);
     QString list = mailAddressListOf(integration);
@@ -121,7 +121,7 @@ std::optional<OffboardingItem> contactPointItemOf(const QString &name, const Sto
     return item;
 }
 
-Result<OwnedKind::Items> contactPointItemsOf(NotificationsService &notifications, const Principal &user)
+Result<OwnedKind::Items> contactPointItemsOf(NotificationsService &notifications, const Leaver &user)
 {
     const NotificationDocument document = TRY(notifications.document(user.orgId));
     OwnedKind::Items items;

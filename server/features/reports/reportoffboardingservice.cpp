@@ -25,7 +25,7 @@ void pauseStoredReport(StoredReport &report)
 
 } // namespace
 
-Result<OwnedKind::Items> ReportOffboardingService::ownedBy(const Principal &user)
+Result<OwnedKind::Items> ReportOffboardingService::ownedBy(const Leaver &user)
 {
     const auto reports = TRY(m_reports.ownedByOrOrphaned(user.orgId, user.userId));
     OwnedKind::Items items;
@@ -37,7 +37,7 @@ Result<OwnedKind::Items> ReportOffboardingService::ownedBy(const Principal &user
     return items;
 }
 
-Result<OwnedKind::Items> ReportOffboardingService::sentTo(const Principal &user)
+Result<OwnedKind::Items> ReportOffboardingService::sentTo(const Leaver &user)
 {
     const auto reports = TRY(m_reports.list(user.orgId));
     OwnedKind::Items items;

@@ -11,8 +11,8 @@ class ReportOffboardingService
 public:
     ReportOffboardingService(Database &database, ReportsService &service) : m_database(database), m_reports(database), m_service(service) {}
 
-    [[nodiscard]] Result<OwnedKind::Items> ownedBy(const Principal &user);
-    [[nodiscard]] Result<OwnedKind::Items> sentTo(const Principal &user);
+    [[nodiscard]] Result<OwnedKind::Items> ownedBy(const Leaver &user);
+    [[nodiscard]] Result<OwnedKind::Items> sentTo(const Leaver &user);
     Result<void> changeOwner(const OffboardingChange &change);
     Result<void> changeRecipient(const OffboardingChange &change);
 

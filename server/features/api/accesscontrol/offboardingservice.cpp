@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/identity/sessions/administratorsstore.h"
+#include "features/operations/audit/accounthistorystore.h"
 #include "features/operations/audit/auditnamesstore.h"
 #include "model/accessdenied.h"
 #include "platform/storage/affectedobjects.h"
@@ -37,6 +38,12 @@ Result<const OwnedKind *> ownedKindNamed(const References &references, const QSt
 
 } // namespace
 
+Result<Leaver> OffboardingService::leaverOf(const User &user, OrgId orgId)
+{
+    QStringList former = TRY(AccountHistoryStore(m_references.database()).formerAddressesOf(user.id));
+    return Leaver{accountInOrganisation(user, orgId), std::move(former)};
+}
+
 Result<User> OffboardingService::userOf(UserId id)
 {
     const auto user = TRY(m_people.users.find(id));
@@ -55,11 +62,12 @@ Result<bool> OffboardingService::addGroups(Offboarding &view, const User &user, 
 {
     const auto role = TRY(m_people.members.roleOf(org.id, user.id));
     bool isConnected = role.has_value();
+    const Leaver leaver = TRY(leaverOf(user, org.id));
     std::vector<OffboardingGroup> groups;
     for (const OwnedKind &kind : m_references.owned()) {
         if (kind.isServerWide == org.id.isSet())
             continue;
-        OwnedKind::Items items = TRY(kind.list(accountInOrganisation(user, org.id)));
+        OwnedKind::Items items = TRY(kind.list(leaver));
         if (items.empty())
             continue;
         std::ranges::stable_sort(items, {}, &OffboardingItem::isCreatorUnknown);
@@ -94,9 +102,9 @@ Result<DependantsReport> OffboardingService::dependantsOf(UserId userId, OrgId o
     if (!user)
         return DependantsReport();
     const auto orgs = TRY(organisations(orgId));
-    std::vector<Principal> memberships;
+    std::vector<Leaver> memberships;
     for (const Organisation &org : orgs)
-        memberships.push_back(accountInOrganisation(*user, org.id));
+        memberships.push_back(TRY(leaverOf(*user, org.id)));
     DependantsReport report = TRY(m_references.dependantsOfUser(memberships));
     // The only Admin cannot be removed from an organisation, but their account can be deleted.
     if (const auto only = std::ranges::find(report.uses, u"onlyAdmin"_s, &Dependants::kind); only != report.uses.end())
@@ -129,7 +137,7 @@ Result<void> OffboardingService::change(const Principal &caller, UserId userId, 
     const User user = TRY(userOf(userId));
 
     OffboardingChange change{
-        .caller = caller, .leaver = accountInOrganisation(user, orgId), .id = request.id, .mayWidenAccess = request.confirmWiderAccess};
+        .caller = caller, .leaver = TRY(leaverOf(user, orgId)), .id = request.id, .mayWidenAccess = request.confirmWiderAccess};
     change.caller.orgId = orgId;
     change.caller.role = OrgRole::Admin; // a server administrator need not be a member
     if (action == Action::Transfer)

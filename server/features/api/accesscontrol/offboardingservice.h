@@ -20,6 +20,7 @@ public:
     [[nodiscard]] Result<DependantsReport> dependantsOf(UserId userId, OrgId orgId);
 
 private:
+    [[nodiscard]] Result<Leaver> leaverOf(const User &user, OrgId orgId);
     [[nodiscard]] Result<User> userOf(UserId id);
     /// All organisations if @p only is 0.
     [[nodiscard]] Result<std::vector<Organisation>> organisations(OrgId only);

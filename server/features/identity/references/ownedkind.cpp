@@ -39,9 +39,10 @@ Result<QStringList> OffboardingChange::appliedTo(QStringList addresses) const
     return addresses;
 }
 
-bool isAddressOf(const Principal &user, const QString &address)
+bool isAddressOf(const Leaver &user, const QString &address)
 {
-    return address.compare(user.email, Qt::CaseInsensitive) == 0 || address.compare(user.login, Qt::CaseInsensitive) == 0;
+    return address.compare(user.email, Qt::CaseInsensitive) == 0 || address.compare(user.login, Qt::CaseInsensitive) == 0 ||
+           user.formerAddresses.contains(address, Qt::CaseInsensitive);
 }
 
 } // namespace mdash

@@ -8,10 +8,17 @@
 
 namespace mdash {
 
+/// A user in one organisation.
+struct Leaver : Principal
+{
+    QStringList formerAddresses{}; // and logins; no other account has them now
+};
+
 /// A request to revoke or transfer an item that OwnedKind::list() has just returned.
 struct OffboardingChange
 {
-    Principal caller, leaver; // both in the item's organisation
+    Principal caller; // in the item's organisation
+    Leaver leaver;
     QString id;
     std::optional<Principal> successor{}; // an enabled member; empty to revoke
     bool mayWidenAccess = false;
@@ -33,13 +40,13 @@ struct OwnedKind
     const char *auditKind = "";
     UserText label, revocation;
     /// The items of a user in the principal's organisation, and those whose creator is unknown.
-    std::function<Result<Items>(const Principal &leaver)> list{};
+    std::function<Result<Items>(const Leaver &)> list{};
     std::function<Result<void>(const OffboardingChange &)> change{};
     bool isServerWide = false; // the items belong to no organisation
     bool revokingDeletes = false;
 };
 
-[[nodiscard]] bool isAddressOf(const Principal &user, const QString &address);
+[[nodiscard]] bool isAddressOf(const Leaver &user, const QString &address);
 /// Sets isCreatorUnknown and adds the reason to the detail.
 void explainUnknownCreator(OffboardingItem &item, const UserText &reason);
 /// Likewise. @p creator is 0 if none was recorded, and otherwise a deleted account.

@@ -76,10 +76,10 @@ Result<DependantsReport> References::dependantsOf(const Principal &caller, const
     return report;
 }
 
-Result<DependantsReport> References::dependantsOfUser(const std::vector<Principal> &memberships) const
+Result<DependantsReport> References::dependantsOfUser(const std::vector<Leaver> &memberships) const
 {
     DependantsReport report;
-    for (const Principal &user : memberships) {
+    for (const Leaver &user : memberships) {
         TRY(collect(ReferenceTargets::one(user.orgId, Referent::User, user.userId.value), OrgRole::Admin, report));
         for (const OwnedKind &owned : m_owned) {
             if (owned.isServerWide)

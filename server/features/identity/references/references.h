@@ -68,7 +68,7 @@ public:
     /// Kinds without dependants are omitted.
     [[nodiscard]] Result<DependantsReport> dependantsOf(const Principal &caller, const ReferenceTargets &targets) const;
     /// For administrators. @p memberships is one user in each organisation of interest.
-    [[nodiscard]] Result<DependantsReport> dependantsOfUser(const std::vector<Principal> &memberships) const;
+    [[nodiscard]] Result<DependantsReport> dependantsOfUser(const std::vector<Leaver> &memberships) const;
 
     /// Also those of the dashboards that embed something of @p targets.
     [[nodiscard]] Result<DashboardShares> sharesOf(const Principal &caller, const ReferenceTargets &targets) const;
