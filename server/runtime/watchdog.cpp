@@ -1,5 +1,7 @@
 #include "runtime/watchdog.h"
 
+#include <QFile>
+
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -27,6 +29,14 @@ Watchdog::~Watchdog()
     m_thread.reset();
     if (m_descriptor >= 0)
         close(m_descriptor);
+}
+
+void Watchdog::announceStart() const
+{
+    if (const QString file = qEnvironmentVariable("METRICS_DASHBOARD_STARTED_FILE"); !file.isEmpty())
+        static_cast<void>(QFile(file).open(QIODevice::WriteOnly)); // otherwise the unit only waits longer
+    if (m_descriptor >= 0)
+        notify("READY=1");
 }
 
 /// The protocol of sd_notify(3).

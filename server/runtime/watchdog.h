@@ -17,6 +17,10 @@ public:
     explicit Watchdog(std::function<bool()> isAlive);
     ~Watchdog();
 
+    /// Call once the settings are valid and the port is bound. The shipped unit waits for a file, because with Type=notify an older program
+    /// would never count as started.
+    void announceStart() const;
+
 private:
     void notify(const QByteArray &message) const;
 
