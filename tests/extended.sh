@@ -299,7 +299,7 @@ part_tutorial() { browser_tests extended/tutorial.test.mjs; }
 part_standbys() {
     from_conda_forge mysql-server=8.4 || return 1
     install_packages mariadb-server postgresql python3-pytest python3-requests
-    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_standbys.py
+    /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_standbys.py tests/http/extended/try_loss_prediction.py
 }
 
 part_galera() {

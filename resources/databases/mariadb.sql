@@ -3,3 +3,5 @@
 CREATE DATABASE metrics_dashboard CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 CREATE USER 'metrics_dashboard'@'%' IDENTIFIED BY 'change-me';
 GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES ON metrics_dashboard.* TO 'metrics_dashboard'@'%';
+-- Lets the cluster's checks see the standbys of MySQL. It comes last, because the nodes work without it.
+GRANT PROCESS ON *.* TO 'metrics_dashboard'@'%';

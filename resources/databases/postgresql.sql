@@ -6,3 +6,5 @@ GRANT metrics_dashboard TO CURRENT_USER; -- you must be a member of a role to ma
 CREATE DATABASE metrics_dashboard OWNER metrics_dashboard ENCODING 'UTF8' TEMPLATE template0;
 REVOKE ALL ON DATABASE metrics_dashboard FROM PUBLIC;
 REVOKE metrics_dashboard FROM CURRENT_USER;
+-- Lets the cluster's checks see the standbys, if you may grant that.
+SELECT 'GRANT pg_monitor TO metrics_dashboard' WHERE pg_has_role('pg_monitor', 'MEMBER WITH ADMIN OPTION') \gexec

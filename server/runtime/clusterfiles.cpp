@@ -129,11 +129,6 @@ std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database)
     const bool isPostgres = database.type == "postgres"_L1;
     const QString file = isPostgres ? u"postgresql.sql"_s : u"mariadb.sql"_s;
     QString text = shippedFile(u"databases/"_s + file).remove(comments).replace(names, u"\\1<name>"_s);
-    text += isPostgres
-                ? u"-- Lets the cluster's checks see the standbys, if you may grant that.\n"
-                  "SELECT 'GRANT pg_monitor TO metrics_dashboard' WHERE pg_has_role('pg_monitor', 'MEMBER WITH ADMIN OPTION') \\gexec\n"_s
-                : u"-- Lets the cluster's checks see the standbys. The nodes work without it.\n"
-                  "GRANT PROCESS ON *.* TO 'metrics_dashboard'@'%';\n"_s;
     QString password = QString(database.password).replace(u'\'', "''"_L1);
     text.replace("metrics_dashboard"_L1, database.user).replace("<name>"_L1, database.name);
     return {file, text.replace("change-me"_L1, isPostgres ? password : password.replace(u'\\', "\\\\"_L1)).toUtf8()};

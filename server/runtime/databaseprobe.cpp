@@ -1,6 +1,7 @@
 #include "runtime/databaseprobe.h"
 
 #include "base/runningtime.h"
+#include "platform/storage/certificateexpiry.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -67,12 +68,24 @@ void DatabaseProbe::run()
             qCWarning(lcProbe) << (answers ? "the database is responding again" : "the database is not responding");
         if (answers) {
             m_gate.answered(doubts);
+            m_isCertificateRejected = false;
             m_onAnswered();
         } else {
             m_gate.silent(doubts);
+            findCause();
         }
     } while (m_gate.waitForDoubt(doubts, answers ? betweenQuestions : betweenTries));
     m_database.reset();
+}
+
+/// Neither client library has a code for this. It runs rarely, because it delays the next attempt while the hosts do not respond.
+void DatabaseProbe::findCause()
+{
+    if (!verifiesServerCertificate(m_options) || std::chrono::steady_clock::now() < m_seeksCauseAt)
+        return;
+    const auto expiry = readCertificateExpiry(m_options);
+    m_isCertificateRejected = !expiry && expiry.error().detail.contains(QLatin1StringView("certificate"));
+    m_seeksCauseAt = std::chrono::steady_clock::now() + 30s;
 }
 
 /// Fails only if the connection does.

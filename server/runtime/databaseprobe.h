@@ -27,12 +27,14 @@ public:
 
     /// The last check found a server that accepts no writes. Any thread.
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
+    [[nodiscard]] bool isCertificateRejected() const { return m_isCertificateRejected; }
 
 private:
     void run();
     [[nodiscard]] bool ask(quint64 doubts);
     void setTimeout(quint64 doubts, std::chrono::milliseconds timeout);
     Result<void> ping();
+    void findCause();
     Result<void> checkCluster();
     void watch();
     void watchWrites();
@@ -43,7 +45,8 @@ private:
     const std::function<void()> m_onAnswered;
     std::unique_ptr<Database> m_database; // of the asking thread
     std::pair<quint64, int> m_checked{0, 1}; // likewise: the doubts, and the openings of its connection, at the last checkCluster()
-    std::atomic<bool> m_isReadOnly{false};
+    std::chrono::steady_clock::time_point m_seeksCauseAt; // likewise
+    std::atomic<bool> m_isReadOnly{false}, m_isCertificateRejected{false};
 
     std::mutex m_mutex; // guards what follows
     std::condition_variable m_wake;

@@ -45,6 +45,7 @@ Result<StartDescription> describeStart(const NodeOptions &options, const QString
             setting.print.clear();
     }
     start.listener = server.socket ? StartListener{{}, 0, server.socket->path} : StartListener{server.address, server.port, {}};
+    start.workerThreads = server.workerThreads;
     start.hasPublicCertificate = hasPublicCertificate(server);
     start.refusesPublicHost = server.enforceDomain && server.rootUrl.host() != QUrl("//"_L1 + server.domain).host();
     start.nodeId = TRY(existingNodeId(options.dataPath));

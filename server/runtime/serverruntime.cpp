@@ -484,6 +484,7 @@ void ServerRuntime::Private::tellDatabaseProblem()
                                    : writes == WriteMonitor::State::Stalled ? Fault("database-stalled", toError(SqlFailure::Stalled).detail)
                                                                             : Fault();
     node.health.setDatabaseReadOnly(probe->isReadOnly());
+    node.health.setCertificateRejected(probe->isCertificateRejected());
     if (node.health.setDatabaseProblem(reason, problem))
         qWarning().noquote() << (problem.isEmpty() ? u"the database accepts writes again"_s : u"the node is not ready: "_s + problem);
 }
@@ -510,6 +511,7 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);
     if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
+    d->watchdog->announceStart();
     const auto &integrations = d->features->parts().get<IntegrationsNode>();
     const OutageHost host = outageHostOf({options, d->node, d->outage(), integrations, *d->http, d->identity, d->url()});
     d->prepareMaintenance(*this, host.loadBalancerUrl);

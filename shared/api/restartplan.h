@@ -35,6 +35,7 @@ struct NodeRestartPlan
     UserText refusal{}; // why the node cannot be restarted
     QString publicUrl{}; // set if the node responds there, as it then must after its restart
     QString digest{}; // of the installed program and its settings
+    int addedConnections = 0; // to the database; negative if it needs fewer
 };
 template<>
 inline constexpr auto members<NodeRestartPlan> =
@@ -43,7 +44,7 @@ inline constexpr auto members<NodeRestartPlan> =
                member("settings", &NodeRestartPlan::settings), member("findings", &NodeRestartPlan::findings),
                member("notes", &NodeRestartPlan::notes),       member("risks", &NodeRestartPlan::risks),
                sparse("refusal", &NodeRestartPlan::refusal),   sparse("publicUrl", &NodeRestartPlan::publicUrl),
-               sparse("digest", &NodeRestartPlan::digest)};
+               sparse("digest", &NodeRestartPlan::digest),     sparse("addedConnections", &NodeRestartPlan::addedConnections)};
 
 struct RestartPlan
 {

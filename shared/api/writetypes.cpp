@@ -11,6 +11,7 @@
 #include "api/alertrules.h"
 #include "api/audience.h"
 #include "api/audit.h"
+#include "api/chain.h"
 #include "api/cluster.h"
 #include "api/clustertasks.h"
 #include "api/content.h"
@@ -58,7 +59,7 @@ int main(int count, char *arguments[])
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<ClusterQueries, CrashList, OutageReadiness, OutageStatus>();
-    types.add<SurvivalReport, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest, BackupReceipt>();
+    types.add<SurvivalReport, ChainReport, ClusterTimeline, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest, BackupReceipt>();
     types.add<AlertShardsResponse, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceNodeStatusList, LicenceHistory, LicenceUsage>();
     types.add<ContentExport, ContentImport, ContentImportResult>();

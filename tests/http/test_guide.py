@@ -3,6 +3,7 @@
 The unit's ExecStart replaces systemctl. Two kinds of blocks are left out: `apt-get install`, because a test must not change the machine
 (tests/install checks the package), and the MariaDB backup, because test_cluster_backup.py covers it without starting another server.
 """
+import collections
 import contextlib
 import grp
 import json
@@ -96,14 +97,18 @@ def test_an_sqlite_backup_restores_the_data_and_the_secret_key(tmp_path, cleanup
     assert api("GET", "folders/kept").json()["title"] == "Kept"
 
 
-def database_machine(root, server):
+def database_machine(root, server, hosts):
     """A server that accepts only its administrator, until the guide's commands allow the nodes."""
     home = server.process.folder
     (home / "data/pg_hba.conf").write_text("host all postgres 127.0.0.1/32 trust\n")
-    names = {"/etc/postgresql/15/main": f"{home}/data", "10.0.0.0/24": "127.0.0.1/32", "'*'": "'127.0.0.1'",
+    names = {"/etc/postgresql/15/main": f"{home}/data", "/var/lib/postgresql/15/main": f"{home}/data", "/var/lib/postgresql/15": str(home),
+             **hosts, "10.0.0.0/24": "127.0.0.1/32", "'*'": "'127.0.0.1'",
              "-o postgres": f"-o {databases.account_of(databases.Postgres) or os.getuid()}"}
     machine = Machine(root, names, {"PGHOST": "127.0.0.1", "PGPORT": str(server.port)})
-    machine.services["postgresql"] = lambda _: (server.stop(), server.start())
+    machine.services["postgresql"] = lambda verb: (verb == "start" or server.stop(), verb == "stop" or server.start())
+    # The copy must belong to the server's account, and has the primary's settings, because here they are in the data directory.
+    as_owner = f"setpriv --reuid={databases.account_of(databases.Postgres)} " if databases.account_of(databases.Postgres) else ""
+    machine.profile += f'pg_basebackup() {{ (cd {home}; {as_owner}env pg_basebackup "$@"); }}\n'
     shutil.copy(home / "server.pem", machine.home / "db.pem")
     shutil.copy(home / "server.key", machine.home / "db.key")
     return machine
@@ -130,13 +135,19 @@ def load_balancer_machine(root, haproxy, names):
 
 
 @contextlib.contextmanager
-def machines(root):
+def machines(root, standbys=0):
     """Those of the guide, with their packages and certificates."""
     with own_database_server("postgres") as server, contextlib.ExitStack() as stack:
         nodes = [Machine(root / f"node-{number}", {}, {"MD_SERVER_WORKER_THREADS": str(WORKER_THREADS)}) for number in (1, 2, 3)]
         haproxy = HaProxy(root / "haproxy", [types.SimpleNamespace(port=node.port, is_running=True) for node in nodes])
         stack.callback(haproxy.stop)
-        names = {"https://metrics.example.org": haproxy.url, "db.example.org:5432": f"127.0.0.1:{server.port}",
+        servers = [server, *(stack.enter_context(own_database_server("postgres")) for _ in range(standbys))]
+        hosts = {",".join(f"db{i}.example.org:5432" for i in (1, 2, 3)): ",".join(f"127.0.0.1:{each.port}" for each in servers)}
+        for standby in servers[1:]:
+            for file in ("server.pem", "server.key"):
+                shutil.copyfile(server.process.folder / file, standby.process.folder / file)
+        database, *others = (database_machine(root / f"db{i}", each, hosts) for i, each in enumerate(servers, 1))
+        names = {"https://metrics.example.org": haproxy.url, "db.example.org:5432": f"127.0.0.1:{server.port}", **hosts,
                  "10.0.0.1, 10.0.0.2": "127.0.0.1", "10.0.0.1,10.0.0.2": "127.0.0.1",
                  **{f"10.0.0.1{i}:3000": f"127.0.0.1:{node.port}" for i, node in enumerate(nodes, 1)}}
         for node in nodes:
@@ -144,28 +155,63 @@ def machines(root):
             node.names |= names
             node.environment["CURL_CA_BUNDLE"] = str(haproxy.authority)
             shutil.copy(server.process.folder.parent / "tls/ca.pem", node.home / "database-ca.pem")
-        yield types.SimpleNamespace(nodes=nodes, server=server, database=database_machine(root / "database", server), haproxy=haproxy,
+        yield types.SimpleNamespace(nodes=nodes, server=server, database=database, standbys=others, haproxy=haproxy,
                                     load_balancer=load_balancer_machine(root / "load-balancer", haproxy, names))
+
+
+def follow_the_guide(site):
+    """Steps 1 to 4. `site.commands` counts them for each machine, with the copies that it receives."""
+    site.page = page = Page(GUIDE)
+    site.commands = collections.Counter()
+
+    def run(machine, block, *files):
+        copy(first, machine, *files)
+        site.commands[machine] += len(files) + len(block.replace("\\\n", "").splitlines())
+        return machine.run(block)
+
+    first, *others = site.nodes
+    [accept_connections] = page.take("Install the packages")
+    for machine in (site.database, *site.standbys):
+        machine.run(accept_connections)
+    site.told = run(first, *page.take("1. Set up the first node"))
+    run(site.database, *page.take("2. Create the database"), "postgresql.sql")
+    join, start = page.take("3. Start the nodes")
+    run(first, start)
+    for node in others:
+        run(node, join + start, "cluster.join")
+    shutil.copy(first.home / "haproxy.cfg", site.load_balancer.root / "etc/haproxy")
+    run(site.load_balancer, *page.take("4. Start the load balancer"), "haproxy.cfg")
+    site.password = (first.settings / "admin-password").read_text()
+    return site
 
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory):
-    """The cluster after steps 1 to 4 of the guide."""
     with machines(tmp_path_factory.mktemp("guide")) as site:
-        site.page = page = Page(GUIDE)
-        first, *others = site.nodes
-        site.told = first.run(*page.take("1. Set up the first node"))
-        copy(first, site.database, "postgresql.sql")
-        copy(first, site.load_balancer, "haproxy.cfg")
-        site.database.run(*page.take("2. Create the database"))
-        join, start = page.take("3. Start the nodes")
-        first.run(start)
-        for node in others:
-            copy(first, node, "cluster.join")
-            node.run(join + start)
-        site.load_balancer.run(*page.take("4. Start the load balancer"))
-        site.password = (first.settings / "admin-password").read_text()
-        yield site
+        yield follow_the_guide(site)
+
+
+def test_two_nodes_take_ten_commands_and_a_further_node_three(installed):
+    third = installed.commands[installed.nodes[2]]
+    assert (installed.commands.total() - third, third) == (10, 3)
+
+
+def test_the_guide_ends_with_two_standbys_and_only_good_checks(tmp_path):
+    with machines(tmp_path, standbys=2) as site:
+        page, first = follow_the_guide(site).page, site.nodes[0]
+        create_user, copy_primary, wait_for_one = page.take("6. Add two standbys")
+        site.database.run(create_user)
+        for standby in site.standbys:
+            copy(site.database, standby, "replication-password")
+            standby.run(copy_primary)
+        for machine in (site.database, *site.standbys):
+            machine.run(wait_for_one)
+        back_up, check = page.take("7. Make a backup and run the checks")
+        first.run(back_up.replace(" - > ", " - 2> /dev/null > "))
+        report = {}
+        ignoring_status = check.strip() + " || true\n"
+        wait_until(lambda: report.update(text=first.run(ignoring_status)) or "All checks are good" in report["text"], 90, report, 1)
+        assert set(re.findall(r"^  (\w+) ", first.run(check), re.M)) == {"good"}
 
 
 def test_the_manual_steps_give_a_cluster_too(tmp_path):
@@ -247,11 +293,11 @@ def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
     assert sorted(node["name"] for node in cluster["nodes"]) == ["node-1", "node-2", "node-3"]
     assert cluster["findings"] == []
 
-    responses = first.run(*page.take("6. Test failover")).splitlines()
+    responses = first.run(*page.take("8. Test failover")).splitlines()
     first.run("systemctl start metrics-dashboard-server\n")  # as Restart=on-failure does
 
     assert len(responses) == 6 and set(responses) <= {"200 node-2", "200 node-3"}
-    assert {heading for heading, _ in page.unused} <= {"Console failover"}
+    assert {heading for heading, _ in page.unused} <= {"Console failover", "6. Add two standbys", "7. Make a backup and run the checks"}
 
 
 def test_a_postgresql_backup_restores_the_data(installed):

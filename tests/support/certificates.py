@@ -2,8 +2,8 @@
 import subprocess
 
 
-def make_certificates(folder, name="IP:127.0.0.1"):
-    """Writes ca.pem, ca.key, server.pem and server.key."""
+def make_certificates(folder, name="IP:127.0.0.1", days=30):
+    """Writes ca.pem, ca.key, server.pem and server.key. The server's certificate ends after `days`."""
     def openssl(*arguments):
         subprocess.run(["openssl", *arguments], cwd=folder, check=True, stderr=subprocess.DEVNULL)
     new_key = ("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
@@ -12,5 +12,5 @@ def make_certificates(folder, name="IP:127.0.0.1"):
             "-addext", "keyUsage=keyCertSign")
     openssl(*new_key, "-keyout", "server.key", "-out", "server.csr", "-subj", "/CN=test server")
     openssl("x509", "-req", "-in", "server.csr", "-CA", "ca.pem", "-CAkey", "ca.key", "-CAcreateserial",
-            "-out", "server.pem", "-days", "30", "-extfile", "names")
+            "-out", "server.pem", "-days", str(days), "-extfile", "names")
     (folder / "ca.pem").chmod(0o644)

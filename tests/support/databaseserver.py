@@ -58,10 +58,10 @@ class DatabaseServer:
 
     def make_database(self, migrated=False):
         """The name of a new database, made as docs/operate/high-availability.md says, with a user of the same name. It is empty, or has
-        the schema if `migrated`."""
+        the schema if `migrated`. The user lacks the optional privilege to see standbys."""
         name = "cluster_" + uuid.uuid4().hex[:12]
         text = (SHIPPED / ("postgresql.sql" if self.kind == "postgres" else "mariadb.sql")).read_text()
-        script = text.replace("metrics_dashboard", name).replace("change-me", PASSWORD)
+        script = text.partition("-- Lets the cluster's checks")[0].replace("metrics_dashboard", name).replace("change-me", PASSWORD)
         if migrated:
             clone_on_server(self._server.url, name, script, owner=name)
         else:

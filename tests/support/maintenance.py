@@ -7,6 +7,10 @@ def checks_of(node):
     return {check["id"]: check for group in report["groups"] for check in group["checks"]}
 
 
+def chain_of(node):
+    return {part["id"]: part for part in node.api()("GET", "/api/cluster/chain").json()["parts"]}
+
+
 def wait_for_check(node, name, state, evidence="", seconds=60):
     seen = {}
 

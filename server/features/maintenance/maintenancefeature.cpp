@@ -93,6 +93,7 @@ void MaintenanceNode::runRound(Database &database)
         return m_restart.release();
     if (const auto facts = SurvivalStore(database).facts())
         m_monitor.update(*facts);
+    static_cast<void>(m_monitor.recordFailover(database));
 }
 
 Result<void> MaintenanceNode::followTask(Database &database)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/maintenance/chain/chainfacts.h"
 #include "features/maintenance/checks/survivalmonitor.h"
 #include "features/maintenance/restart/restartroutes.h"
 #include "features/maintenance/restart/rollingrestart.h"
@@ -33,6 +34,8 @@ public:
     void setHost(MaintenanceHost host) { m_host = std::move(host); }
     /// Starts sending the backup of @p task.
     Response download(const Request &request, const ClusterTask &task);
+
+    SourceRuleCounts ruleCounts;
 
     [[nodiscard]] bool runsOnCopy() const override { return false; }
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }
@@ -73,6 +76,8 @@ struct MaintenanceWorker final : WorkerPart
 
 private:
     Result<Response> checks(const Request &request, const Principal &caller);
+    Result<Response> chain(const Request &request, const Principal &caller);
+    Result<Response> timeline(const Request &request, const Principal &caller);
     Result<Response> setHandled(const Request &request, const Principal &caller);
     Result<Response> setExpectedNodes(const Request &request, const Principal &caller);
     Result<Response> tasks(const Request &request, const Principal &caller);

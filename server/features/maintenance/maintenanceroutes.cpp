@@ -2,6 +2,8 @@
 
 #include "api/describedjson.h"
 #include "base/try.h"
+#include "features/maintenance/chain/chainreport.h"
+#include "features/maintenance/chain/timelinestore.h"
 #include "features/maintenance/checks/survivalreport.h"
 #include "platform/cluster/nodesstore.h"
 
@@ -14,6 +16,8 @@ void MaintenanceWorker::declare(Router &router)
     using Self = MaintenanceWorker;
     const Access reads = Access::to("cluster:read"), writes = Access::to("cluster:write");
     router.add({Method::Get, "/api/cluster/checks", reads, 0, handler(this, &Self::checks)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/chain", reads, 0, handler(this, &Self::chain)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/timeline", reads, 0, handler(this, &Self::timeline)}, OnCopy::Never);
     const std::string handled = "/api/cluster/checks/:id/handled";
     const Effect changesCheck = Effect::command("cluster-check", "id");
     router.add({Method::Put, handled, writes,
@@ -43,6 +47,18 @@ Result<Response> MaintenanceWorker::checks(const Request &, const Principal &)
 {
     const SurvivalFacts facts = TRY(SurvivalStore(database).facts());
     return Response::json(jsonOf(survivalReportOf(facts)));
+}
+
+Result<Response> MaintenanceWorker::chain(const Request &request, const Principal &caller)
+{
+    const ChainFacts facts = TRY(readChainFacts(database, m_maintenance.ruleCounts, caller));
+    const ChainReport report = TRY(chainReportOf(facts, m_node.nodeId, request.queryAll("lost")));
+    return Response::json(jsonOf(report));
+}
+
+Result<Response> MaintenanceWorker::timeline(const Request &, const Principal &)
+{
+    return readClusterTimeline(database).map([](const ClusterTimeline &read) { return Response::json(jsonOf(read)); });
 }
 
 Result<Response> MaintenanceWorker::setHandled(const Request &request, const Principal &caller)

@@ -82,6 +82,9 @@ std::pair<std::string_view, UserText> HealthService::obstacle() const
         return {m_databaseReason, m_databaseProblem};
     if (!isDatabaseFine() && m_isDatabaseReadOnly)
         return {"database-read-only", userText("cluster.databaseReadOnly", u"the database is read-only"_s)};
+    if (!isDatabaseFine() && m_isCertificateRejected)
+        return {"database-certificate",
+                userText("cluster.databaseCertificate", u"the database's certificate has expired or is not trusted"_s)};
     if (!isDatabaseFine())
         return {"database-unreachable", userText("cluster.databaseUnreachable", u"the database is unreachable"_s)};
     if (m_isEnding)

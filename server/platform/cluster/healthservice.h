@@ -41,6 +41,7 @@ public:
     /// if nothing is wrong. True if that is a change.
     bool setDatabaseProblem(std::string_view reason, const UserText &problem);
     /// Why the database counts as failing: it is read-only rather than unreachable.
+    void setCertificateRejected(bool isRejected) { m_isCertificateRejected = isRejected; }
     void setDatabaseReadOnly(bool isReadOnly) { m_isDatabaseReadOnly = isReadOnly; }
     void onMainLoopTick() { m_tickedAt = now(); }
     void onDatabaseAnswered() { m_databaseAt = now(); }
@@ -65,7 +66,7 @@ private:
 
     const BootClock &m_clock;
     std::atomic<NodeState> m_state{NodeState::Starting};
-    std::atomic<bool> m_isEnding{false}, m_isDatabaseReadOnly{false};
+    std::atomic<bool> m_isEnding{false}, m_isDatabaseReadOnly{false}, m_isCertificateRejected{false};
     std::atomic<qint64> m_tickedAt{Never}, m_databaseAt{Never}, m_drainingSince{Never}; // ms
     mutable std::atomic<bool> m_wasStuck{false};
     std::atomic<qint64> m_eventLagMs{0};

@@ -1,5 +1,6 @@
 #include "platform/cluster/outagehistory.h"
 
+#include "base/duration.h"
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
@@ -50,6 +51,24 @@ Result<void> recordOutage(Database &database, const QString &nodeName, Millis du
             database, u"SELECT 1 FROM cluster_history WHERE happened_at > SCANNOW - ? AND kind = 'database-outage' LIMIT 1"_s,
             {static_cast<qint64>(duration.count())}));
         return isRecorded ? Result<void>() : recordHistory(database, u"database-outage"_s, nodeName, {}, outageLengthText(duration));
+    });
+}
+
+Millis recordedOutageLength(QString detail)
+{
+    return parseDuration(detail.replace("min"_L1, "m"_L1).remove(u' ').toStdString()).value_or(Millis(0));
+}
+
+Result<void> recordFailover(Database &database, const QString &nodeName, const QString &formerHost, const QString &host)
+{
+    const QString subject = host.left(190);
+    return database.transact([&](Transaction &) -> Result<void> {
+        TRY(lockHistory(database));
+        const bool isRecorded = TRY(hasMatchingRow(
+            database,
+            u"SELECT 1 FROM cluster_history WHERE happened_at > SCANNOW - 60000 AND kind = 'database-failover' AND subject = ? LIMIT 1"_s,
+            {subject}));
+        return isRecorded ? Result<void>() : recordHistory(database, u"database-failover"_s, nodeName, subject, formerHost);
     });
 }
 

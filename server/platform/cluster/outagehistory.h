@@ -15,6 +15,12 @@ namespace mdash {
 /// Adds the event "database-outage" for an outage of @p duration that has just ended, unless another node has added it.
 Result<void> recordOutage(Database &database, const QString &nodeName, Millis duration);
 
+/// Reads the detail of the events "database-outage" and "cluster-down", such as "2 min 5 s".
+[[nodiscard]] Millis recordedOutageLength(QString detail);
+
+/// Adds the event "database-failover", unless another node has added it during the last minute.
+Result<void> recordFailover(Database &database, const QString &nodeName, const QString &formerHost, const QString &host);
+
 /// If no node of several has sent a heartbeat lately, records an event at the time of the last one. Call it in the transaction in which a
 /// node joins.
 Result<void> recordTimeWithoutNodes(Database &database);

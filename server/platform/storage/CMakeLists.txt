@@ -20,7 +20,7 @@ mdash_add_library(mdash_storage HOT
             drivers/cleartextpassword.cpp drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp drivers/mysqltls.cpp
             drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp
             drivers/serverhandle.cpp drivers/sqlitedriver.cpp drivers/sqlitehandle.cpp drivers/sqlitestatement.cpp drivers/statements.cpp
-            backfill.cpp connectionusage.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
+            backfill.cpp certificateexpiry.cpp connectionusage.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
             pipeline.cpp schemarelease.cpp schemastore.cpp sharedreads.cpp sqlfailure.cpp sqlitecopy.cpp statementlog.cpp transaction.cpp
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp idletimeout.cpp affectedobjects.cpp tabledeclaration.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc

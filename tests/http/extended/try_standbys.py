@@ -1,25 +1,12 @@
 """The survival checks against real standbys."""
-import contextlib
 import os
-import pathlib
-import subprocess
 
 import databases
 from cluster import Cluster, own_database_server
 from maintenance import wait_for_check
 from ports import free_port, wait_until
 from processes import Process
-
-
-@contextlib.contextmanager
-def standby_of(primary):
-    with own_database_server("postgres") as standby:
-        data = pathlib.Path(standby.sql("SHOW data_directory")[0][0])
-        standby.stop()
-        data.rename(data.with_name("unused"))
-        subprocess.run(["pg_basebackup", "-h", "127.0.0.1", "-p", str(primary.port), "-U", "postgres", "-R", "-c", "fast", "-D", data],
-                       user=databases.account_of(databases.Postgres), cwd=data.parent, check=True)
-        yield standby.start()
+from standbys import standby_of
 
 
 def saves(node, title):

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/routing/notificationdocument.h"
 #include "platform/storage/database.h"
 
 #include <map>
@@ -12,7 +13,8 @@ struct CurrentIntegration
 };
 using CurrentIntegrations = std::map<QString, CurrentIntegration>; // by uid
 
-/// Empty if the stored configuration cannot be read: the notification log must stay readable then.
+/// Both are empty if the stored configuration cannot be read: the notification log must stay readable then.
+[[nodiscard]] Result<NotificationDocument> readCurrentNotifications(Database &database, OrgId orgId);
 [[nodiscard]] Result<CurrentIntegrations> readCurrentIntegrations(Database &database, OrgId orgId);
 
 } // namespace mdash

@@ -1,21 +1,11 @@
 #include "features/alerting/history/pastoutages.h"
 
-#include "base/duration.h"
 #include "base/try.h"
+#include "platform/cluster/outagehistory.h"
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
-
-namespace {
-
-/// Reads the detail that recordOutage() stores, such as "2 min 5 s".
-Millis recordedOutageLength(QString detail)
-{
-    return parseDuration(detail.replace("min"_L1, "m"_L1).remove(u' ').toStdString()).value_or(Millis(0));
-}
-
-} // namespace
 
 /// Counts the running nodes backwards from the present, because the events of their starts may have been deleted.
 Result<std::vector<PastOutage>> readPastOutages(Database &database, TimePoint since)

@@ -81,7 +81,7 @@ Result<NodesInOutage> liveNodesInOutage(Database &database, const QStringList &d
         if (down.contains(node.name))
             lostIds.append(node.id);
     }
-    for (const QString &id : predictLoss(cluster, lostIds).sending)
+    for (const QString &id : predictLoss(cluster, {.nodeIds = lostIds}).sending)
         nodes[id].sends = true;
     for (const QString &name : down) {
         if (!known.contains(name))

@@ -1,5 +1,6 @@
 #include "features/datasources/queries/queriesfeature.h"
 
+#include "api/describedjson.h"
 #include "features/datasources/queries/alertmanager/alertmanagerbackend.h"
 #include "features/datasources/queries/alertpanels/alertpanels.h"
 #include "features/datasources/queries/builtinbackend.h"
@@ -127,6 +128,13 @@ void QueriesNode::tick()
     moveTo(m_queries, static_cast<double>(m_counters.queries));
     moveTo(m_errors, static_cast<double>(m_counters.errors));
     moveTo(m_seconds, static_cast<double>(m_counters.milliseconds) / 1000);
+}
+
+void QueriesNode::report(JsonWriter &heartbeat) const
+{
+    constexpr qsizetype mostListed = 500;
+    if (const QStringList failing = m_replicas->failing(); !failing.isEmpty())
+        heartbeat.rawMember(failingReplicasField, jsonOf(failing.mid(0, mostListed)));
 }
 
 QueryBackends QueriesNode::backendsOn(const Executor &executor)

@@ -22,6 +22,7 @@ public:
     QueriesNode(NodeBase &node, Dependencies deps);
     void follow(EventBus &bus) override;
     void tick() override;
+    void report(JsonWriter &heartbeat) const override;
 
     [[nodiscard]] Egress &egress() { return m_egress; }
     [[nodiscard]] QueryCounters &counters() { return m_counters; }

@@ -25,6 +25,11 @@ bool isConnectivityError(const Error &error)
     return error.code == ErrorCode::BadGateway || error.code == ErrorCode::Unavailable || error.code == ErrorCode::Timeout;
 }
 
+QString replicaKey(DataSourceId source, std::size_t position)
+{
+    return u"%1/%2"_s.arg(source.value).arg(position);
+}
+
 ReplicaMonitor::Replicas ReplicaMonitor::choose(const DataSourceSettings &source, Choice choice)
 {
     if (source.replicas.empty())
@@ -94,6 +99,7 @@ UserTextList ReplicaMonitor::tick(const Probe &probe)
     UserTextList failing;
     const std::lock_guard lock(m_mutex);
     ++m_ticks;
+    m_failing.clear();
     std::erase_if(m_sources, [this](const auto &each) { return m_ticks - each.second.usedAt > replicaRetentionTicks; });
     for (auto &[id, source] : m_sources) {
         for (std::size_t i = 0; i < source.states.size(); ++i) {
@@ -104,12 +110,20 @@ UserTextList ReplicaMonitor::tick(const Probe &probe)
                 state.probe = probe(replicaAt(source.settings, i));
                 state.probedAt = m_ticks;
             }
-            if (state.isDown || state.avoidedUntil > m_ticks)
-                failing.append(userText("queries.replicaOfSource", u"server %1 of \"%2\" in organisation %3"_s, i + 1, source.settings.name,
-                                        source.settings.orgId.value));
+            if (!state.isDown && state.avoidedUntil <= m_ticks)
+                continue;
+            m_failing.append(replicaKey(id, i));
+            failing.append(userText("queries.replicaOfSource", u"server %1 of \"%2\" in organisation %3"_s, i + 1, source.settings.name,
+                                    source.settings.orgId.value));
         }
     }
     return failing;
+}
+
+QStringList ReplicaMonitor::failing()
+{
+    const std::lock_guard lock(m_mutex);
+    return m_failing;
 }
 
 void ReplicaMonitor::forget(const std::string &uid)

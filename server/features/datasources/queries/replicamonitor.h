@@ -10,6 +10,11 @@ namespace mdash {
 /// Whether @p error may be caused by the network or the other server rather than by the query.
 [[nodiscard]] bool isConnectivityError(const Error &error);
 
+/// The field of a heartbeat that lists the replicas that fail for the node, each as replicaKey().
+inline constexpr char failingReplicasField[] = "failingReplicas";
+/// Position 0 is the data source's URL.
+[[nodiscard]] QString replicaKey(DataSourceId source, std::size_t position);
+
 /// Knows which replicas of data sources are down, as this node sees them. A replica is probed once a request to it has failed or is slow,
 /// and then for as long as it is down. Thread-safe.
 class ReplicaMonitor
@@ -35,6 +40,8 @@ public:
     void reportFailure(const DataSourceSettings &replica);
     /// Call every second, from one thread. Returns the names of the replicas that are down or have lately failed.
     UserTextList tick(const Probe &probe);
+    /// Those of tick(), each as replicaKey().
+    [[nodiscard]] QStringList failing();
     /// Call when a data source has changed or is deleted.
     void forget(const std::string &uid);
 
@@ -58,6 +65,7 @@ private:
 
     std::mutex m_mutex; // guards the members below
     std::map<DataSourceId, Source> m_sources;
+    QStringList m_failing;
     qint64 m_ticks = 0; // the clock of all times here, so that a node that is short of CPU blames no replica
 };
 

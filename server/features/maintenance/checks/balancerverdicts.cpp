@@ -121,13 +121,17 @@ CheckVerdict judgeCertificate(const SurvivalFacts &facts)
             userText("checks.certificateName", u"The certificate is not for %1, or not valid yet, so clients refuse it."_s,
                      QUrl(view.url).host()),
             userText("checks.certificateNameAdvice", u"Install a current certificate that has this host among its alternative names."_s)};
-    const Millis left(view.expiresAt - facts.cluster.now);
-    const QString date = QDateTime::fromMSecsSinceEpoch(view.expiresAt).toUTC().date().toString(Qt::ISODate);
+    return judgeExpiry(view.expiresAt, facts.cluster.now,
+                       userText("checks.certificateAdvice", u"Renew the certificate of the load balancer."_s));
+}
+
+CheckVerdict judgeExpiry(qint64 expiresAt, qint64 now, const UserText &advice)
+{
+    const Millis left(expiresAt - now);
+    const QString date = QDateTime::fromMSecsSinceEpoch(expiresAt).toUTC().date().toString(Qt::ISODate);
     const UserText evidence = left > 0ms ? userText("checks.certificateExpires", u"The certificate expires on %1."_s, date)
                                          : userText("checks.certificateExpired", u"The certificate expired on %1."_s, date);
-    if (left > certificateRenewalTime)
-        return {CheckState::Good, evidence};
-    return {CheckState::Bad, evidence, userText("checks.certificateAdvice", u"Renew the certificate of the load balancer."_s)};
+    return left > certificateRenewalTime ? CheckVerdict{CheckState::Good, evidence} : CheckVerdict{CheckState::Bad, evidence, advice};
 }
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/maintenance/checks/verdicts.h"
 
+#include "base/commontexts.h"
+
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -39,6 +41,15 @@ CheckVerdict noStandby(CheckState state)
                      u"Set up or repair a standby. If the database is replicated in another way, mark the check as handled elsewhere."_s)};
 }
 
+/// One sentence for each host, after a space. Empty for a node that only counts them.
+UserText describeHosts(const std::vector<DatabaseHost> &hosts)
+{
+    UserText text;
+    for (const DatabaseHost &host : hosts)
+        text = text + u' ' + withLabel(host.address, describeHost(host));
+    return text;
+}
+
 /// Whether each node could find each of the @p standbys after its promotion.
 CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 {
@@ -51,7 +62,8 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
                     connected + u' ' +
                         userText("checks.hostsUnreached",
                                  u"%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts."_s, node.name,
-                                 network.reachedDatabaseHosts, network.databaseHosts),
+                                 network.reachedDatabaseHosts, network.databaseHosts) +
+                        describeHosts(network.hosts),
                     userText("checks.hostsUnreachedAdvice",
                              u"Check [database] host, and that each standby replicates and accepts the nodes' connections."_s)};
         if (network.databaseHosts == 0)
@@ -71,6 +83,16 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 }
 
 } // namespace
+
+UserText describeHost(const DatabaseHost &host)
+{
+    if (host.role == DatabaseHost::Role::Primary)
+        return userText("chain.primary", u"Primary."_s);
+    if (host.role == DatabaseHost::Role::Standby)
+        return userText("chain.standby", u"Standby, %1 s behind."_s, host.lagSeconds);
+    return host.isSecondPrimary ? userText("chain.secondPrimary", u"Writable, although it is not the primary."_s)
+                                : userText("chain.hostDown", u"Down, or without this cluster's data."_s);
+}
 
 CheckVerdict judgeStandbys(const SurvivalFacts &facts)
 {
@@ -133,6 +155,33 @@ CheckVerdict judgeConnections(const SurvivalFacts &facts)
         CheckState::Unknown,
         evidence + u' ' + userText("checks.pooler", u"The nodes connect through a pooler, whose own limits they cannot see."_s),
         userText("checks.poolerAdvice", u"Make sure that the pool has room for one more node, and mark the check as handled elsewhere."_s)};
+}
+
+CheckVerdict judgeDatabaseCertificate(const SurvivalFacts &facts)
+{
+    const DatabaseHost *earliest = nullptr;
+    bool isProbed = false, isVerified = false;
+    for (const CheckedNode &node : facts.nodes) {
+        if (!node.network)
+            continue;
+        isProbed |= !node.network->hosts.empty();
+        isVerified |= node.network->verifiesDatabase;
+        for (const DatabaseHost &host : node.network->hosts) {
+            if (host.certificateExpiresAt > 0 && (!earliest || host.certificateExpiresAt < earliest->certificateExpiresAt))
+                earliest = &host;
+        }
+    }
+    if (!isProbed)
+        return notProbedYet();
+    if (!isVerified)
+        return {CheckState::Good, userText("checks.certificateUnverified", u"The nodes do not verify it, so its expiry has no effect."_s)};
+    if (!earliest)
+        return notReportedByDatabase();
+    CheckVerdict verdict = judgeExpiry(earliest->certificateExpiresAt, facts.cluster.now,
+                                       userText("checks.databaseCertificateAdvice",
+                                                u"Renew the database server's certificate. Once it has expired, nodes cannot connect."_s));
+    verdict.evidence = withLabel(earliest->address, verdict.evidence);
+    return verdict;
 }
 
 CheckVerdict judgeBackup(const SurvivalFacts &facts)

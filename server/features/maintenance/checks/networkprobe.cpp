@@ -4,6 +4,7 @@
 #include "features/maintenance/checks/certificatefacts.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/certificateexpiry.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -65,11 +66,8 @@ void NetworkProbe::run()
     if (!m_publicUrl.isEmpty() && !nodes.empty() && (!isAlone() || m_nextSurvey.hasExpired()))
         probePublicUrl(nodes, report);
     probePeers(nodes, report);
-    if (!clusterId.isEmpty() && m_nextHostProbe.hasExpired()) {
-        report.databaseHosts = static_cast<int>(m_database.hosts.size());
-        report.reachedDatabaseHosts = countDatabaseHosts(m_database, clusterId);
-        m_nextHostProbe.setRemainingTime(peerProbeInterval);
-    }
+    if (!clusterId.isEmpty() && (m_isHostProbeWanted.exchange(false) || m_nextHostProbe.hasExpired()))
+        probeHosts(clusterId, report);
     lock.lock();
     const bool hasChanged = !*m_isStopping && std::exchange(m_report, report) != report;
     lock.unlock();
@@ -125,6 +123,17 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
         report.publicUrlError = {};
     else if (m_failedRounds > 1 && isSurvey)
         report.publicUrlError = withFailureReason(responders.front().nodeId.error(), true).detail;
+}
+
+void NetworkProbe::probeHosts(const QString &clusterId, NetworkReport &report)
+{
+    report.hosts = probeDatabaseHosts(m_database, clusterId);
+    report.verifiesDatabase = verifiesServerCertificate(m_database);
+    const bool hasPrimary = std::ranges::count(report.hosts, DatabaseHost::Role::Primary, &DatabaseHost::role) > 0;
+    report.databaseHosts = static_cast<int>(m_database.hosts.size());
+    report.reachedDatabaseHosts =
+        hasPrimary ? 1 + static_cast<int>(std::ranges::count_if(report.hosts, &DatabaseHost::isCurrentStandby)) : 0;
+    m_nextHostProbe.setRemainingTime(hasPrimary ? peerProbeInterval : peerProbeInterval / 5);
 }
 
 void NetworkProbe::probePeers(std::vector<CheckedNode> peers, NetworkReport &report)

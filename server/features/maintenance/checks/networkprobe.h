@@ -24,6 +24,8 @@ public:
 
     /// Nothing is probed before the first call.
     void setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes);
+    /// Call when the database servers may have changed their roles.
+    void probeHostsSoon() { m_isHostProbeWanted = true; }
     [[nodiscard]] NetworkReport report() const;
     /// The ids of the nodes that respond at @p url now, and are ready. With @p isDrained, this node counts although it is not. Blocks for
     /// up to 2 s.
@@ -42,6 +44,7 @@ private:
 
     void run();
     void probePublicUrl(const std::vector<CheckedNode> &nodes, NetworkReport &report);
+    void probeHosts(const QString &clusterId, NetworkReport &report);
     void probePeers(std::vector<CheckedNode> peers, NetworkReport &report);
     std::vector<Responder> identify(const QStringList &urls, const std::vector<CheckedNode> &nodes, bool isPublic);
     [[nodiscard]] Responder responderOf(const EgressResponse &response, const std::string &challenge,
@@ -57,6 +60,7 @@ private:
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
     Egress m_egress{{}};
     std::atomic<std::chrono::steady_clock::time_point> m_reachedUnreadyAt{};
+    std::atomic<bool> m_isHostProbeWanted{false};
 
     // Used only by the probe's thread:
     QMap<QString, QDeadlineTimer> m_seenUntil; // by node id

@@ -5,6 +5,31 @@
 
 namespace mdash {
 
+/// One of `[database] host`, as a node finds it.
+struct DatabaseHost
+{
+    /// Unusable: it does not respond, or does not hold this cluster.
+    enum class Role { Unusable, Primary, Standby };
+
+    QString address;
+    Role role = Role::Unusable;
+    qint64 lagSeconds = 0; // of a standby, by the heartbeats that it has, so with a resolution of a few seconds
+    qint64 certificateExpiresAt = 0; // epoch ms; 0 if unknown
+    bool isSecondPrimary = false; // another name of the primary, or a danger
+
+    [[nodiscard]] bool isCurrentStandby() const { return role == Role::Standby && lagSeconds <= 30; }
+    friend bool operator==(const DatabaseHost &, const DatabaseHost &) = default;
+};
+template<>
+inline constexpr auto names<DatabaseHost::Role> =
+    std::array{named(DatabaseHost::Role::Unusable, "unusable"), named(DatabaseHost::Role::Primary, "primary"),
+               named(DatabaseHost::Role::Standby, "standby")};
+template<>
+inline constexpr auto members<DatabaseHost> =
+    MemberList{member("address", &DatabaseHost::address), member("role", &DatabaseHost::role),
+               sparse("lagSeconds", &DatabaseHost::lagSeconds), sparse("certificateExpiresAt", &DatabaseHost::certificateExpiresAt),
+               sparse("secondPrimary", &DatabaseHost::isSecondPrimary)};
+
 /// The field "network" of a node's heartbeat: what its probes found.
 struct NetworkReport
 {
@@ -15,6 +40,8 @@ struct NetworkReport
     bool hasStranger = false; // something else than a node of this cluster also responds at the public URL
     bool hasWrongCertificate = false; // for another host, or not valid yet
     int databaseHosts = 0, reachedDatabaseHosts = 0; // the former is 0 until they have been tried
+    std::vector<DatabaseHost> hosts{}; // version 0.4.0 only counts them
+    bool verifiesDatabase = false; // its certificate
     friend bool operator==(const NetworkReport &, const NetworkReport &) = default;
 };
 template<>
@@ -26,6 +53,8 @@ inline constexpr auto members<NetworkReport> = MemberList{sparse("publicUrlError
                                                           sparse("stranger", &NetworkReport::hasStranger),
                                                           sparse("wrongCertificate", &NetworkReport::hasWrongCertificate),
                                                           sparse("databaseHosts", &NetworkReport::databaseHosts),
-                                                          sparse("reachedDatabaseHosts", &NetworkReport::reachedDatabaseHosts)};
+                                                          sparse("reachedDatabaseHosts", &NetworkReport::reachedDatabaseHosts),
+                                                          sparse("hosts", &NetworkReport::hosts),
+                                                          sparse("verifiesDatabase", &NetworkReport::verifiesDatabase)};
 
 } // namespace mdash

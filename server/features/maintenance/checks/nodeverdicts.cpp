@@ -4,13 +4,10 @@
 #include "platform/cluster/lossprediction.h"
 
 using namespace Qt::Literals::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace mdash {
 
 namespace {
-
-constexpr Millis oldestCurrentCopy = 60s;
 
 std::optional<CheckVerdict> peerProblemOf(const SurvivalFacts &facts)
 {
@@ -51,7 +48,7 @@ CheckVerdict peersUnreached(const QString &node, const QString &peers)
 CheckVerdict notProbedYet()
 {
     return {CheckState::Unknown, userText("checks.notProbed", u"The nodes have not checked this yet."_s),
-            userText("checks.notProbedAdvice", u"Wait a minute. All nodes must be running version 0.3.0 or later."_s)};
+            userText("checks.notProbedAdvice", u"Wait a minute. If this remains, upgrade the nodes that run an older version."_s)};
 }
 
 CheckVerdict judgeNodeCount(const SurvivalFacts &facts)

@@ -1,6 +1,8 @@
 #include "features/maintenance/checks/replicationstore.h"
 
 #include "base/try.h"
+#include "platform/cluster/clusterstate.h"
+#include "platform/storage/certificateexpiry.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/foreigndatabase.h"
@@ -42,6 +44,7 @@ Result<Replication> readPostgresReplication(Database &database)
     const auto read = [&](const Row &row) {
         const qint64 awaited = awaitedStandbysOf(row.text(columns["awaited"]));
         found.needsEveryStandby = awaited > 0 && row.integer(columns["candidates"]) <= awaited;
+        found.waitsWithoutLimit = awaited > 0;
         if (awaited == 0)
             found.isSynchronous = false;
         if (row.integer(columns["visible"]) < row.integer(columns["senders"])) {
@@ -95,8 +98,9 @@ Result<Replication> readMysqlReplication(Database &database)
     if (*found.isSynchronous) {
         constexpr qint64 defaultTimeoutMs = 10'000;
         TRY(database.forEach(u"SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync%'"_s, {}, keep));
-        found.needsEveryStandby = clients <= status.value(u"rpl_semi_sync_master_wait_for_slave_count"_s, u"1"_s).toInt() &&
-                                  status.value(u"rpl_semi_sync_master_timeout"_s).toDouble() > defaultTimeoutMs;
+        found.waitsWithoutLimit = status.value(u"rpl_semi_sync_master_timeout"_s).toDouble() > defaultTimeoutMs;
+        found.needsEveryStandby =
+            found.waitsWithoutLimit && clients <= status.value(u"rpl_semi_sync_master_wait_for_slave_count"_s, u"1"_s).toInt();
     }
     if (const auto replicas = status.constFind(u"Slaves_connected"_s); replicas != status.cend())
         found.standbys = replicas->toLongLong();
@@ -118,6 +122,40 @@ qint64 newestHeartbeatOn(const DatabaseOptions &host, const QString &clusterId)
     return newest;
 }
 
+DatabaseOptions optionsOfHost(DatabaseOptions options, const QString &host)
+{
+    options.hosts = {host};
+    options.gate = nullptr;
+    options.statementTimeout = options.connectTimeout;
+    return options;
+}
+
+/// The writable server with the newest heartbeat is the primary. The others are read again after it, so that none merely seems to lag.
+void findRoles(std::vector<DatabaseHost> &hosts, const DatabaseOptions &options, const QString &clusterId)
+{
+    std::vector<qint64> heartbeats;
+    DatabaseHost *primary = nullptr;
+    qint64 newest = 0;
+    for (DatabaseHost &host : hosts) {
+        const DatabaseOptions one = optionsOfHost(options, host.address);
+        const qint64 heartbeat = heartbeats.emplace_back(newestHeartbeatOn(one, clusterId));
+        host.isSecondPrimary = heartbeat > 0 && Database::open(one);
+        host.role = heartbeat > 0 && !host.isSecondPrimary ? DatabaseHost::Role::Standby : DatabaseHost::Role::Unusable;
+        if (host.isSecondPrimary && heartbeat > newest + (primary ? overdueHeartbeat.count() : 0)) {
+            primary = &host;
+            newest = heartbeat;
+        }
+    }
+    if (primary)
+        *primary = {primary->address, DatabaseHost::Role::Primary};
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        if (hosts[i].role != DatabaseHost::Role::Standby || heartbeats[i] >= newest)
+            continue;
+        const qint64 heartbeat = std::max(heartbeats[i], newestHeartbeatOn(optionsOfHost(options, hosts[i].address), clusterId));
+        hosts[i].lagSeconds = std::max<qint64>(0, newest - heartbeat) / 1'000;
+    }
+}
+
 } // namespace
 
 Result<Replication> readReplication(Database &database)
@@ -125,25 +163,20 @@ Result<Replication> readReplication(Database &database)
     return database.dialect().kind() == DatabaseKind::Postgres ? readPostgresReplication(database) : readMysqlReplication(database);
 }
 
-int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId)
+std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId)
 {
-    constexpr qint64 acceptableLagMs = 30'000;
-    if (options.hosts.size() == 1)
-        return 1;
-    qint64 primary = 0;
-    std::vector<qint64> standbys;
-    for (const QString &host : QSet(options.hosts.begin(), options.hosts.end())) {
-        DatabaseOptions one = options;
-        one.hosts = {host};
-        one.gate = nullptr;
-        one.statementTimeout = options.connectTimeout;
-        if (const qint64 heartbeat = newestHeartbeatOn(one, clusterId); heartbeat > 0 && Database::open(one))
-            primary = std::max(primary, heartbeat);
-        else
-            standbys.push_back(heartbeat);
+    QStringList addresses = options.hosts;
+    addresses.removeDuplicates();
+    std::vector<DatabaseHost> hosts;
+    for (const QString &address : std::as_const(addresses))
+        hosts.push_back({address, DatabaseHost::Role::Primary});
+    if (hosts.size() > 1)
+        findRoles(hosts, options, clusterId);
+    for (DatabaseHost &host : hosts) {
+        if (host.role != DatabaseHost::Role::Unusable && verifiesServerCertificate(options))
+            host.certificateExpiresAt = readCertificateExpiry(optionsOfHost(options, host.address)).value_or(0);
     }
-    const auto isCurrent = [&](qint64 heartbeat) { return heartbeat >= primary - acceptableLagMs; };
-    return primary == 0 ? 0 : 1 + static_cast<int>(std::ranges::count_if(standbys, isCurrent));
+    return hosts;
 }
 
 } // namespace mdash

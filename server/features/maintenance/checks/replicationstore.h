@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/maintenance/checks/networkreport.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -15,6 +16,7 @@ struct Replication
     std::optional<qint64> standbys;
     std::optional<bool> isSynchronous;
     bool needsEveryStandby = false; // commits would stop if one more failed
+    bool waitsWithoutLimit = false; // for synchronous standbys that are gone
     std::optional<Lag> lag; // of the standby that is furthest behind
     bool canReportLag = false; // given the privilege
     QString missingGrant; // the statement that would make more known
@@ -23,8 +25,7 @@ struct Replication
 
 [[nodiscard]] Result<Replication> readReplication(Database &database);
 
-/// Counts the database servers in @p options that have recent data of the cluster @p clusterId. Only one writable server counts,
-/// because any other is a second name of the primary, or a danger. Blocks.
-[[nodiscard]] int countDatabaseHosts(const DatabaseOptions &options, const QString &clusterId);
+/// Finds the role of each database server in @p options for the cluster @p clusterId. An only one is taken for the primary. Blocks.
+[[nodiscard]] std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId);
 
 } // namespace mdash

@@ -1,9 +1,12 @@
 #include "features/maintenance/checks/survivalmonitor.h"
 
+#include "base/try.h"
 #include "features/maintenance/checks/survivalreport.h"
 #include "features/maintenance/checks/verdicts.h"
 #include "platform/cluster/nodemembership.h"
+#include "platform/cluster/outagehistory.h"
 #include "platform/feature/nodebase.h"
+#include "platform/storage/databasegate.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -59,7 +62,23 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
     if (isAlone())
         return m_probe->setNodes({}, {{.id = m_node.nodeId, .network = NetworkReport()}});
     m_probe->setNodes(facts.cluster.clusterId, facts.nodes);
+    const std::optional<qint64> standbys = facts.replication.value_or(Replication()).standbys;
+    const bool wasLost = std::exchange(m_hasLostDatabase, false);
+    if (std::exchange(m_standbys, standbys) != standbys || wasLost)
+        m_probe->probeHostsSoon();
     warnOfUnreachedPeers(facts);
+}
+
+Result<void> SurvivalMonitor::recordFailover(Database &database)
+{
+    const std::vector<DatabaseHost> hosts = network().hosts;
+    const auto primary = std::ranges::find(hosts, DatabaseHost::Role::Primary, &DatabaseHost::role);
+    if (primary == hosts.end() || primary->address == m_primary)
+        return {};
+    if (!m_primary.isEmpty())
+        TRY(mdash::recordFailover(database, m_node.name(), m_primary, primary->address));
+    m_primary = primary->address;
+    return {};
 }
 
 /// A node that has just failed counts as running for a while, so a peer must stay unreached for longer than that.
@@ -124,6 +143,10 @@ void SurvivalMonitor::publish()
     const CheckVerdict shared = installationSharesUrl(m_publicUrl);
     m_node.warnings.set({u"public-url-shared"_s, FindingLevel::Red, {}, {}, shared.evidence, shared.advice},
                         isAlone() && m_probe && m_probe->report().hasStranger);
+    const SurvivalCheck certificate = m_checks.value(databaseCertificateCheck);
+    m_node.warnings.set({u"database-certificate-expires"_s, FindingLevel::Yellow, {}, {}, certificate.evidence, certificate.advice},
+                        certificate.state == CheckState::Bad && !certificate.handled);
+    m_hasLostDatabase |= !m_node.database.gate->isOpen();
     warnOfIgnoredDrain();
     if (std::exchange(m_raised, raised) != raised)
         m_sendHeartbeat();

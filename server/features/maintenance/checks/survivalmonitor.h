@@ -20,6 +20,8 @@ public:
     void start(const QString &publicUrl, const std::function<void()> &sendHeartbeat);
     void stop();
     void update(const SurvivalFacts &facts);
+    /// Adds a cluster event if this node has found another primary since the last call. Call from one thread at a time.
+    Result<void> recordFailover(Database &database);
     /// Call every second. Without updates, the checks become unknown.
     void publish();
     [[nodiscard]] NetworkReport network() const;
@@ -46,6 +48,9 @@ private:
     Millis m_allReachedAt{0}; // by the boot clock
     std::chrono::steady_clock::time_point m_undrainedAt;
     std::pair<bool, bool> m_raised; // the two warnings
+    std::optional<qint64> m_standbys; // at the last update()
+    bool m_hasLostDatabase = false; // since then
+    QString m_primary; // used only by recordFailover()
 };
 
 } // namespace mdash

@@ -29,6 +29,8 @@ std::vector<SurvivalGroup> survivalGroupsOf(const SurvivalFacts &facts)
           check(u"synchronous-commits"_s, userText("checks.title.synchronous", u"Synchronous commits"_s), judgeSynchronousCommits),
           check(u"replication-lag"_s, userText("checks.title.lag", u"Replication lag"_s), judgeReplicationLag),
           check(u"connections"_s, userText("checks.title.connections", u"Free connections"_s), judgeConnections),
+          check(databaseCertificateCheck, userText("checks.title.databaseCertificate", u"Database certificate"_s),
+                judgeDatabaseCertificate),
           check(u"outage-mode"_s, userText("checks.title.outage", u"Outage mode"_s), judgeOutageReadiness),
           check(u"backup"_s, userText("checks.title.backup", u"Last backup"_s), judgeBackup)}},
         {u"load-balancer"_s,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/survival.h"
+#include "features/datasources/queries/replicamonitor.h"
 #include "features/maintenance/checks/networkreport.h"
 #include "features/maintenance/checks/replicationstore.h"
 #include "features/maintenance/tasks/tasksstore.h"
@@ -19,10 +20,12 @@ struct CheckedNode
     QString url, publicUrl; // the latter is empty if the node does not probe it
     std::optional<OutageHeartbeat> outage;
     std::optional<NetworkReport> network; // absent before release 0.3.0
+    QStringList failingReplicas{};
 };
 template<>
-inline constexpr auto members<CheckedNode> = MemberList{sparse("url", &CheckedNode::url), sparse("publicUrl", &CheckedNode::publicUrl),
-                                                        sparse("outage", &CheckedNode::outage), sparse("network", &CheckedNode::network)};
+inline constexpr auto members<CheckedNode> =
+    MemberList{sparse("url", &CheckedNode::url), sparse("publicUrl", &CheckedNode::publicUrl), sparse("outage", &CheckedNode::outage),
+               sparse("network", &CheckedNode::network), sparse(failingReplicasField, &CheckedNode::failingReplicas)};
 
 [[nodiscard]] std::vector<CheckedNode> checkedNodesOf(const ClusterState &cluster);
 

@@ -17,6 +17,8 @@ struct CheckVerdict
 [[nodiscard]] CheckVerdict judgeNotifications(const SurvivalFacts &facts);
 
 // balancerverdicts.cpp
+/// Bad with @p advice if a certificate that is valid until @p expiresAt needs to be renewed.
+[[nodiscard]] CheckVerdict judgeExpiry(qint64 expiresAt, qint64 now, const UserText &advice);
 [[nodiscard]] CheckVerdict judgePublicUrl(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeCertificate(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict publicUrlFailure(const QString &url, const UserText &error);
@@ -25,10 +27,13 @@ struct CheckVerdict
 [[nodiscard]] CheckVerdict drainIgnored(const QString &node);
 
 // databaseverdicts.cpp
+/// Its role and lag, as a sentence.
+[[nodiscard]] UserText describeHost(const DatabaseHost &host);
 [[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeReplicationLag(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeConnections(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeDatabaseCertificate(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeBackup(const SurvivalFacts &facts);
 
 /// The names of the nodes for which @p matches is true, separated by commas.

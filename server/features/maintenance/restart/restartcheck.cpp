@@ -126,6 +126,7 @@ Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan
     for (const StartSetting &setting : installed->settings)
         parts += {setting.section, setting.key, setting.value, setting.print};
     plan.digest = restartDigestOf(parts);
+    plan.addedConnections = installed->workerThreads > 0 ? installed->workerThreads - running.workerThreads : 0;
     addListenerRisks(plan, running, *installed);
     addSignInRisks(plan);
     if (installed->refusesPublicHost && !running.refusesPublicHost)

@@ -28,6 +28,21 @@ NodeRestartPlan uncheckedPlanOf(const ClusterNode &node)
     return plan;
 }
 
+/// The number of connections in use varies, so only the note has it: a risk is part of the plan's id.
+void addConnectionRisk(NodeRestartPlan &plan, ConnectionLimit &connections)
+{
+    ConnectionUsage &usage = connections.usage;
+    usage.open += plan.addedConnections;
+    if (plan.addedConnections <= 0 || !usage.isNearLimit())
+        return;
+    plan.notes.append(
+        userText("restart.connections", u"Afterwards, about %1 of %2 database connections are needed."_s, usage.open, usage.limit));
+    if (usage.open > usage.limit)
+        plan.risks.append(userText("restart.tooManyConnections",
+                                   u"The database would refuse connections. Raise its limit (%1), or lower [server] worker_threads."_s,
+                                   connections.name));
+}
+
 } // namespace
 
 bool plansOwnRestart(const ClusterNode &node)
@@ -60,7 +75,7 @@ Result<std::vector<ClusterNode>> nodesToRestart(const ClusterState &cluster, con
 }
 
 RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<ClusterNode> &nodes,
-                          const std::map<QString, NodeRestartPlan> &checks)
+                          const std::map<QString, NodeRestartPlan> &checks, std::optional<ConnectionLimit> connections)
 {
     RestartPlan plan;
     QStringList parts;
@@ -74,6 +89,8 @@ RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<Cluster
                 u"No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database."_s));
         else if (const UserText loss = consequenceOfLosing(cluster, node); !loss.isEmpty())
             own.notes.append(loss);
+        if (connections)
+            addConnectionRisk(own, *connections);
         parts += QStringList{own.nodeId, own.digest} + englishOf(own.risks);
     }
     for (const ClusterNode &node : cluster.nodes) {

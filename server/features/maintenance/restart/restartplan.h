@@ -4,6 +4,7 @@
 #include "api/restartplan.h"
 #include "base/error.h"
 #include "platform/cluster/clusterstate.h"
+#include "platform/storage/connectionusage.h"
 
 namespace mdash {
 
@@ -17,7 +18,7 @@ inline constexpr std::string_view restartableField = "restartable", plansRestart
 [[nodiscard]] bool plansOwnRestart(const ClusterNode &node);
 /// @p checks has the plans of those @p nodes that have responded, by id.
 [[nodiscard]] RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<ClusterNode> &nodes,
-                                        const std::map<QString, NodeRestartPlan> &checks);
+                                        const std::map<QString, NodeRestartPlan> &checks, std::optional<ConnectionLimit> connections = {});
 /// Has a message if a node is refused. Fails with Conflict unless @p confirmed is the plan's id, or is empty for a plan without risks.
 [[nodiscard]] Result<TaskDetail> restartTaskOf(const ClusterState &cluster, const RestartPlan &plan, const QString &confirmed);
 

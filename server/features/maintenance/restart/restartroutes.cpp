@@ -37,19 +37,22 @@ Reply RestartRoutes::afterPlan(const Request &request, UsePlan use)
     ClusterState cluster = TRY(store.state());
     cluster = TRY(withoutRetiredNodes(cluster, store));
     const std::vector<ClusterNode> nodes = TRY(nodesToRestart(cluster, request.param("id")));
+    std::optional<ConnectionLimit> connections;
+    if (store.isShared())
+        readTightestConnectionLimit(m_database).map([&](const ConnectionLimit &limit) { connections = limit; });
     ClusterRequest question{ClusterRequest::Kind::RestartPlan};
     for (const ClusterNode &node : nodes) {
         if (plansOwnRestart(node))
             question.to.append(node.id);
     }
     return continueOn(m_worker, responsesTo(m_rpc, question),
-                      [cluster, nodes, use = std::move(use)](const ClusterRpc::Responses &responses) {
+                      [cluster, nodes, connections, use = std::move(use)](const ClusterRpc::Responses &responses) {
                           std::map<QString, NodeRestartPlan> checks;
                           for (const ClusterNode &node : nodes) {
                               if (auto check = responseOfNode<NodeRestartPlan>(responses, node.id))
                                   checks.emplace(node.id, *std::move(check));
                           }
-                          return use(cluster, restartPlanOf(cluster, nodes, checks));
+                          return use(cluster, restartPlanOf(cluster, nodes, checks, connections));
                       });
 }
 

@@ -37,6 +37,7 @@ struct StartDescription
     QStringList findings{};
     QString nodeId{}; // in its data directory
     qint64 heartbeatAt = 0; // with --connect, if that node is running in its database
+    int workerThreads = 0; // each has a database connection; version 0.4.0 omits it
 };
 template<>
 inline constexpr auto members<StartDescription> = MemberList{member("program", &StartDescription::program),
@@ -46,6 +47,7 @@ inline constexpr auto members<StartDescription> = MemberList{member("program", &
                                                              sparse("refusesPublicHost", &StartDescription::refusesPublicHost),
                                                              member("findings", &StartDescription::findings),
                                                              sparse("nodeId", &StartDescription::nodeId),
-                                                             sparse("heartbeatAt", &StartDescription::heartbeatAt)};
+                                                             sparse("heartbeatAt", &StartDescription::heartbeatAt),
+                                                             sparse("workerThreads", &StartDescription::workerThreads)};
 
 } // namespace mdash

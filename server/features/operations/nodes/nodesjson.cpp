@@ -118,6 +118,8 @@ UserText textOf(const ClusterEventRow &event)
         return userText("nodes.clusterDown", u"All nodes were down or without the database for %1 from this time."_s, first);
     if (event.kind == "database-outage"_L1)
         return userText("nodes.databaseOutage", u"The database was unavailable for %1."_s, second);
+    if (event.kind == "database-failover"_L1)
+        return userText("nodes.databaseFailover", u"The database failed over from %1 to %2."_s, third, second);
     if (event.kind == "outage-mode"_L1)
         return userText("nodes.outageMode", u"%1 entered outage mode."_s, first);
     if (event.kind == "outage-sender"_L1)

@@ -14,12 +14,13 @@ struct OutageHeartbeat
     bool isDiskFull = false; // the database's
     bool isBlocked = false; // it has the database, but cannot use it for alerting
     bool lacksRoom = false; // for the working copy
+    bool refusesReads = false; // from the copy, by `[database] serve_stale`
 };
 template<>
 inline constexpr auto members<OutageHeartbeat> =
-    MemberList{sparse("copiedAt", &OutageHeartbeat::copiedAt), sparse("writingBack", &OutageHeartbeat::isWritingBack),
+    MemberList{sparse("copiedAt", &OutageHeartbeat::copiedAt),   sparse("writingBack", &OutageHeartbeat::isWritingBack),
                sparse("diskFull", &OutageHeartbeat::isDiskFull), sparse("blocked", &OutageHeartbeat::isBlocked),
-               sparse("lacksRoom", &OutageHeartbeat::lacksRoom)};
+               sparse("lacksRoom", &OutageHeartbeat::lacksRoom), sparse("refusesReads", &OutageHeartbeat::refusesReads)};
 
 /// A node that has not left the cluster.
 struct ListedNode

@@ -25,7 +25,11 @@ void OutageCoordinator::onEvent(const ReceivedEvent &event)
 OutageHeartbeat OutageCoordinator::heartbeat() const
 {
     const auto header = m_context.copy();
-    return {header ? header->cluster.time : 0, m_isWritingBack, m_database.isDiskFull(), m_database.reportsBlocked()};
+    return {.copiedAt = header ? header->cluster.time : 0,
+            .isWritingBack = m_isWritingBack,
+            .isDiskFull = m_database.isDiskFull(),
+            .isBlocked = m_database.reportsBlocked(),
+            .refusesReads = !m_context.settings.servesStale};
 }
 
 QString OutageCoordinator::readableCluster() const

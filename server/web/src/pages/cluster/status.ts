@@ -6,6 +6,7 @@ import { msg, t, type PlainId } from '../../ui/i18n'
 
 const DATABASE_FAULTS: Record<string, PlainId> = {
   'database-unreachable': msg('cluster.databaseUnreachable'),
+  'database-certificate': msg('cluster.databaseCertificate'),
   'database-read-only': msg('cluster.databaseReadOnly'),
 }
 

@@ -1,0 +1,104 @@
+#include "features/maintenance/chain/chainfacts.h"
+
+#include "base/try.h"
+#include "features/alerting/delivery/deliverytotals.h"
+#include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/rules/alertrulesstore.h"
+#include "features/datasources/datasources/datasourcesstore.h"
+#include "features/datasources/datasources/replicaurls.h"
+#include "features/identity/permissions/actions.h"
+#include "platform/cluster/nodesstore.h"
+
+#include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Never has credentials. SQL data sources have no scheme.
+QString hostAndPortOf(const QString &url)
+{
+    return QUrl(url.contains("://"_L1) ? url : "//"_L1 + url).adjusted(QUrl::RemoveUserInfo).authority();
+}
+
+Result<std::vector<ChainSource>> readChainSources(Database &database, SourceRuleCounts &counts, OrgId orgId)
+{
+    const SourceRuleCounts::ByUid rules = TRY(counts.of(database, orgId));
+    AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(database));
+    const std::vector<DataSource> stored = TRY(DataSourcesStore(database).list(orgId));
+    std::vector<ChainSource> sources;
+    for (const DataSource &each : stored) {
+        ChainSource source{each.id, each.uid, each.name, {hostAndPortOf(each.url)}, rules.value(each.uid)};
+        for (const QString &url : replicaUrlsOf(each))
+            source.addresses.append(hostAndPortOf(url));
+        for (const auto &[owner, since] : snapshot.sources[{orgId, each.uid.toStdString()}].failing)
+            source.unreachedBy.append(owner.section(u'/', 0, 0));
+        sources.push_back(std::move(source));
+    }
+    return sources;
+}
+
+Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, OrgId orgId)
+{
+    const NotificationDocument document = TRY(readCurrentNotifications(database, orgId));
+    const DeliveryStatus status = TRY(DeliveryTotals(database).of(orgId, false));
+    std::vector<ChainReceiver> receivers;
+    for (const StoredContactPoint &point : document.contactPoints) {
+        const auto counts = std::ranges::find(status.receivers, point.name, &ReceiverDeliveryStatus::name);
+        receivers.push_back({point.name, std::ssize(point.integrations),
+                             counts == status.receivers.end() ? 0 : counts->overdue + counts->failed,
+                             std::ranges::any_of(point.integrations, [&](const StoredIntegration &each) {
+                                 const auto settings = JsonDocument::parse(each.settings);
+                                 const QString fallback = settings ? settings->root()["fallbackTo"].text() : QString();
+                                 return !fallback.isEmpty() && fallback != point.name;
+                             })});
+    }
+    return receivers;
+}
+
+} // namespace
+
+Result<SourceRuleCounts::ByUid> SourceRuleCounts::of(Database &database, OrgId orgId)
+{
+    AlertRulesStore store(database);
+    Counted counted{.change = TRY(store.lastChange())};
+    const auto begin = std::chrono::steady_clock::now();
+    std::unique_lock lock(m_mutex);
+    if (const auto known = m_counted.find(orgId);
+        known != m_counted.end() && (known->second.change == counted.change || begin < known->second.keptUntil))
+        return known->second.rules;
+    lock.unlock();
+    TRY(store.forEachPage(orgId, {}, [&](const std::vector<AlertRule> &rules) {
+        for (const AlertRule &rule : rules) {
+            std::set<std::string> uids;
+            for (const auto &step : rule.data) {
+                if (!rule.isPaused && uids.insert(step.datasourceUid).second)
+                    ++counted.rules[QString::fromStdString(step.datasourceUid)];
+            }
+        }
+        return Result<void>();
+    }));
+    counted.keptUntil = begin + 20 * (std::chrono::steady_clock::now() - begin); // so that counting takes at most 5 % of a thread
+    lock.lock();
+    return (m_counted[orgId] = std::move(counted)).rules;
+}
+
+Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller)
+{
+    ChainFacts facts{TRY(SurvivalStore(database).facts())};
+    if (!facts.isShared) {
+        facts.cluster = TRY(NodesStore(database).state());
+        std::erase_if(facts.cluster.nodes, std::not_fn(&ClusterNode::isLive));
+        facts.nodes = checkedNodesOf(facts.cluster);
+    }
+    const auto mayRead = [&](std::string_view action) { return holds(*findAction(action), caller.role, caller.isServerAdmin); };
+    facts.isPartial = !mayRead("datasources:read") || !mayRead("alert.notifications:read");
+    if (facts.isPartial)
+        return facts;
+    facts.sources = TRY(readChainSources(database, counts, caller.orgId));
+    facts.receivers = TRY(readChainReceivers(database, caller.orgId));
+    return facts;
+}
+
+} // namespace mdash

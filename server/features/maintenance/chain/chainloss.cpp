@@ -1,0 +1,171 @@
+#include "features/maintenance/chain/chainloss.h"
+
+#include "features/maintenance/checks/verdicts.h"
+#include "platform/cluster/lossprediction.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+void limitTo(ServiceLevel &level, ServiceLevel best)
+{
+    level = std::max(level, best);
+}
+
+/// A standby that the nodes do not list takes over only behind a virtual address or a proxy.
+LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts, const QStringList &lostIds,
+                                      LossOutcome &outcome)
+{
+    const Replication replication = facts.replication.value_or(Replication());
+    bool isPrimaryLost = false;
+    qint64 lostStandbys = 0, currentStandbys = 0;
+    for (const DatabaseHost &host : hosts) {
+        const bool isLost = lostIds.contains(partIdOf(host));
+        isPrimaryLost |= isLost && host.role == DatabaseHost::Role::Primary;
+        lostStandbys += isLost && host.role == DatabaseHost::Role::Standby ? 1 : 0;
+        currentStandbys += !isLost && host.isCurrentStandby() ? 1 : 0;
+    }
+    if (!isPrimaryLost) {
+        const bool isLastStandbyLost = lostStandbys >= replication.standbys.value_or(std::ssize(hosts) - 1);
+        const bool blocksWrites =
+            lostStandbys > 0 && (replication.needsEveryStandby || (replication.waitsWithoutLimit && isLastStandbyLost));
+        if (blocksWrites)
+            outcome.effects.append(userText("chain.commitsHang", u"Commits wait for a synchronous standby that is gone."_s));
+        return blocksWrites ? LostParts::Database::Unwritable : LostParts::Database::Kept;
+    }
+    const bool hasUnlistedStandby = hosts.size() == 1 && replication.standbys.value_or(0) > 0;
+    if (currentStandbys == 0 && !hasUnlistedStandby)
+        return LostParts::Database::Lost;
+    outcome.assumptions.append(
+        hasUnlistedStandby
+            ? userText("chain.addressMoves", u"Your failover tool promotes a standby, and moves the database's address to it."_s)
+            : userText("chain.standbyPromoted",
+                       u"Your failover tool promotes a standby. The nodes do not, and treat the database as down until then."_s));
+    if (replication.isSynchronous != true)
+        outcome.effects.append(userText("chain.commitsLost", u"The latest changes can be lost."_s));
+    return LostParts::Database::Kept;
+}
+
+void describeOutage(const ChainFacts &facts, const LossPrediction &left, LossOutcome &outcome)
+{
+    limitTo(outcome.users, ServiceLevel::Limited);
+    if (!left.serving.isEmpty())
+        outcome.effects.append(userText("chain.readOnly", u"Signed-in users can view dashboards, but cannot save them."_s));
+    if (left.sending.isEmpty())
+        return;
+    outcome.effects.append(
+        userText("chain.outageMode", u"The nodes notify from their local copies, for a limited time and at first with a delay."_s));
+    if (const CheckVerdict readiness = judgeOutageReadiness(facts); readiness.state != CheckState::Good)
+        outcome.assumptions.append(userText("chain.despiteCheck", u"Outage mode works despite this: %1"_s, readiness.evidence));
+}
+
+void addBalancerLimits(const ChainFacts &facts, const LossPrediction &left, LossOutcome &outcome)
+{
+    QStringList balanced;
+    for (const CheckedNode &node : facts.nodes)
+        balanced += node.network && !node.publicUrl.isEmpty() ? node.network->behindPublicUrl : QStringList();
+    if (left.serving.isEmpty() || std::ranges::any_of(left.serving, [&](const QString &id) { return balanced.contains(id); }))
+        return;
+    if (balanced.isEmpty())
+        return outcome.assumptions.append(
+            userText("chain.balancerUnchecked", u"A load balancer sends users to the other nodes. No node has seen one."_s));
+    limitTo(outcome.users, ServiceLevel::Limited);
+    outcome.effects.append(userText("chain.notBalanced", u"None of the other nodes has lately responded through the load balancer."_s));
+}
+
+void addSourceLimits(const ChainFacts &facts, const ChainSource &source, const QStringList &lostIds, const LossPrediction &left,
+                     LossOutcome &outcome)
+{
+    bool hasLostReplica = false, hasWorkingReplica = false;
+    for (qsizetype i = 0; i < source.addresses.size(); ++i) {
+        const bool isLost = lostIds.contains(partIdOf(source, i)) || lostIds.contains(partIdOf(source));
+        hasLostReplica |= isLost;
+        hasWorkingReplica |= !isLost && nodesFailedBy(facts, source, i).isEmpty();
+    }
+    const bool isUnreached = source.rules > 0 && !left.evaluating.isEmpty() &&
+                             std::ranges::all_of(left.evaluating, [&](const QString &id) { return source.unreachedBy.contains(id); });
+    if (hasLostReplica && hasWorkingReplica) {
+        outcome.assumptions.append(userText("chain.sameData", u"The replicas of %1 have the same data."_s, source.name));
+    } else if (hasLostReplica) {
+        limitTo(outcome.users, ServiceLevel::Limited);
+        outcome.effects.append(userText("chain.panelsFail", u"The panels of %1 show errors."_s, source.name));
+    }
+    if (source.rules > 0 && (isUnreached || (hasLostReplica && !hasWorkingReplica))) {
+        limitTo(outcome.rules, ServiceLevel::Limited);
+        outcome.effects.append(userText("chain.rulesFail", u"Rules that cannot query %1: %2."_s, source.name, source.rules));
+    }
+}
+
+void addReceiverLimits(const ChainReceiver &receiver, LossOutcome &outcome)
+{
+    if (receiver.hasFallback) {
+        outcome.effects.append(userText("chain.fallbackNotified", u"The fallback of %1 is notified instead."_s, receiver.name));
+        return outcome.assumptions.append(userText("chain.fallbackWorks", u"The fallback works."_s));
+    }
+    limitTo(outcome.notifications, ServiceLevel::Limited);
+    outcome.effects.append(userText("chain.receiverWaits",
+                                    u"Notifications for %1 are retried for 24 hours. No other contact point is notified instead."_s,
+                                    receiver.name));
+    if (receiver.integrations > 1)
+        outcome.assumptions.append(
+            userText("chain.allIntegrations", u"All of its %1 integrations fail together."_s, receiver.integrations));
+}
+
+} // namespace
+
+std::vector<DatabaseHost> databaseHostsOf(const SurvivalFacts &facts, const QString &preferredId)
+{
+    std::vector<DatabaseHost> hosts;
+    for (const CheckedNode &node : facts.nodes) {
+        if (node.network && !node.network->hosts.empty() && (hosts.empty() || node.id == preferredId))
+            hosts = node.network->hosts;
+    }
+    return hosts.empty() ? std::vector<DatabaseHost>{{{}, DatabaseHost::Role::Primary}} : hosts;
+}
+
+QStringList nodesFailedBy(const SurvivalFacts &facts, const ChainSource &source, qsizetype position)
+{
+    QStringList ids;
+    for (const CheckedNode &node : facts.nodes) {
+        if (node.failingReplicas.contains(replicaKey(source.id, static_cast<std::size_t>(position))))
+            ids.append(node.id);
+    }
+    return ids;
+}
+
+LossOutcome outcomeOfLosing(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts, const QStringList &lostIds)
+{
+    LossOutcome outcome;
+    LostParts lost{.database = databaseAfterLoss(facts, hosts, lostIds, outcome), .hasLostBalancer = lostIds.contains(balancerPartId)};
+    for (const ClusterNode &node : facts.cluster.nodes) {
+        if (lostIds.contains(partIdOf(node)))
+            lost.nodeIds.append(node.id);
+    }
+    const LossPrediction left = predictLoss(facts.cluster, lost);
+    const auto levelOf = [](const QStringList &nodes) { return nodes.isEmpty() ? ServiceLevel::None : ServiceLevel::Full; };
+    outcome.users = levelOf(left.serving);
+    outcome.rules = levelOf(left.evaluating);
+    outcome.notifications = levelOf(left.sending);
+    if (lost.database != LostParts::Database::Kept)
+        describeOutage(facts, left, outcome);
+    if (!lost.nodeIds.isEmpty())
+        addBalancerLimits(facts, left, outcome);
+    if (lost.hasLostBalancer) {
+        outcome.effects.append(userText("chain.postsLost", u"Alerts that other programs post through it do not arrive."_s));
+        outcome.assumptions.append(
+            userText("chain.oneBalancer", u"No second load balancer takes over its address. The nodes cannot see one."_s));
+    }
+    const bool hasLostSource = std::ranges::any_of(lostIds, [](const QString &id) { return id.startsWith(partIdOf(ChainSource())); });
+    for (const ChainSource &source : facts.sources) {
+        if (hasLostSource || !source.unreachedBy.isEmpty())
+            addSourceLimits(facts, source, lostIds, left, outcome);
+    }
+    for (const ChainReceiver &receiver : facts.receivers) {
+        if (lostIds.contains(partIdOf(receiver)) && receiver.integrations > 0)
+            addReceiverLimits(receiver, outcome);
+    }
+    return outcome;
+}
+
+} // namespace mdash

@@ -1,0 +1,143 @@
+#include "features/maintenance/chain/chainreport.h"
+
+#include "features/maintenance/chain/chainloss.h"
+#include "features/maintenance/checks/verdicts.h"
+#include "platform/cluster/lossprediction.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+using PartState = ChainPart::State;
+
+void addBalancerPart(std::vector<ChainPart> &parts, const ChainFacts &facts)
+{
+    const auto probing = std::ranges::find_if(facts.nodes, [](const CheckedNode &node) { return !node.publicUrl.isEmpty(); });
+    if (probing == facts.nodes.end())
+        return;
+    const CheckVerdict verdict = judgePublicUrl(facts);
+    const PartState state = verdict.state == CheckState::Good  ? PartState::Up
+                            : verdict.state == CheckState::Bad ? PartState::Degraded
+                                                               : PartState::Unknown;
+    parts.push_back({balancerPartId, ChainPart::Kind::Balancer, probing->publicUrl, {}, state, verdict.evidence});
+}
+
+ChainPart nodePartOf(const ClusterNode &node, const LossPrediction &present)
+{
+    const PartState state = node.state == NodeState::Ready ? PartState::Up : node.isLive() ? PartState::Degraded : PartState::Down;
+    const UserText work = present.evaluating.contains(node.id) ? userText("chain.evaluatesAndSends", u"Evaluates and sends."_s)
+                          : present.sending.contains(node.id)  ? userText("chain.sendsOnly", u"Sends, but evaluates no rules."_s)
+                                                               : userText("chain.noAlerting", u"Neither evaluates nor sends."_s);
+    return {partIdOf(node), ChainPart::Kind::Node, node.name, node.id, state, work};
+}
+
+ChainPart hostPartOf(const ChainFacts &facts, const DatabaseHost &host, bool isOnlyHost)
+{
+    ChainPart part{partIdOf(host), ChainPart::Kind::Database, host.address, {}, PartState::Up, describeHost(host)};
+    if (host.role == DatabaseHost::Role::Unusable)
+        part.state = host.isSecondPrimary ? PartState::Degraded : PartState::Down;
+    else if (host.role == DatabaseHost::Role::Standby && !host.isCurrentStandby())
+        part.state = PartState::Degraded;
+    if (const auto standbys = facts.replication.value_or(Replication()).standbys; isOnlyHost && standbys > 0)
+        part.status = part.status + u' ' + userText("checks.standbys", u"Connected standbys: %1."_s, *standbys);
+    if (const CheckVerdict expiry = judgeExpiry(host.certificateExpiresAt, facts.cluster.now, {});
+        host.certificateExpiresAt > 0 && expiry.state == CheckState::Bad) {
+        part.state = std::max(part.state, PartState::Degraded);
+        part.status = part.status + u' ' + expiry.evidence;
+    }
+    return part;
+}
+
+/// Only the rules show that a data source works: panels may not query it for days.
+void judgeSourcePart(ChainPart &part, const ChainFacts &facts, const ChainSource &source, const QStringList &failedIds,
+                     const LossPrediction &present)
+{
+    const QString failed = nodeNamesWhere(facts, [&](const CheckedNode &node) { return failedIds.contains(node.id); });
+    if (!failed.isEmpty()) {
+        const bool failsForAll = std::ranges::all_of(present.evaluating, [&](const QString &id) { return failedIds.contains(id); });
+        part.state = failsForAll ? PartState::Down : PartState::Degraded;
+        part.status = userText("chain.failsFor", u"Fails for %1."_s, failed);
+    } else if (source.rules == 0) {
+        part.status = userText("chain.noRules", u"No rule queries it."_s);
+    } else {
+        part.state = present.evaluating.isEmpty() ? PartState::Unknown : PartState::Up;
+        part.status = userText("chain.rules", u"Rules: %1."_s, source.rules);
+    }
+}
+
+void addSourceParts(std::vector<ChainPart> &parts, const ChainFacts &facts, const ChainSource &source, const LossPrediction &present)
+{
+    const std::size_t whole = parts.size();
+    parts.push_back({partIdOf(source), ChainPart::Kind::Source, source.name, source.uid});
+    judgeSourcePart(parts[whole], facts, source, source.unreachedBy, present);
+    for (qsizetype i = 0; i < source.addresses.size() && source.addresses.size() > 1; ++i) {
+        ChainPart replica{partIdOf(source, i), ChainPart::Kind::Replica, source.addresses[i], source.uid};
+        judgeSourcePart(replica, facts, source, nodesFailedBy(facts, source, i) + source.unreachedBy, present);
+        if (replica.state >= PartState::Degraded && parts[whole].state < PartState::Degraded) {
+            parts[whole].state = PartState::Degraded;
+            parts[whole].status = userText("chain.replicaFails", u"A replica fails."_s);
+        }
+        parts.push_back(std::move(replica));
+    }
+}
+
+ChainPart receiverPartOf(const ChainReceiver &receiver)
+{
+    ChainPart part{partIdOf(receiver), ChainPart::Kind::Receiver, receiver.name, receiver.name};
+    part.state = receiver.problems > 0 ? PartState::Down : receiver.integrations > 0 ? PartState::Up : PartState::Unknown;
+    part.status = receiver.problems > 0       ? userText("chain.undelivered", u"Undelivered: %1."_s, receiver.problems)
+                  : receiver.integrations > 0 ? userText("chain.delivered", u"Nothing is undelivered."_s)
+                                              : userText("chain.noIntegration", u"Has no integration."_s);
+    return part;
+}
+
+std::vector<ChainPart> chainPartsOf(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts)
+{
+    const LossPrediction present = predictLoss(facts.cluster);
+    std::vector<ChainPart> parts;
+    addBalancerPart(parts, facts);
+    for (const ClusterNode &node : facts.cluster.nodes)
+        parts.push_back(nodePartOf(node, present));
+    for (const DatabaseHost &host : hosts)
+        parts.push_back(hostPartOf(facts, host, hosts.size() == 1));
+    for (const ChainSource &source : facts.sources)
+        addSourceParts(parts, facts, source, present);
+    std::ranges::transform(facts.receivers, std::back_inserter(parts), receiverPartOf);
+    return parts;
+}
+
+/// A data source with replicas and a contact point with several integrations are not one point, so their loss as a whole does not count.
+bool isSinglePointOfFailure(const ChainFacts &facts, const ChainPart &part, const LossOutcome &present)
+{
+    const auto source = std::ranges::find(facts.sources, part.object, &ChainSource::uid);
+    if (part.kind == ChainPart::Kind::Source)
+        return source->addresses.size() == 1 && !source->addresses.first().isEmpty();
+    const auto receiver = std::ranges::find(facts.receivers, part.object, &ChainReceiver::name);
+    if (part.kind == ChainPart::Kind::Receiver)
+        return receiver->integrations == 1 && !receiver->hasFallback;
+    return part.ifLost.users > present.users || part.ifLost.rules > present.rules || part.ifLost.notifications > present.notifications;
+}
+
+} // namespace
+
+Result<ChainReport> chainReportOf(const ChainFacts &facts, const QString &selfId, const QStringList &lostIds)
+{
+    const std::vector<DatabaseHost> hosts = databaseHostsOf(facts, selfId);
+    ChainReport report{chainPartsOf(facts, hosts), outcomeOfLosing(facts, hosts, lostIds)};
+    for (const QString &id : lostIds) {
+        if (std::ranges::find(report.parts, id, &ChainPart::id) == report.parts.end())
+            return fail(ErrorCode::InvalidInput,
+                        userText("chain.unknownPart", u"lost is \"%1\", expected the id of a part"_s, id.left(190)));
+    }
+    const LossOutcome present = outcomeOfLosing(facts, hosts, {});
+    for (ChainPart &part : report.parts) {
+        part.ifLost = outcomeOfLosing(facts, hosts, {part.id});
+        part.isSinglePoint = isSinglePointOfFailure(facts, part, present);
+    }
+    if (facts.isPartial)
+        report.notes.append(userText("chain.partial", u"You may not see the data sources and contact points of this organisation."_s));
+    return report;
+}
+
+} // namespace mdash

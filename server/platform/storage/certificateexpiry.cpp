@@ -1,0 +1,60 @@
+#include "platform/storage/certificateexpiry.h"
+
+#include "platform/storage/connection.h"
+#include "platform/storage/drivers/serverhandle.h"
+
+#include <QDateTime>
+#include <QScopeGuard>
+#include <QSqlQuery>
+#include <QUuid>
+
+#include <libpq-fe.h>
+#include <openssl/ssl.h>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+qint64 postgresCertificateExpiry(PGconn *connection)
+{
+    const auto *tls = static_cast<const SSL *>(PQsslStruct(connection, "OpenSSL"));
+    const auto *chain = tls ? SSL_get0_verified_chain(tls) : nullptr;
+    qint64 earliest = 0;
+    for (int i = 0; chain && i < sk_X509_num(chain); ++i) {
+        if (std::tm time{}; ASN1_TIME_to_tm(X509_get0_notAfter(sk_X509_value(chain, i)), &time) == 1)
+            earliest = std::min<qint64>(earliest == 0 ? std::numeric_limits<qint64>::max() : earliest, timegm(&time) * 1'000);
+    }
+    return earliest;
+}
+
+/// The value looks like "Jan  4 12:00:00 2028 GMT".
+qint64 mysqlCertificateExpiry(const QSqlDatabase &connection)
+{
+    QSqlQuery query(u"SHOW STATUS LIKE 'Ssl_server_not_after'"_s, connection);
+    const QString text = query.next() ? query.value(1).toString().simplified().replace(" GMT"_L1, " +00:00"_L1) : QString();
+    const QDateTime time = QDateTime::fromString(text, u"MMM d HH:mm:ss yyyy t"_s);
+    return time.isValid() ? time.toMSecsSinceEpoch() : 0;
+}
+
+} // namespace
+
+bool verifiesServerCertificate(const DatabaseOptions &options)
+{
+    return options.tlsMode.startsWith(u"verify") ||
+           (options.kind == DatabaseKind::Postgres && options.tlsMode == u"require" && !options.caCertPath.isEmpty());
+}
+
+Result<qint64> readCertificateExpiry(const DatabaseOptions &options)
+{
+    const QString name = QUuid::createUuid().toString();
+    const auto close = qScopeGuard([&] { QSqlDatabase::removeDatabase(name); });
+    auto connection = openReadOnlyConnection(options, name);
+    if (!connection)
+        return fail(ErrorCode::Unavailable, connection.error().sentence);
+    connection->rollback(); // so that a pooler can reuse its connection to the server
+    PGconn *postgres = postgresHandleOf(*connection);
+    return postgres ? postgresCertificateExpiry(postgres) : mysqlCertificateExpiry(*connection);
+}
+
+} // namespace mdash
