@@ -14571,6 +14571,10 @@
         <source>Saved with a warning: %1</source>
         <translation>Mit einer Warnung gespeichert: %1</translation>
     </message>
+    <message id="cluster.databaseCertificate">
+        <source>Certificate rejected</source>
+        <translation>Zertifikat abgelehnt</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16124,6 +16128,17 @@
     </message>
 </context>
 <context>
+    <name>BrowserLink</name>
+    <message>
+        <source>Open in browser</source>
+        <translation>Im Browser öffnen</translation>
+    </message>
+    <message>
+        <source>No browser could be started for %1.</source>
+        <translation>Für %1 konnte kein Browser gestartet werden.</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 of %2 columns</source>
@@ -16160,6 +16175,145 @@
     <message>
         <source>Frame %1 of %2: %3</source>
         <translation>Frame %1 von %2: %3</translation>
+    </message>
+</context>
+<context>
+    <name>Chain</name>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Sends in outage mode.</source>
+        <translation>Sendet im Notbetrieb.</translation>
+    </message>
+    <message>
+        <source>The console is connected to this node.</source>
+        <translation>Die Konsole ist mit diesem Knoten verbunden.</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Load Balancer</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Replikat</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Users are served.</source>
+        <translation>Benutzer werden bedient.</translation>
+    </message>
+    <message>
+        <source>Users are served in part.</source>
+        <translation>Benutzer werden teilweise bedient.</translation>
+    </message>
+    <message>
+        <source>No user is served.</source>
+        <translation>Kein Benutzer wird bedient.</translation>
+    </message>
+    <message>
+        <source>Rules are evaluated.</source>
+        <translation>Regeln werden ausgewertet.</translation>
+    </message>
+    <message>
+        <source>Some rules fail.</source>
+        <translation>Einige Regeln schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>No rule is evaluated.</source>
+        <translation>Keine Regel wird ausgewertet.</translation>
+    </message>
+    <message>
+        <source>Notifications are sent.</source>
+        <translation>Benachrichtigungen werden gesendet.</translation>
+    </message>
+    <message>
+        <source>Some notifications wait.</source>
+        <translation>Einige Benachrichtigungen warten.</translation>
+    </message>
+    <message>
+        <source>No notification is sent.</source>
+        <translation>Keine Benachrichtigung wird gesendet.</translation>
+    </message>
+    <message>
+        <source>Assumed: %1</source>
+        <translation>Annahme: %1</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Single point of failure</source>
+        <translation>Single Point of Failure</translation>
+    </message>
+    <message>
+        <source>Without it</source>
+        <translation>Bei Ausfall</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Nodes (%1)</source>
+        <translation>Knoten (%1)</translation>
+    </message>
+    <message>
+        <source>Data sources (%1)</source>
+        <translation>Datenquellen (%1)</translation>
+    </message>
+    <message>
+        <source>Contact points (%1)</source>
+        <translation>Kontaktpunkte (%1)</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>With problems: %1.</source>
+        <translation>Mit Problemen: %1.</translation>
+    </message>
+    <message>
+        <source>Known to work: %1.</source>
+        <translation>Funktionieren sicher: %1.</translation>
+    </message>
+    <message>
+        <source>Show fewer</source>
+        <translation>Weniger anzeigen</translation>
     </message>
 </context>
 <context>
@@ -18264,6 +18418,10 @@ Browser: %3</translation>
     <message>
         <source>The database does not hold this cluster. Run the command restore or migrate on a node.</source>
         <translation>Die Datenbank enthält diesen Cluster nicht. Führen Sie auf einem Knoten den Befehl restore oder migrate aus.</translation>
+    </message>
+    <message>
+        <source>The database&apos;s certificate has expired or is not trusted.</source>
+        <translation>Das Zertifikat der Datenbank ist abgelaufen oder nicht vertrauenswürdig.</translation>
     </message>
 </context>
 <context>
@@ -28747,11 +28905,6 @@ Browser: %3</translation>
         <translation>Die Knoten haben dies noch nicht geprüft.</translation>
     </message>
     <message>
-        <source>Wait a minute. All nodes must be running version 0.3.0 or later.</source>
-        <comment>checks.notProbedAdvice</comment>
-        <translation>Warten Sie eine Minute. Alle Knoten müssen mit Version 0.3.0 oder neuer laufen.</translation>
-    </message>
-    <message>
         <source>The primary database server does not report this.</source>
         <comment>checks.notReported</comment>
         <translation>Der primäre Datenbankserver meldet dies nicht.</translation>
@@ -31751,6 +31904,226 @@ Browser: %3</translation>
         <comment>tasks.formerKey</comment>
         <translation>Sie benötigt einen früheren geheimen Schlüssel.</translation>
     </message>
+    <message>
+        <source>Your failover tool promotes a standby, and moves the database&apos;s address to it.</source>
+        <comment>chain.addressMoves</comment>
+        <translation>Ihr Failover-Werkzeug stuft einen Standby hoch und verschiebt die Adresse der Datenbank dorthin.</translation>
+    </message>
+    <message>
+        <source>All of its %1 integrations fail together.</source>
+        <comment>chain.allIntegrations</comment>
+        <translation>Alle %1 Integrationen fallen zugleich aus.</translation>
+    </message>
+    <message>
+        <source>A load balancer sends users to the other nodes. No node has seen one.</source>
+        <comment>chain.balancerUnchecked</comment>
+        <translation>Ein Load Balancer leitet die Benutzer zu den anderen Knoten. Kein Knoten hat einen gesehen.</translation>
+    </message>
+    <message>
+        <source>Commits wait for a synchronous standby that is gone.</source>
+        <comment>chain.commitsHang</comment>
+        <translation>Commits warten auf einen ausgefallenen synchronen Standby.</translation>
+    </message>
+    <message>
+        <source>The latest changes can be lost.</source>
+        <comment>chain.commitsLost</comment>
+        <translation>Die neuesten Änderungen können verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Nothing is undelivered.</source>
+        <comment>chain.delivered</comment>
+        <translation>Nichts ist unzugestellt.</translation>
+    </message>
+    <message>
+        <source>Outage mode works despite this: %1</source>
+        <comment>chain.despiteCheck</comment>
+        <translation>Der Notbetrieb funktioniert trotzdem: %1</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends.</source>
+        <comment>chain.evaluatesAndSends</comment>
+        <translation>Wertet aus und sendet.</translation>
+    </message>
+    <message>
+        <source>Fails for %1.</source>
+        <comment>chain.failsFor</comment>
+        <translation>Fällt aus für %1.</translation>
+    </message>
+    <message>
+        <source>The fallback of %1 is notified instead.</source>
+        <comment>chain.fallbackNotified</comment>
+        <translation>Stattdessen wird der Ersatz von %1 benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>The fallback works.</source>
+        <comment>chain.fallbackWorks</comment>
+        <translation>Der Ersatz funktioniert.</translation>
+    </message>
+    <message>
+        <source>Down, or without this cluster&apos;s data.</source>
+        <comment>chain.hostDown</comment>
+        <translation>Ausgefallen oder ohne Daten dieses Clusters.</translation>
+    </message>
+    <message>
+        <source>Neither evaluates nor sends.</source>
+        <comment>chain.noAlerting</comment>
+        <translation>Wertet nicht aus, sendet nicht.</translation>
+    </message>
+    <message>
+        <source>Has no integration.</source>
+        <comment>chain.noIntegration</comment>
+        <translation>Hat keine Integration.</translation>
+    </message>
+    <message>
+        <source>No rule queries it.</source>
+        <comment>chain.noRules</comment>
+        <translation>Keine Regel fragt sie ab.</translation>
+    </message>
+    <message>
+        <source>None of the other nodes has lately responded through the load balancer.</source>
+        <comment>chain.notBalanced</comment>
+        <translation>Keiner der anderen Knoten hat zuletzt über den Load Balancer geantwortet.</translation>
+    </message>
+    <message>
+        <source>No second load balancer takes over its address. The nodes cannot see one.</source>
+        <comment>chain.oneBalancer</comment>
+        <translation>Kein zweiter Load Balancer übernimmt seine Adresse. Die Knoten können keinen erkennen.</translation>
+    </message>
+    <message>
+        <source>The nodes notify from their local copies, for a limited time and at first with a delay.</source>
+        <comment>chain.outageMode</comment>
+        <translation>Die Knoten benachrichtigen aus ihren lokalen Kopien, für begrenzte Zeit und anfangs verzögert.</translation>
+    </message>
+    <message>
+        <source>The panels of %1 show errors.</source>
+        <comment>chain.panelsFail</comment>
+        <translation>Die Panels von %1 zeigen Fehler.</translation>
+    </message>
+    <message>
+        <source>You may not see the data sources and contact points of this organisation.</source>
+        <comment>chain.partial</comment>
+        <translation>Sie dürfen die Datenquellen und Kontaktpunkte dieser Organisation nicht sehen.</translation>
+    </message>
+    <message>
+        <source>Alerts that other programs post through it do not arrive.</source>
+        <comment>chain.postsLost</comment>
+        <translation>Alarme, die andere Programme über ihn senden, kommen nicht an.</translation>
+    </message>
+    <message>
+        <source>Primary.</source>
+        <comment>chain.primary</comment>
+        <translation>Primärserver.</translation>
+    </message>
+    <message>
+        <source>Signed-in users can view dashboards, but cannot save them.</source>
+        <comment>chain.readOnly</comment>
+        <translation>Angemeldete Benutzer können Dashboards ansehen, aber nicht speichern.</translation>
+    </message>
+    <message>
+        <source>Notifications for %1 are retried for 24 hours. No other contact point is notified instead.</source>
+        <comment>chain.receiverWaits</comment>
+        <translation>Benachrichtigungen für %1 werden 24 Stunden lang wiederholt. Kein anderer Kontaktpunkt wird stattdessen benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>A replica fails.</source>
+        <comment>chain.replicaFails</comment>
+        <translation>Ein Replikat fällt aus.</translation>
+    </message>
+    <message>
+        <source>Rules: %1.</source>
+        <comment>chain.rules</comment>
+        <translation>Regeln: %1.</translation>
+    </message>
+    <message>
+        <source>Rules that cannot query %1: %2.</source>
+        <comment>chain.rulesFail</comment>
+        <translation>Regeln, die %1 nicht abfragen können: %2.</translation>
+    </message>
+    <message>
+        <source>The replicas of %1 have the same data.</source>
+        <comment>chain.sameData</comment>
+        <translation>Die Replikate von %1 haben dieselben Daten.</translation>
+    </message>
+    <message>
+        <source>Writable, although it is not the primary.</source>
+        <comment>chain.secondPrimary</comment>
+        <translation>Beschreibbar, obwohl nicht der Primärserver.</translation>
+    </message>
+    <message>
+        <source>Sends, but evaluates no rules.</source>
+        <comment>chain.sendsOnly</comment>
+        <translation>Sendet, wertet nicht aus.</translation>
+    </message>
+    <message>
+        <source>Standby, %1 s behind.</source>
+        <comment>chain.standby</comment>
+        <translation>Standby, %1 s zurück.</translation>
+    </message>
+    <message>
+        <source>Your failover tool promotes a standby. The nodes do not, and treat the database as down until then.</source>
+        <comment>chain.standbyPromoted</comment>
+        <translation>Ihr Failover-Werkzeug stuft einen Standby hoch. Die Knoten tun das nicht; bis dahin gilt die Datenbank als ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Undelivered: %1.</source>
+        <comment>chain.undelivered</comment>
+        <translation>Nicht zugestellt: %1.</translation>
+    </message>
+    <message>
+        <source>lost is &quot;%1&quot;, expected the id of a part</source>
+        <comment>chain.unknownPart</comment>
+        <translation>lost ist „%1“, erwartet wird die ID eines Teils</translation>
+    </message>
+    <message>
+        <source>The nodes do not verify it, so its expiry has no effect.</source>
+        <comment>checks.certificateUnverified</comment>
+        <translation>Die Knoten prüfen es nicht, daher hat sein Ablauf keine Folgen.</translation>
+    </message>
+    <message>
+        <source>Renew the database server&apos;s certificate. Once it has expired, nodes cannot connect.</source>
+        <comment>checks.databaseCertificateAdvice</comment>
+        <translation>Erneuern Sie das Zertifikat des Datenbankservers. Nach seinem Ablauf können sich Knoten nicht verbinden.</translation>
+    </message>
+    <message>
+        <source>Wait a minute. If this remains, upgrade the nodes that run an older version.</source>
+        <comment>checks.notProbedAdvice</comment>
+        <translation>Warten Sie eine Minute. Bleibt es dabei, aktualisieren Sie die Knoten mit älterer Version.</translation>
+    </message>
+    <message>
+        <source>Database certificate</source>
+        <comment>checks.title.databaseCertificate</comment>
+        <translation>Datenbankzertifikat</translation>
+    </message>
+    <message>
+        <source>the database&apos;s certificate has expired or is not trusted</source>
+        <comment>cluster.databaseCertificate</comment>
+        <translation>das Zertifikat der Datenbank ist abgelaufen oder nicht vertrauenswürdig</translation>
+    </message>
+    <message>
+        <source>The database failed over from %1 to %2.</source>
+        <comment>nodes.databaseFailover</comment>
+        <translation>Die Datenbank ist von %1 auf %2 umgeschaltet worden.</translation>
+    </message>
+    <message>
+        <source>Role: %1. Disable the account if it is the user&apos;s own.</source>
+        <comment>offboarding.invitedAccount</comment>
+        <translation>Rolle: %1. Deaktivieren Sie das Konto, falls es dem Benutzer selbst gehört.</translation>
+    </message>
+    <message>
+        <source>Accounts that joined by the user&apos;s invitations</source>
+        <comment>references.invitedAccounts</comment>
+        <translation>Konten aus Einladungen des Benutzers</translation>
+    </message>
+    <message>
+        <source>Afterwards, about %1 of %2 database connections are needed.</source>
+        <comment>restart.connections</comment>
+        <translation>Danach werden etwa %1 von %2 Datenbankverbindungen benötigt.</translation>
+    </message>
+    <message>
+        <source>The database would refuse connections. Raise its limit (%1), or lower [server] worker_threads.</source>
+        <comment>restart.tooManyConnections</comment>
+        <translation>Die Datenbank würde Verbindungen ablehnen. Erhöhen Sie ihr Limit (%1) oder senken Sie [server] worker_threads.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -32028,6 +32401,22 @@ Browser: %3</translation>
     <message>
         <source>Sent, not confirmed</source>
         <translation>Gesendet, nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Entlasten</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>Return</source>
+        <translation>Rückkehr</translation>
     </message>
 </context>
 <context>
@@ -33638,10 +34027,6 @@ Browser: %3</translation>
         <translation>Fortsetzen</translation>
     </message>
     <message>
-        <source>Edit</source>
-        <translation>Bearbeiten</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>Löschen…</translation>
     </message>
@@ -33708,6 +34093,97 @@ Browser: %3</translation>
     <message>
         <source>Deleted: %1.</source>
         <translation>Gelöscht: %1.</translation>
+    </message>
+    <message>
+        <source>Edit JSON</source>
+        <translation>JSON bearbeiten</translation>
+    </message>
+    <message>
+        <source>Edit in browser</source>
+        <translation>Im Browser bearbeiten</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertingFigures</name>
+    <message>
+        <source>Rules that fail over: %1, within %2.</source>
+        <translation>Regeln, die den Knoten wechseln: %1, innerhalb von %2.</translation>
+    </message>
+    <message>
+        <source>No evaluation is lost, because another node already evaluates them.</source>
+        <translation>Keine Auswertung geht verloren, weil ein anderer Knoten sie bereits auswertet.</translation>
+    </message>
+    <message>
+        <source>Their evaluations during the failover are lost.</source>
+        <translation>Ihre Auswertungen während des Wechsels gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>After the failure</source>
+        <translation>Nach dem Ausfall</translation>
+    </message>
+    <message>
+        <source>Shards owned</source>
+        <translation>Eigene Shards</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Rule group</source>
+        <translation>Regelgruppe</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>Alerting by node</source>
+        <translation>Alarmierung je Knoten</translation>
+    </message>
+    <message>
+        <source>Groups that fail over</source>
+        <translation>Gruppen, die wechseln</translation>
+    </message>
+    <message>
+        <source>No rule group fails over.</source>
+        <translation>Keine Regelgruppe wechselt den Knoten.</translation>
+    </message>
+    <message>
+        <source>Nodes in the simulation</source>
+        <translation>Knoten in der Simulation</translation>
+    </message>
+    <message>
+        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
+        <translation>Jeder auswertende Knoten wertet alle Regeln aus; der Besitzer des Shards einer Regel speichert ihr Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Each node evaluates the rules of the shards that it owns.</source>
+        <translation>Jeder Knoten wertet die Regeln seiner Shards aus.</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Nicht bereit</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends</source>
+        <translation>Wertet aus und sendet</translation>
+    </message>
+    <message>
+        <source>Sends</source>
+        <translation>Sendet</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>Nicht zugewiesen</translation>
     </message>
 </context>
 <context>
@@ -33890,6 +34366,42 @@ Browser: %3</translation>
         <source>%L1 with the same reason</source>
         <translation>%L1 mit demselben Grund</translation>
     </message>
+    <message>
+        <source>anyone who reaches the server</source>
+        <translation>alle, die den Server erreichen</translation>
+    </message>
+    <message>
+        <source>anyone with a public link or snapshot (%L1)</source>
+        <translation>alle mit einem öffentlichen Link oder Snapshot (%L1)</translation>
+    </message>
+    <message>
+        <source>1 user</source>
+        <translation>1 Benutzer</translation>
+    </message>
+    <message>
+        <source>%L1 users</source>
+        <translation>%L1 Benutzer</translation>
+    </message>
+    <message>
+        <source>1 service account or API key</source>
+        <translation>1 Dienstkonto oder API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>%L1 service accounts and API keys</source>
+        <translation>%L1 Dienstkonten und API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>1 report recipient</source>
+        <translation>1 Berichtsempfänger</translation>
+    </message>
+    <message>
+        <source>%L1 report recipients</source>
+        <translation>%L1 Berichtsempfänger</translation>
+    </message>
+    <message>
+        <source>Visible to %1, of whom %L2 can edit it.</source>
+        <translation>Sichtbar für %1. Davon dürfen %L2 bearbeiten.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AuditFilterForm</name>
@@ -34057,6 +34569,41 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::AvailabilityView</name>
+    <message>
+        <source>Show details</source>
+        <translation>Details anzeigen</translation>
+    </message>
+    <message>
+        <source>High availability</source>
+        <translation>Hochverfügbarkeit</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster</source>
+        <translation>Teile des Clusters</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version reports only the nodes.</source>
+        <translation>Die Version dieses Knotens meldet nur die Knoten.</translation>
+    </message>
+    <message>
+        <source>Select boxes to see what their loss would do. ◆ marks a single point of failure.</source>
+        <translation>Wählen Sie Kästen, um die Folgen ihres Ausfalls zu sehen. ◆ steht für einen Single Point of Failure.</translation>
+    </message>
+    <message>
+        <source>Without %1:</source>
+        <translation>Ohne %1:</translation>
+    </message>
+    <message>
+        <source>The cluster gives no prediction for this now.</source>
+        <translation>Der Cluster liefert dafür gerade keine Vorhersage.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Banner</name>
     <message>
         <source>Copy details</source>
@@ -34073,6 +34620,10 @@ Browser: %3</translation>
     <message>
         <source>Name to confirm</source>
         <translation>Name zur Bestätigung</translation>
+    </message>
+    <message>
+        <source>Cancelled.</source>
+        <translation>Abgebrochen.</translation>
     </message>
 </context>
 <context>
@@ -34361,20 +34912,12 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::ClusterMap</name>
     <message>
-        <source>%1, you are here</source>
-        <translation>%1, Sie sind hier</translation>
+        <source>single point of failure</source>
+        <translation>Single Point of Failure</translation>
     </message>
     <message>
-        <source>Database: %1</source>
-        <translation>Datenbank: %1</translation>
-    </message>
-    <message>
-        <source>Load balancer: %1</source>
-        <translation>Load Balancer: %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Load Balancer</translation>
+        <source>High availability</source>
+        <translation>Hochverfügbarkeit</translation>
     </message>
 </context>
 <context>
@@ -35373,10 +35916,6 @@ Browser: %3</translation>
         <translation>JSON bearbeiten</translation>
     </message>
     <message>
-        <source>No browser could be started for %1.</source>
-        <translation>Für %1 konnte kein Browser gestartet werden.</translation>
-    </message>
-    <message>
         <source>Unsaved drafts were recovered: %1.</source>
         <translation>Nicht gespeicherte Entwürfe wurden wiederhergestellt: %1.</translation>
     </message>
@@ -36154,16 +36693,8 @@ Browser: %3</translation>
         <translation>Benachrichtigungen</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
         <source>There are no alert rules yet.</source>
         <translation>Es gibt noch keine Alarmregeln.</translation>
-    </message>
-    <message>
-        <source>Simulate</source>
-        <translation>Simulieren</translation>
     </message>
     <message>
         <source>Test from each node</source>
@@ -36194,10 +36725,6 @@ Browser: %3</translation>
         <translation>Regelgruppen</translation>
     </message>
     <message>
-        <source>Simulate a node failure</source>
-        <translation>Knotenausfall simulieren</translation>
-    </message>
-    <message>
         <source>Dismiss all failed…</source>
         <translation>Alle Fehler ausblenden…</translation>
     </message>
@@ -36212,10 +36739,6 @@ Browser: %3</translation>
     <message>
         <source>Dismiss all failed notifications</source>
         <translation>Alle fehlgeschlagenen Benachrichtigungen ausblenden</translation>
-    </message>
-    <message>
-        <source>Each node evaluates the rules of the shards that it owns.</source>
-        <translation>Jeder Knoten wertet die Regeln seiner Shards aus.</translation>
     </message>
     <message>
         <source>Nodes that are down: %1.</source>
@@ -36234,12 +36757,8 @@ Browser: %3</translation>
         <translation>Protokoll</translation>
     </message>
     <message>
-        <source>HA status</source>
-        <translation>HA-Status</translation>
-    </message>
-    <message>
-        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
-        <translation>Jeder auswertende Knoten wertet alle Regeln aus; der Besitzer des Shards einer Regel speichert ihr Ergebnis.</translation>
+        <source>High availability</source>
+        <translation>Hochverfügbarkeit</translation>
     </message>
 </context>
 <context>
@@ -36632,6 +37151,81 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::LastDayView</name>
+    <message>
+        <source>Draining</source>
+        <translation>Wird entlastet</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>Heruntergefahren</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>Outage mode</source>
+        <translation>Notbetrieb</translation>
+    </message>
+    <message>
+        <source>Failover to %1</source>
+        <translation>Failover auf %1</translation>
+    </message>
+    <message>
+        <source>Late or failed: %1</source>
+        <translation>Verspätet oder fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>The last day</source>
+        <translation>Der letzte Tag</translation>
+    </message>
+    <message>
+        <source>The details have this as a table.</source>
+        <translation>Die Details enthalten dies als Tabelle.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version has no timeline.</source>
+        <translation>Die Version dieses Knotens hat keine Zeitleiste.</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>In Betrieb</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>None late</source>
+        <translation>Keine verspätet</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Layouts</name>
     <message>
         <source>Enter a name.</source>
@@ -36735,6 +37329,10 @@ Browser: %3</translation>
     <message>
         <source>This becomes the next licence. It takes over once it is valid and the current one has ended.</source>
         <translation>Dies wird die nächste Lizenz. Sie wird verwendet, sobald sie gültig und die aktuelle abgelaufen ist.</translation>
+    </message>
+    <message>
+        <source>The licence is installed on all nodes.</source>
+        <translation>Die Lizenz ist auf allen Knoten installiert.</translation>
     </message>
 </context>
 <context>
@@ -37071,6 +37669,10 @@ Browser: %3</translation>
     <message>
         <source>Also show background jobs that have not failed</source>
         <translation>Auch Hintergrundjobs ohne Fehler anzeigen</translation>
+    </message>
+    <message>
+        <source>Steps of the restart</source>
+        <translation>Schritte des Neustarts</translation>
     </message>
 </context>
 <context>
@@ -37590,6 +38192,10 @@ Browser: %3</translation>
         <source>Waited</source>
         <translation>Gewartet</translation>
     </message>
+    <message>
+        <source>Delay by cause</source>
+        <translation>Verzögerung nach Ursache</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -37875,109 +38481,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::OutageView</name>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>Regeln</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>Nodes in the simulation</source>
-        <translation>Knoten in der Simulation</translation>
-    </message>
-    <message>
-        <source>Groups that fail over</source>
-        <translation>Gruppen, die wechseln</translation>
-    </message>
-    <message>
-        <source>Down</source>
-        <translation>Ausgefallen</translation>
-    </message>
-    <message>
-        <source>Not ready</source>
-        <translation>Nicht bereit</translation>
-    </message>
-    <message>
-        <source>Evaluates and sends</source>
-        <translation>Wertet aus und sendet</translation>
-    </message>
-    <message>
-        <source>Sends</source>
-        <translation>Sendet</translation>
-    </message>
-    <message>
-        <source>After the failure</source>
-        <translation>Nach dem Ausfall</translation>
-    </message>
-    <message>
-        <source>Shards owned</source>
-        <translation>Eigene Shards</translation>
-    </message>
-    <message>
-        <source>Rule group</source>
-        <translation>Regelgruppe</translation>
-    </message>
-    <message>
-        <source>Simulate the failure of:</source>
-        <translation>Ausfall simulieren von:</translation>
-    </message>
-    <message>
-        <source>No rule group fails over.</source>
-        <translation>Keine Regelgruppe wechselt den Knoten.</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>Unassigned</source>
-        <translation>Nicht zugewiesen</translation>
-    </message>
-    <message>
-        <source>Select a node to see which nodes would take over. Nothing is changed.</source>
-        <translation>Wählen Sie einen Knoten, um zu sehen, wer übernehmen würde. Es wird nichts geändert.</translation>
-    </message>
-    <message>
-        <source>No node would evaluate rules or send notifications.</source>
-        <translation>Kein Knoten würde Regeln auswerten oder Benachrichtigungen senden.</translation>
-    </message>
-    <message>
-        <source>Pending notifications would wait in the database.</source>
-        <translation>Ausstehende Benachrichtigungen würden in der Datenbank warten.</translation>
-    </message>
-    <message>
-        <source>Notifications would be sent by: %1.</source>
-        <translation>Benachrichtigungen würden gesendet von: %1.</translation>
-    </message>
-    <message>
-        <source>No node would evaluate rules.</source>
-        <translation>Kein Knoten würde Regeln auswerten.</translation>
-    </message>
-    <message>
-        <source>Rules that fail over: %1, within %2.</source>
-        <translation>Regeln, die den Knoten wechseln: %1, innerhalb von %2.</translation>
-    </message>
-    <message>
-        <source>No evaluation is lost, because every node evaluates every rule.</source>
-        <translation>Keine Auswertung geht verloren, da jeder Knoten jede Regel auswertet.</translation>
-    </message>
-    <message>
-        <source>Their evaluations during the failover are lost.</source>
-        <translation>Ihre Auswertungen während des Wechsels gehen verloren.</translation>
-    </message>
-    <message>
-        <source>Alerting continues.</source>
-        <translation>Die Alarmierung läuft weiter.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::OverviewPage</name>
     <message>
         <source>Overview</source>
@@ -38038,6 +38541,10 @@ Browser: %3</translation>
     <message>
         <source>Show crash reports</source>
         <translation>Absturzberichte anzeigen</translation>
+    </message>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>Gespeichert in %1.</translation>
     </message>
 </context>
 <context>
@@ -39396,6 +39903,21 @@ Browser: %3</translation>
     <message>
         <source>No rows match the filter.</source>
         <translation>Keine Zeile passt zum Filter.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RuleGraph</name>
+    <message>
+        <source>Graph of the rule</source>
+        <translation>Diagramm der Regel</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>The rule queries no data source.</source>
+        <translation>Die Regel fragt keine Datenquelle ab.</translation>
     </message>
 </context>
 <context>

@@ -14510,6 +14510,10 @@
         <source>Saved with a warning: %1</source>
         <translation>已保存，但有警告：%1</translation>
     </message>
+    <message id="cluster.databaseCertificate">
+        <source>Certificate rejected</source>
+        <translation>证书被拒绝</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16063,6 +16067,17 @@
     </message>
 </context>
 <context>
+    <name>BrowserLink</name>
+    <message>
+        <source>Open in browser</source>
+        <translation>在浏览器中打开</translation>
+    </message>
+    <message>
+        <source>No browser could be started for %1.</source>
+        <translation>无法为 %1 启动浏览器。</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 of %2 columns</source>
@@ -16099,6 +16114,145 @@
     <message>
         <source>Frame %1 of %2: %3</source>
         <translation>数据帧 %1/%2：%3</translation>
+    </message>
+</context>
+<context>
+    <name>Chain</name>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Sends in outage mode.</source>
+        <translation>在应急模式下发送。</translation>
+    </message>
+    <message>
+        <source>The console is connected to this node.</source>
+        <translation>控制台已连接到此节点。</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>负载均衡器</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Users are served.</source>
+        <translation>可为用户提供服务。</translation>
+    </message>
+    <message>
+        <source>Users are served in part.</source>
+        <translation>可为用户提供部分服务。</translation>
+    </message>
+    <message>
+        <source>No user is served.</source>
+        <translation>无法为任何用户提供服务。</translation>
+    </message>
+    <message>
+        <source>Rules are evaluated.</source>
+        <translation>会评估规则。</translation>
+    </message>
+    <message>
+        <source>Some rules fail.</source>
+        <translation>部分规则会失败。</translation>
+    </message>
+    <message>
+        <source>No rule is evaluated.</source>
+        <translation>不会评估任何规则。</translation>
+    </message>
+    <message>
+        <source>Notifications are sent.</source>
+        <translation>会发送通知。</translation>
+    </message>
+    <message>
+        <source>Some notifications wait.</source>
+        <translation>部分通知需要等待。</translation>
+    </message>
+    <message>
+        <source>No notification is sent.</source>
+        <translation>不会发送任何通知。</translation>
+    </message>
+    <message>
+        <source>Assumed: %1</source>
+        <translation>假设：%1</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Single point of failure</source>
+        <translation>单点故障</translation>
+    </message>
+    <message>
+        <source>Without it</source>
+        <translation>故障时</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Nodes (%1)</source>
+        <translation>节点（%1）</translation>
+    </message>
+    <message>
+        <source>Data sources (%1)</source>
+        <translation>数据源（%1）</translation>
+    </message>
+    <message>
+        <source>Contact points (%1)</source>
+        <translation>联络点（%1）</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另外 %1 个</translation>
+    </message>
+    <message>
+        <source>With problems: %1.</source>
+        <translation>有问题：%1。</translation>
+    </message>
+    <message>
+        <source>Known to work: %1.</source>
+        <translation>确认正常：%1。</translation>
+    </message>
+    <message>
+        <source>Show fewer</source>
+        <translation>收起</translation>
     </message>
 </context>
 <context>
@@ -18203,6 +18357,10 @@ IP 地址：%2
     <message>
         <source>The database does not hold this cluster. Run the command restore or migrate on a node.</source>
         <translation>数据库中没有此集群。请在某个节点上运行 restore 或 migrate 命令。</translation>
+    </message>
+    <message>
+        <source>The database&apos;s certificate has expired or is not trusted.</source>
+        <translation>数据库的证书已过期或不受信任。</translation>
     </message>
 </context>
 <context>
@@ -28686,11 +28844,6 @@ IP 地址：%2
         <translation>节点尚未检查此项。</translation>
     </message>
     <message>
-        <source>Wait a minute. All nodes must be running version 0.3.0 or later.</source>
-        <comment>checks.notProbedAdvice</comment>
-        <translation>请等待一分钟。所有节点都必须运行 0.3.0 或更高版本。</translation>
-    </message>
-    <message>
         <source>The primary database server does not report this.</source>
         <comment>checks.notReported</comment>
         <translation>主数据库服务器不报告此项。</translation>
@@ -31690,6 +31843,226 @@ IP 地址：%2
         <comment>tasks.formerKey</comment>
         <translation>它需要以前的密钥。</translation>
     </message>
+    <message>
+        <source>Your failover tool promotes a standby, and moves the database&apos;s address to it.</source>
+        <comment>chain.addressMoves</comment>
+        <translation>您的故障转移工具会提升一个备库，并把数据库地址转移给它。</translation>
+    </message>
+    <message>
+        <source>All of its %1 integrations fail together.</source>
+        <comment>chain.allIntegrations</comment>
+        <translation>它的 %1 个集成同时故障。</translation>
+    </message>
+    <message>
+        <source>A load balancer sends users to the other nodes. No node has seen one.</source>
+        <comment>chain.balancerUnchecked</comment>
+        <translation>负载均衡器会把用户转到其他节点。尚无节点发现负载均衡器。</translation>
+    </message>
+    <message>
+        <source>Commits wait for a synchronous standby that is gone.</source>
+        <comment>chain.commitsHang</comment>
+        <translation>提交会等待已失效的同步备库。</translation>
+    </message>
+    <message>
+        <source>The latest changes can be lost.</source>
+        <comment>chain.commitsLost</comment>
+        <translation>最新的更改可能丢失。</translation>
+    </message>
+    <message>
+        <source>Nothing is undelivered.</source>
+        <comment>chain.delivered</comment>
+        <translation>没有未送达的通知。</translation>
+    </message>
+    <message>
+        <source>Outage mode works despite this: %1</source>
+        <comment>chain.despiteCheck</comment>
+        <translation>尽管如此，应急模式仍可工作：%1</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends.</source>
+        <comment>chain.evaluatesAndSends</comment>
+        <translation>评估并发送。</translation>
+    </message>
+    <message>
+        <source>Fails for %1.</source>
+        <comment>chain.failsFor</comment>
+        <translation>对 %1 不可用。</translation>
+    </message>
+    <message>
+        <source>The fallback of %1 is notified instead.</source>
+        <comment>chain.fallbackNotified</comment>
+        <translation>将改为通知 %1 的后备联络点。</translation>
+    </message>
+    <message>
+        <source>The fallback works.</source>
+        <comment>chain.fallbackWorks</comment>
+        <translation>后备联络点工作正常。</translation>
+    </message>
+    <message>
+        <source>Down, or without this cluster&apos;s data.</source>
+        <comment>chain.hostDown</comment>
+        <translation>已宕机，或没有此集群的数据。</translation>
+    </message>
+    <message>
+        <source>Neither evaluates nor sends.</source>
+        <comment>chain.noAlerting</comment>
+        <translation>既不评估也不发送。</translation>
+    </message>
+    <message>
+        <source>Has no integration.</source>
+        <comment>chain.noIntegration</comment>
+        <translation>没有集成。</translation>
+    </message>
+    <message>
+        <source>No rule queries it.</source>
+        <comment>chain.noRules</comment>
+        <translation>没有规则查询它。</translation>
+    </message>
+    <message>
+        <source>None of the other nodes has lately responded through the load balancer.</source>
+        <comment>chain.notBalanced</comment>
+        <translation>其他节点最近都没有通过负载均衡器响应。</translation>
+    </message>
+    <message>
+        <source>No second load balancer takes over its address. The nodes cannot see one.</source>
+        <comment>chain.oneBalancer</comment>
+        <translation>没有第二个负载均衡器接管其地址。节点无法发现这一点。</translation>
+    </message>
+    <message>
+        <source>The nodes notify from their local copies, for a limited time and at first with a delay.</source>
+        <comment>chain.outageMode</comment>
+        <translation>节点会在有限时间内根据本地副本发送通知，起初会有延迟。</translation>
+    </message>
+    <message>
+        <source>The panels of %1 show errors.</source>
+        <comment>chain.panelsFail</comment>
+        <translation>%1 的面板会显示错误。</translation>
+    </message>
+    <message>
+        <source>You may not see the data sources and contact points of this organisation.</source>
+        <comment>chain.partial</comment>
+        <translation>您无权查看此组织的数据源和联络点。</translation>
+    </message>
+    <message>
+        <source>Alerts that other programs post through it do not arrive.</source>
+        <comment>chain.postsLost</comment>
+        <translation>其他程序通过它提交的告警无法送达。</translation>
+    </message>
+    <message>
+        <source>Primary.</source>
+        <comment>chain.primary</comment>
+        <translation>主库。</translation>
+    </message>
+    <message>
+        <source>Signed-in users can view dashboards, but cannot save them.</source>
+        <comment>chain.readOnly</comment>
+        <translation>已登录的用户可以查看仪表板，但无法保存。</translation>
+    </message>
+    <message>
+        <source>Notifications for %1 are retried for 24 hours. No other contact point is notified instead.</source>
+        <comment>chain.receiverWaits</comment>
+        <translation>发往 %1 的通知会重试 24 小时。不会改为通知其他联络点。</translation>
+    </message>
+    <message>
+        <source>A replica fails.</source>
+        <comment>chain.replicaFails</comment>
+        <translation>有副本故障。</translation>
+    </message>
+    <message>
+        <source>Rules: %1.</source>
+        <comment>chain.rules</comment>
+        <translation>规则：%1。</translation>
+    </message>
+    <message>
+        <source>Rules that cannot query %1: %2.</source>
+        <comment>chain.rulesFail</comment>
+        <translation>无法查询 %1 的规则：%2。</translation>
+    </message>
+    <message>
+        <source>The replicas of %1 have the same data.</source>
+        <comment>chain.sameData</comment>
+        <translation>%1 的各副本数据相同。</translation>
+    </message>
+    <message>
+        <source>Writable, although it is not the primary.</source>
+        <comment>chain.secondPrimary</comment>
+        <translation>可写，但不是主库。</translation>
+    </message>
+    <message>
+        <source>Sends, but evaluates no rules.</source>
+        <comment>chain.sendsOnly</comment>
+        <translation>发送，但不评估规则。</translation>
+    </message>
+    <message>
+        <source>Standby, %1 s behind.</source>
+        <comment>chain.standby</comment>
+        <translation>备库，落后 %1 秒。</translation>
+    </message>
+    <message>
+        <source>Your failover tool promotes a standby. The nodes do not, and treat the database as down until then.</source>
+        <comment>chain.standbyPromoted</comment>
+        <translation>您的故障转移工具会提升一个备库。节点不会这样做，在此之前会把数据库视为宕机。</translation>
+    </message>
+    <message>
+        <source>Undelivered: %1.</source>
+        <comment>chain.undelivered</comment>
+        <translation>未送达：%1。</translation>
+    </message>
+    <message>
+        <source>lost is &quot;%1&quot;, expected the id of a part</source>
+        <comment>chain.unknownPart</comment>
+        <translation>lost 为“%1”，应为某个组件的 ID</translation>
+    </message>
+    <message>
+        <source>The nodes do not verify it, so its expiry has no effect.</source>
+        <comment>checks.certificateUnverified</comment>
+        <translation>节点不验证该证书，因此其过期没有影响。</translation>
+    </message>
+    <message>
+        <source>Renew the database server&apos;s certificate. Once it has expired, nodes cannot connect.</source>
+        <comment>checks.databaseCertificateAdvice</comment>
+        <translation>请续期数据库服务器的证书。证书过期后，节点将无法连接。</translation>
+    </message>
+    <message>
+        <source>Wait a minute. If this remains, upgrade the nodes that run an older version.</source>
+        <comment>checks.notProbedAdvice</comment>
+        <translation>请等待一分钟。如果仍然如此，请升级运行旧版本的节点。</translation>
+    </message>
+    <message>
+        <source>Database certificate</source>
+        <comment>checks.title.databaseCertificate</comment>
+        <translation>数据库证书</translation>
+    </message>
+    <message>
+        <source>the database&apos;s certificate has expired or is not trusted</source>
+        <comment>cluster.databaseCertificate</comment>
+        <translation>数据库的证书已过期或不受信任</translation>
+    </message>
+    <message>
+        <source>The database failed over from %1 to %2.</source>
+        <comment>nodes.databaseFailover</comment>
+        <translation>数据库已从 %1 故障转移到 %2。</translation>
+    </message>
+    <message>
+        <source>Role: %1. Disable the account if it is the user&apos;s own.</source>
+        <comment>offboarding.invitedAccount</comment>
+        <translation>角色：%1。如果该账号属于此用户本人，请将其禁用。</translation>
+    </message>
+    <message>
+        <source>Accounts that joined by the user&apos;s invitations</source>
+        <comment>references.invitedAccounts</comment>
+        <translation>通过该用户的邀请加入的账号</translation>
+    </message>
+    <message>
+        <source>Afterwards, about %1 of %2 database connections are needed.</source>
+        <comment>restart.connections</comment>
+        <translation>之后大约需要 %2 个数据库连接中的 %1 个。</translation>
+    </message>
+    <message>
+        <source>The database would refuse connections. Raise its limit (%1), or lower [server] worker_threads.</source>
+        <comment>restart.tooManyConnections</comment>
+        <translation>数据库将拒绝连接。请提高其上限（%1），或降低 [server] worker_threads。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -31967,6 +32340,22 @@ IP 地址：%2
     <message>
         <source>Sent, not confirmed</source>
         <translation>已发送，未确认</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>排空</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Return</source>
+        <translation>恢复</translation>
     </message>
 </context>
 <context>
@@ -33577,10 +33966,6 @@ IP 地址：%2
         <translation>继续</translation>
     </message>
     <message>
-        <source>Edit</source>
-        <translation>编辑</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>删除…</translation>
     </message>
@@ -33647,6 +34032,97 @@ IP 地址：%2
     <message>
         <source>Deleted: %1.</source>
         <translation>已删除：%1。</translation>
+    </message>
+    <message>
+        <source>Edit JSON</source>
+        <translation>编辑 JSON</translation>
+    </message>
+    <message>
+        <source>Edit in browser</source>
+        <translation>在浏览器中编辑</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertingFigures</name>
+    <message>
+        <source>Rules that fail over: %1, within %2.</source>
+        <translation>故障转移的规则：%1 条，在 %2 内完成。</translation>
+    </message>
+    <message>
+        <source>No evaluation is lost, because another node already evaluates them.</source>
+        <translation>不会丢失评估，因为另一个节点已在评估这些规则。</translation>
+    </message>
+    <message>
+        <source>Their evaluations during the failover are lost.</source>
+        <translation>它们在故障转移期间的评估将丢失。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>After the failure</source>
+        <translation>故障后</translation>
+    </message>
+    <message>
+        <source>Shards owned</source>
+        <translation>持有的分片</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Rule group</source>
+        <translation>规则分组</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Alerting by node</source>
+        <translation>各节点的告警</translation>
+    </message>
+    <message>
+        <source>Groups that fail over</source>
+        <translation>迁移的分组</translation>
+    </message>
+    <message>
+        <source>No rule group fails over.</source>
+        <translation>没有规则分组需要迁移。</translation>
+    </message>
+    <message>
+        <source>Nodes in the simulation</source>
+        <translation>模拟中的节点</translation>
+    </message>
+    <message>
+        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
+        <translation>每个参与评估的节点都会评估所有规则，由规则所在分片的持有者存储结果。</translation>
+    </message>
+    <message>
+        <source>Each node evaluates the rules of the shards that it owns.</source>
+        <translation>每个节点评估其持有的分片中的规则。</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>未就绪</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends</source>
+        <translation>评估并发送</translation>
+    </message>
+    <message>
+        <source>Sends</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>未分配</translation>
     </message>
 </context>
 <context>
@@ -33829,6 +34305,42 @@ IP 地址：%2
         <source>%L1 with the same reason</source>
         <translation>%L1 个，原因相同</translation>
     </message>
+    <message>
+        <source>anyone who reaches the server</source>
+        <translation>任何能访问服务器的人</translation>
+    </message>
+    <message>
+        <source>anyone with a public link or snapshot (%L1)</source>
+        <translation>任何持有公开链接或快照的人（%L1）</translation>
+    </message>
+    <message>
+        <source>1 user</source>
+        <translation>1 位用户</translation>
+    </message>
+    <message>
+        <source>%L1 users</source>
+        <translation>%L1 位用户</translation>
+    </message>
+    <message>
+        <source>1 service account or API key</source>
+        <translation>1 个服务账号或 API 密钥</translation>
+    </message>
+    <message>
+        <source>%L1 service accounts and API keys</source>
+        <translation>%L1 个服务账号和 API 密钥</translation>
+    </message>
+    <message>
+        <source>1 report recipient</source>
+        <translation>1 位报告收件人</translation>
+    </message>
+    <message>
+        <source>%L1 report recipients</source>
+        <translation>%L1 位报告收件人</translation>
+    </message>
+    <message>
+        <source>Visible to %1, of whom %L2 can edit it.</source>
+        <translation>以下对象可见：%1，其中 %L2 个可以编辑。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AuditFilterForm</name>
@@ -33996,6 +34508,41 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::AvailabilityView</name>
+    <message>
+        <source>Show details</source>
+        <translation>显示详情</translation>
+    </message>
+    <message>
+        <source>High availability</source>
+        <translation>高可用</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster</source>
+        <translation>集群的组件</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version reports only the nodes.</source>
+        <translation>此节点的版本只报告节点。</translation>
+    </message>
+    <message>
+        <source>Select boxes to see what their loss would do. ◆ marks a single point of failure.</source>
+        <translation>选择方框以查看其故障的影响。◆ 表示单点故障。</translation>
+    </message>
+    <message>
+        <source>Without %1:</source>
+        <translation>没有 %1 时：</translation>
+    </message>
+    <message>
+        <source>The cluster gives no prediction for this now.</source>
+        <translation>集群目前无法对此做出预测。</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Banner</name>
     <message>
         <source>Copy details</source>
@@ -34012,6 +34559,10 @@ IP 地址：%2
     <message>
         <source>Name to confirm</source>
         <translation>用于确认的名称</translation>
+    </message>
+    <message>
+        <source>Cancelled.</source>
+        <translation>已取消。</translation>
     </message>
 </context>
 <context>
@@ -34300,20 +34851,12 @@ IP 地址：%2
 <context>
     <name>mdash::console::ClusterMap</name>
     <message>
-        <source>%1, you are here</source>
-        <translation>%1，当前所在</translation>
+        <source>single point of failure</source>
+        <translation>单点故障</translation>
     </message>
     <message>
-        <source>Database: %1</source>
-        <translation>数据库：%1</translation>
-    </message>
-    <message>
-        <source>Load balancer: %1</source>
-        <translation>负载均衡器：%1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>负载均衡器</translation>
+        <source>High availability</source>
+        <translation>高可用</translation>
     </message>
 </context>
 <context>
@@ -35312,10 +35855,6 @@ IP 地址：%2
         <translation>编辑 JSON</translation>
     </message>
     <message>
-        <source>No browser could be started for %1.</source>
-        <translation>无法为 %1 启动浏览器。</translation>
-    </message>
-    <message>
         <source>Unsaved drafts were recovered: %1.</source>
         <translation>已找回未保存的草稿：%1。</translation>
     </message>
@@ -36093,16 +36632,8 @@ IP 地址：%2
         <translation>通知</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
         <source>There are no alert rules yet.</source>
         <translation>还没有告警规则。</translation>
-    </message>
-    <message>
-        <source>Simulate</source>
-        <translation>模拟</translation>
     </message>
     <message>
         <source>Test from each node</source>
@@ -36133,10 +36664,6 @@ IP 地址：%2
         <translation>规则分组</translation>
     </message>
     <message>
-        <source>Simulate a node failure</source>
-        <translation>模拟节点故障</translation>
-    </message>
-    <message>
         <source>Dismiss all failed…</source>
         <translation>忽略所有失败…</translation>
     </message>
@@ -36151,10 +36678,6 @@ IP 地址：%2
     <message>
         <source>Dismiss all failed notifications</source>
         <translation>忽略所有失败的通知</translation>
-    </message>
-    <message>
-        <source>Each node evaluates the rules of the shards that it owns.</source>
-        <translation>每个节点评估其持有的分片中的规则。</translation>
     </message>
     <message>
         <source>Nodes that are down: %1.</source>
@@ -36173,12 +36696,8 @@ IP 地址：%2
         <translation>日志</translation>
     </message>
     <message>
-        <source>HA status</source>
-        <translation>高可用状态</translation>
-    </message>
-    <message>
-        <source>Each node that evaluates rules evaluates all of them, and the owner of a rule&apos;s shard stores its result.</source>
-        <translation>每个参与评估的节点都会评估所有规则，由规则所在分片的持有者存储结果。</translation>
+        <source>High availability</source>
+        <translation>高可用</translation>
     </message>
 </context>
 <context>
@@ -36571,6 +37090,81 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::LastDayView</name>
+    <message>
+        <source>Draining</source>
+        <translation>排空中</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>已关闭</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Outage mode</source>
+        <translation>应急模式</translation>
+    </message>
+    <message>
+        <source>Failover to %1</source>
+        <translation>故障转移到 %1</translation>
+    </message>
+    <message>
+        <source>Late or failed: %1</source>
+        <translation>延迟或失败：%1</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>组件</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>The last day</source>
+        <translation>最近一天</translation>
+    </message>
+    <message>
+        <source>The details have this as a table.</source>
+        <translation>详情中以表格形式提供这些内容。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s version has no timeline.</source>
+        <translation>此节点的版本没有时间线。</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>在线</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>None late</source>
+        <translation>无延迟</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Layouts</name>
     <message>
         <source>Enter a name.</source>
@@ -36674,6 +37268,10 @@ IP 地址：%2
     <message>
         <source>This becomes the next licence. It takes over once it is valid and the current one has ended.</source>
         <translation>它将成为下一个许可证，在其生效且当前许可证到期后启用。</translation>
+    </message>
+    <message>
+        <source>The licence is installed on all nodes.</source>
+        <translation>许可证已安装到所有节点。</translation>
     </message>
 </context>
 <context>
@@ -37010,6 +37608,10 @@ IP 地址：%2
     <message>
         <source>Also show background jobs that have not failed</source>
         <translation>同时显示未失败的后台任务</translation>
+    </message>
+    <message>
+        <source>Steps of the restart</source>
+        <translation>重启的步骤</translation>
     </message>
 </context>
 <context>
@@ -37529,6 +38131,10 @@ IP 地址：%2
         <source>Waited</source>
         <translation>已等待</translation>
     </message>
+    <message>
+        <source>Delay by cause</source>
+        <translation>按原因划分的延迟</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::NotificationHistoryView</name>
@@ -37814,109 +38420,6 @@ IP 地址：%2
     </message>
 </context>
 <context>
-    <name>mdash::console::OutageView</name>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>Nodes in the simulation</source>
-        <translation>模拟中的节点</translation>
-    </message>
-    <message>
-        <source>Groups that fail over</source>
-        <translation>迁移的分组</translation>
-    </message>
-    <message>
-        <source>Down</source>
-        <translation>离线</translation>
-    </message>
-    <message>
-        <source>Not ready</source>
-        <translation>未就绪</translation>
-    </message>
-    <message>
-        <source>Evaluates and sends</source>
-        <translation>评估并发送</translation>
-    </message>
-    <message>
-        <source>Sends</source>
-        <translation>发送</translation>
-    </message>
-    <message>
-        <source>After the failure</source>
-        <translation>故障后</translation>
-    </message>
-    <message>
-        <source>Shards owned</source>
-        <translation>持有的分片</translation>
-    </message>
-    <message>
-        <source>Rule group</source>
-        <translation>规则分组</translation>
-    </message>
-    <message>
-        <source>Simulate the failure of:</source>
-        <translation>模拟以下节点故障：</translation>
-    </message>
-    <message>
-        <source>No rule group fails over.</source>
-        <translation>没有规则分组需要迁移。</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
-    </message>
-    <message>
-        <source>Unassigned</source>
-        <translation>未分配</translation>
-    </message>
-    <message>
-        <source>Select a node to see which nodes would take over. Nothing is changed.</source>
-        <translation>选择一个节点以查看哪些节点会接管。不会进行任何更改。</translation>
-    </message>
-    <message>
-        <source>No node would evaluate rules or send notifications.</source>
-        <translation>将没有节点评估规则或发送通知。</translation>
-    </message>
-    <message>
-        <source>Pending notifications would wait in the database.</source>
-        <translation>待发送的通知将在数据库中等待。</translation>
-    </message>
-    <message>
-        <source>Notifications would be sent by: %1.</source>
-        <translation>通知将由以下节点发送：%1。</translation>
-    </message>
-    <message>
-        <source>No node would evaluate rules.</source>
-        <translation>将没有节点评估规则。</translation>
-    </message>
-    <message>
-        <source>Rules that fail over: %1, within %2.</source>
-        <translation>故障转移的规则：%1 条，在 %2 内完成。</translation>
-    </message>
-    <message>
-        <source>No evaluation is lost, because every node evaluates every rule.</source>
-        <translation>不会丢失评估，因为每个节点都评估所有规则。</translation>
-    </message>
-    <message>
-        <source>Their evaluations during the failover are lost.</source>
-        <translation>它们在故障转移期间的评估将丢失。</translation>
-    </message>
-    <message>
-        <source>Alerting continues.</source>
-        <translation>告警继续运行。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::OverviewPage</name>
     <message>
         <source>Overview</source>
@@ -37977,6 +38480,10 @@ IP 地址：%2
     <message>
         <source>Show crash reports</source>
         <translation>显示崩溃报告</translation>
+    </message>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>已保存到 %1。</translation>
     </message>
 </context>
 <context>
@@ -39335,6 +39842,21 @@ IP 地址：%2
     <message>
         <source>No rows match the filter.</source>
         <translation>没有与筛选条件匹配的行。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RuleGraph</name>
+    <message>
+        <source>Graph of the rule</source>
+        <translation>规则图表</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>The rule queries no data source.</source>
+        <translation>该规则不查询任何数据源。</translation>
     </message>
 </context>
 <context>

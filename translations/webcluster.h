@@ -34,6 +34,8 @@ qtTrId("cluster.updatedAgo");
 qtTrId("cluster.databaseUnreachable");
 //% "Read-only"
 qtTrId("cluster.databaseReadOnly");
+//% "Certificate rejected"
+qtTrId("cluster.databaseCertificate");
 //% "Unavailable"
 qtTrId("cluster.databaseUnavailable");
 //% "Newer events could not be loaded."
