@@ -18,6 +18,8 @@ QString databaseFaultText(const QString &category)
 {
     if (category == "database-unreachable"_L1)
         return ReadinessTexts::tr("The database is unreachable.");
+    if (category == "database-certificate"_L1)
+        return ReadinessTexts::tr("The database's certificate has expired or is not trusted.");
     if (category == "database-read-only"_L1)
         return ReadinessTexts::tr("The database is read-only.");
     if (category == "database-stalled"_L1)

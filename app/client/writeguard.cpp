@@ -106,7 +106,7 @@ void WriteGuard::opened(const QString &reason, std::chrono::milliseconds span)
 
 void WriteGuard::decline()
 {
-    resolveWaiting(fail(ErrorCode::Forbidden, tr("Nothing was changed: write access was not enabled."), rejection));
+    resolveWaiting(fail(ErrorCode::Forbidden, declinedText(), rejection));
 }
 
 void WriteGuard::resolveWaiting(const Result<void> &result)

@@ -14,6 +14,8 @@ public:
     enum class Policy { Unrestricted, RequiresReason, Never };
     /// Message id of the error for blocked writes.
     static constexpr QLatin1StringView rejection = ClusterClient::notSent;
+    /// The error of a write that the user has cancelled instead of giving a reason.
+    [[nodiscard]] static QString declinedText() { return tr("Nothing was changed: write access was not enabled."); }
     static constexpr int maxReasonLength = 500;
 
     /// @p span is the duration of write access if the node does not provide one.

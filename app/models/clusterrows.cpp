@@ -134,6 +134,15 @@ Cell balancerCell(const ClusterStatusFeed &statusFeed)
     return cell(ClusterRows::tr("Not responding"), State::Down);
 }
 
+Cell chainPartCell(const ChainPart &part)
+{
+    static const std::map<ChainPart::State, State> states{{ChainPart::State::Up, State::Ok},
+                                                          {ChainPart::State::Unknown, State::Unknown},
+                                                          {ChainPart::State::Degraded, State::Warning},
+                                                          {ChainPart::State::Down, State::Down}};
+    return {serverText(part.status), {}, states.at(part.state)};
+}
+
 QString databaseProductText(const QString &kind, const QString &version)
 {
     const QString product = kind == "postgres"_L1            ? u"PostgreSQL"_s
@@ -203,6 +212,7 @@ std::vector<Column> eventColumns()
 std::vector<Row> eventRows(const EventList &events)
 {
     static const QHash<QString, State> states{{u"database-outage"_s, State::Warning},
+                                              {u"database-failover"_s, State::Warning},
                                               {u"node-lost"_s, State::Warning},
                                               {u"node-crashed"_s, State::Down},
                                               {u"refusal-lifted"_s, State::Info}};

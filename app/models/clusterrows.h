@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/chain.h"
 #include "api/cluster.h"
 #include "models/keyedmodel.h"
 
@@ -16,6 +17,7 @@ class ClusterStatusFeed;
 [[nodiscard]] Cell databaseCell(const ClusterStatusFeed &statusFeed);
 /// The status of the load balancer, with its URL in the tip. The text is empty if no load balancer is known.
 [[nodiscard]] Cell balancerCell(const ClusterStatusFeed &statusFeed);
+[[nodiscard]] Cell chainPartCell(const ChainPart &part);
 /// Returns a text such as `PostgreSQL 15.4`.
 [[nodiscard]] QString databaseProductText(const QString &kind, const QString &version);
 

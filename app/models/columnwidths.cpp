@@ -37,16 +37,19 @@ std::vector<int> columnWidths(std::vector<ColumnSizeHint> needs, int available, 
         (totalUpTo(needs, middle) <= available ? fitting : tooWide) = middle;
     }
     std::vector<int> widths = widthsUpTo(needs, fitting);
-    int *growing = nullptr;
+    // The identity gets some of the spare width, and the last column the rest, so that a name stays near its state.
+    int spare = std::max(0, available - totalUpTo(needs, fitting));
+    int *last = nullptr;
     for (std::size_t column = 0; column < needs.size(); ++column) {
         if (needs[column].isFixed || widths[column] == 0)
             continue;
-        growing = &widths[column];
-        if (needs[column].isIdentity)
-            break;
+        const int added = std::min(spare, needs[column].isIdentity ? readable : readable / 4);
+        last = &widths[column];
+        *last += added;
+        spare -= added;
     }
-    if (growing)
-        *growing += std::max(0, available - totalUpTo(needs, fitting));
+    if (last)
+        *last += spare;
     return widths;
 }
 

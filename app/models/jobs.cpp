@@ -1,6 +1,7 @@
 #include "models/jobs.h"
 
 #include "client/clusterclient.h"
+#include "client/writeguard.h"
 #include "models/errortext.h"
 #include "models/texts.h"
 
@@ -65,6 +66,8 @@ void Jobs::finish(Number job, const QString &result)
 {
     if (const Job *known = find(job); known && known->isCancelled && !known->hasProgress)
         return report(job, 1, 1);
+    if (Job *known = find(job))
+        known->isAnnounced = known->state == State::Info && !result.isEmpty();
     end(job, State::Ok, result.isEmpty() ? tr("Done") : result);
 }
 
@@ -80,7 +83,7 @@ void Jobs::fail(Number job, const Error &error, std::function<void()> retry)
         known->error = error;
         known->retry = std::move(retry);
     }
-    end(job, State::Down, error.detail);
+    end(job, error.detail.endsWith(WriteGuard::declinedText()) ? State::Skipped : State::Down, error.detail);
 }
 
 void Jobs::retry(Number job)

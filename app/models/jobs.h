@@ -27,13 +27,15 @@ public:
         std::function<void()> retry = {};
         bool isCancelled = false;
         bool hasProgress = false;
+        bool isAnnounced = false; // it has succeeded with a result of its own
     };
 
     /// @p title names the action, such as `Disable user kim`. @p cancel is called at most once. Without it, the job cannot be cancelled.
     Number start(const QString &title, std::function<void()> cancel = {});
     /// Reports progress. For a cancelled job, reports how much was completed anyway.
     void report(Number job, int done, int total);
-    /// @p result is the message to show, "Done" by default. A cancelled job that finishes without progress reports was cancelled too late.
+    /// @p result is the message to show, "Done" by default. The window announces another one in a banner. A cancelled job that finishes
+    /// without progress reports was cancelled too late.
     void finish(Number job, const QString &result = {});
     /// @p retry starts a job for the remaining work. It is called at most once, possibly much later, so pass it only if that is safe.
     void fail(Number job, const Error &error, std::function<void()> retry = {});

@@ -113,7 +113,7 @@ QWidget *JobsDock::createReason()
 void JobsDock::showFailure(const Jobs::Job &job)
 {
     constexpr qsizetype maxReason = 240; // the dock shows all of it
-    m_failures = m_failure.hasMessage() ? m_failures + 1 : 1;
+    m_failures = m_failure.hasMessage() && m_failure.state() != State::Ok ? m_failures + 1 : 1;
     m_failedTitle = job.title;
     const QString reason = job.result.size() > maxReason ? QString(job.result.left(maxReason) + u'…') : job.result;
     m_failure.showMessage(State::Down, tr("Failed: %1.").arg(job.title), reason,
@@ -130,6 +130,8 @@ void JobsDock::report()
         const bool needsBanner = hasJobFailed(job) && job.error.messageId != ClusterClient::notSent && visibleRegion().isEmpty();
         if (needsBanner)
             showFailure(job);
+        else if (job.isAnnounced && (!m_failure.hasMessage() || m_failure.state() == State::Ok || job.title == m_failedTitle))
+            m_failure.showMessage(State::Ok, {}, job.result);
         else if (!m_results.contains(job.number) && job.title == m_failedTitle && m_failures == 1) // the user tries again
             m_failure.clear();
         Q_EMIT reported(needsBanner && m_failure.isVisible() ? QString() : tr("%1: %2").arg(job.title, job.result));

@@ -1,5 +1,7 @@
 #include "widgets/actionbar.h"
 
+#include "widgets/rowsview.h"
+
 #include <QAction>
 #include <QEvent>
 #include <QMenu>
@@ -46,6 +48,15 @@ void ActionBar::add(QAction *action)
     };
     connect(action, &QAction::visibleChanged, this, rearrange);
     rearrange();
+}
+
+void ActionBar::showOnlyWithSelection(const RowsView &view)
+{
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
+    connect(&view, &RowsView::selectionMoved, this, [this, &view] { setVisible(view.selectionModel()->hasSelection()); });
+    hide();
 }
 
 QList<QAction *> ActionBar::offered() const

@@ -7,6 +7,8 @@ class QToolButton;
 
 namespace mdash::console {
 
+class RowsView;
+
 /// A right-aligned row of buttons. The last ones move into the "More" menu when the row is too narrow.
 class ActionBar final : public QWidget
 {
@@ -17,6 +19,8 @@ public:
 
     /// Does not take ownership.
     void add(QAction *action);
+    /// For a bar that has only actions on the rows of @p view. It keeps its place meanwhile.
+    void showOnlyWithSelection(const RowsView &view);
     [[nodiscard]] QList<QAction *> offered() const;
 
     [[nodiscard]] QSize sizeHint() const override;

@@ -1,5 +1,6 @@
 #include "widgets/banner.h"
 
+#include "client/writeguard.h"
 #include "models/errortext.h"
 #include "widgets/bannerline.h"
 #include "widgets/buttons.h"
@@ -69,6 +70,9 @@ void Banner::addDetailsButton(const Error *error)
 
 void Banner::present(State state, const QString &word, const QString &message, const QString &actionText, const Error *error)
 {
+    // Each page reports a failed write in its own way, and none of them is a failure if the user has cancelled.
+    if (state != State::Info && message.endsWith(WriteGuard::declinedText()))
+        return present(State::Info, tr("Cancelled."), WriteGuard::declinedText(), actionText, nullptr);
     const QString text = word.isEmpty() ? message.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), message.toHtmlEscaped());
     const QString place = error ? errorLocation(*error) : QString();
     const bool isNew = accessibleName() != word + u' ' + message || (m_subject ? !m_hasMessage : isHidden());

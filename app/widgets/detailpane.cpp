@@ -103,6 +103,11 @@ void DetailPane::addDetailAction(QAction *action)
     m_actions->show();
 }
 
+void DetailPane::addAboveFacts(QWidget *widget)
+{
+    m_content->insertWidget(m_content->indexOf(m_facts), widget);
+}
+
 void DetailPane::addSection(QWidget *widget, int stretch)
 {
     m_content->insertWidget(m_content->count() - 1, widget, stretch);

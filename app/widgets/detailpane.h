@@ -23,6 +23,7 @@ public:
     void clear();
     /// Adds a button below the title.
     void addDetailAction(QAction *action);
+    void addAboveFacts(QWidget *widget);
     /// Adds @p widget below the facts. A widget with @p stretch takes the remaining height.
     void addSection(QWidget *widget, int stretch = 0);
     /// Adds a section with a heading.

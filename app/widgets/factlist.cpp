@@ -2,6 +2,7 @@
 
 #include "models/texts.h"
 #include "widgets/chips.h"
+#include "widgets/colours.h"
 #include "widgets/freshness.h"
 #include "widgets/icons.h"
 
@@ -26,7 +27,7 @@ void CellLabel::setCell(const Cell &cell)
     if (cell == m_cell)
         return;
     m_cell = cell;
-    setContentsMargins(cell.state == State::None ? 0 : 18, 0, 0, 0);
+    setContentsMargins(cell.state == State::None && cell.series < 0 ? 0 : 18, 0, 0, 0);
     setText(cell.chips.isEmpty() ? cell.text : cell.chips.join(u' '));
     const QString tip = cell.tip.isEmpty() ? cell.chips.join(u'\n') : cell.tip; // long chips are elided
     setToolTip(tip.isEmpty() ? QString() : plainTip(tip));
@@ -50,7 +51,9 @@ void CellLabel::paintEvent(QPaintEvent *event)
     const QList<QRect> places = wrappedChips(fontMetrics(), m_cell.chips, width());
     for (qsizetype i = 0; i < places.size(); ++i)
         drawChip(painter, places[i], m_cell.chips[i], palette());
-    if (m_cell.chips.isEmpty())
+    if (m_cell.series >= 0)
+        painter.fillRect(QRectF(0, (fontMetrics().height() - 12) / 2.0, 12, 12), seriesColour(palette(), m_cell.series));
+    else if (m_cell.chips.isEmpty())
         drawState(painter, QRectF(0, (fontMetrics().height() - 12) / 2.0, 12, 12), shownState(*this, m_cell.state), palette());
 }
 

@@ -11,7 +11,7 @@ namespace mdash::console {
 struct Fact
 {
     QString label;
-    Cell value; // only the text, state, tip and chips are used
+    Cell value; // only the text, state, tip, series and chips are used
     friend bool operator==(const Fact &, const Fact &) = default;
 };
 

@@ -21,6 +21,7 @@ public:
 
     /// Adds an action for the selected rows, as a button on the right and as an entry in the view's context menu.
     void add(QAction *action);
+    [[nodiscard]] ActionBar &actionBar() { return *m_actions; }
     /// For the second filter of a page: takes Ctrl+F while the focus is inside the parent widget, where the shortcut would be ambiguous.
     void takeFindKey() { parent()->installEventFilter(this); }
     /// Hides the empty field while the list has at most @p rows.

@@ -9,7 +9,7 @@
 #include "widgets/statelabel.h"
 
 #include <QDateTime>
-#include <QPushButton>
+#include <QTabBar>
 
 namespace mdash::console {
 
@@ -17,11 +17,12 @@ Page::Page(PagePlacement place, QWidget *parent)
     : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_titles(new QHBoxLayout), m_age(new StateLabel(this)),
       m_actions(new ActionBar(this)), m_banner(new Banner(this))
 {
-    auto *title = new Heading(m_place.title, this, Heading::Level::Page);
-    title->setMinimumHeight(30); // the height of a button, so that titles do not move between pages
+    m_title = new Heading(m_place.title, this, Heading::Level::Page);
+    m_title->setMinimumHeight(30); // the height of a button, so that titles do not move between pages
     auto *header = new QHBoxLayout;
     header->setSpacing(14);
-    m_titles->addWidget(title);
+    m_titles->setSpacing(20);
+    m_titles->addWidget(m_title);
     header->addLayout(m_titles);
     header->addWidget(m_age);
     header->addStretch(1);
@@ -38,19 +39,29 @@ Page::Page(PagePlacement place, QWidget *parent)
 
 void Page::showSections(const QList<PagePlacement> &places)
 {
-    int position = -1;
-    for (const PagePlacement &other : places) {
-        if (other.entryId() != m_place.entryId())
-            continue;
-        ++position;
-        if (m_sections.contains(other.id))
-            continue;
-        m_sections.append(other.id);
-        auto *button = new QPushButton(icon(other.icon), other.title, this);
-        button->setFlat(true);
-        connect(button, &QPushButton::clicked, this, [this, id = other.id] { Q_EMIT pageRequested(id, {}); });
-        m_titles->insertWidget(std::min(position, m_titles->count()), button);
+    QList<PagePlacement> sections = places;
+    sections.removeIf([this](const PagePlacement &other) { return other.entryId() != m_place.entryId(); });
+    if (sections.size() < 2 || (m_sections && m_sections->count() == sections.size()))
+        return;
+    std::ranges::stable_partition(sections, [](const PagePlacement &each) { return each.sectionOf.isEmpty(); });
+    delete m_sections;
+    m_sections = new QTabBar(this);
+    m_sections->setAccessibleName(sections.first().title);
+    m_sections->setUsesScrollButtons(false);
+    m_sections->setDrawBase(false);
+    for (const PagePlacement &each : std::as_const(sections)) {
+        const int index = m_sections->addTab(plainCaption(each.title));
+        if (each.id == m_place.id)
+            m_sections->setCurrentIndex(index);
     }
+    connect(m_sections, &QTabBar::currentChanged, this, [this, sections, own = m_sections->currentIndex()](int index) {
+        if (index == own)
+            return;
+        m_sections->setCurrentIndex(own); // the other page has a bar of its own
+        Q_EMIT pageRequested(sections.at(index).id, {});
+    });
+    m_title->setText(sections.first().title);
+    m_titles->addWidget(m_sections);
 }
 
 void Page::showFiltered(const QString &filter)

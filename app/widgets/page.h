@@ -8,6 +8,9 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+class QLabel;
+class QTabBar;
+
 namespace mdash::console {
 
 class ActionBar;
@@ -74,7 +77,7 @@ public:
     /// The visible actions added with addPageAction().
     [[nodiscard]] QList<QAction *> pageActions() const;
 
-    /// Shows a button beside the title for each other section of the same page. @p places are all known pages, in order.
+    /// Shows a tab beside the title for each section of the same page. @p places are all known pages, in order.
     void showSections(const QList<PagePlacement> &places);
     /// How long the page waits between two loads, in ms, if that is longer than the window's interval.
     [[nodiscard]] virtual qint64 refreshPauseMs() const { return 0; }
@@ -111,7 +114,8 @@ private:
     qint64 m_respondedAt = 0;
     QVBoxLayout *m_body;
     QHBoxLayout *m_titles;
-    QStringList m_sections{m_place.id}; // those in m_titles
+    QLabel *m_title = nullptr;
+    QTabBar *m_sections = nullptr; // created once the page has another section
     StateLabel *m_age;
     ActionBar *m_actions;
     Banner *m_banner;

@@ -1,7 +1,7 @@
 #include "widgets/placement.h"
 
+#include <QApplication>
 #include <QBoxLayout>
-#include <QGuiApplication>
 #include <QScreen>
 
 namespace mdash::console {
@@ -12,9 +12,18 @@ void placeBelowContent(QWidget &question)
     const int position = column ? column->indexOf(&question) : -1;
     if (position < 0)
         return;
-    for (int last = column->count() - 1; last > position; --last) {
-        if (column->stretch(last) > 0 || column->itemAt(last)->expandingDirections().testFlag(Qt::Vertical))
-            return column->insertItem(last, column->takeAt(position));
+    constexpr int farthest = 600; // px
+    const QWidget *parent = question.parentWidget(), *focus = QApplication::focusWidget();
+    const bool isByKeyboard = focus && question.window()->testAttribute(Qt::WA_KeyboardFocusChange) && !parent->underMouse();
+    const int origin = parent->mapFromGlobal(isByKeyboard ? focus->mapToGlobal(QPoint()) : QCursor::pos()).y();
+    for (int last = column->count() - 1; last >= 0; --last) {
+        QLayoutItem *content = column->itemAt(last);
+        if (last == position || (column->stretch(last) == 0 && !content->expandingDirections().testFlag(Qt::Vertical)))
+            continue;
+        const bool isAbove = content->geometry().bottom() - std::max(origin, content->geometry().top()) > farthest;
+        if (isAbove != (position < last))
+            column->insertItem(last, column->takeAt(position));
+        return;
     }
 }
 

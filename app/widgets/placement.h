@@ -4,7 +4,8 @@
 
 namespace mdash::console {
 
-/// Moves @p question below the stretching content of its parent's column, so that showing it does not push that content down.
+/// Moves @p question below the stretching content of its parent's column, so that showing it does not push that content down. It goes above
+/// that content instead if it would be far below the pointer or the focus.
 void placeBelowContent(QWidget &question);
 
 /// Resizes @p window to @p wanted, or to what fits on its screen.

@@ -31,7 +31,7 @@ public:
     bool selectKey(const QString &key);
     /// Copies the shown columns of the selected rows to the clipboard.
     void copy(RowsFormat format) const;
-    /// Sets the column that identifies a row. It is narrowed last, and takes the remaining space.
+    /// Sets the column that identifies a row. It is narrowed last, and widened most.
     void setWideColumn(int column);
     /// Wraps long texts instead of cutting them.
     void wrapTexts();

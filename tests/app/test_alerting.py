@@ -78,6 +78,8 @@ def test_ha_explains_simulates_tests_and_exports(cluster, scenario, tmp_path):
     [message] = scenario.call("GET", "/api/alerting/notifications", rule="cpu")["notifications"]
     cluster.sql(f"UPDATE alert_outbox SET state = 'unknown' WHERE nkey = '{message['nkey']}'")
     run("ha", scenario.node, tmp_path)
+    run("theOverviewPredictsTheLossOfSelectedNodes_byMouseAndByKeyboard", scenario.node, tmp_path)
+    run("aLongColumnOfTheChainKeepsWhatFailsAndWhatIsSelected", scenario.node, tmp_path)
     assert [len(scenario.notified("TestAlert", node=f"node-{number}")) for number in (1, 2, 3)] == [1, 1, 1]
     incident = json.loads((tmp_path / "incident.json").read_text())
     assert incident["message"]["notification"] in incident["messagesOfGroup"]["notifications"]

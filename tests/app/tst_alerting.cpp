@@ -2,6 +2,8 @@
 #include "keyboardreach.h"
 #include "models/alertingrows.h"
 #include "pages/alerting/rules/alertrulerows.h"
+#include "pages/overview/clustermap.h"
+#include "widgets/chart.h"
 #include "windowkit.h"
 
 #include <QCheckBox>
@@ -134,6 +136,8 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"|1/1|"_s);
         WAIT_TO_SEE(page, u"|node-"_s);
         QTRY_COMPARE(badge, u"2"_s);
+        WAIT_UNTIL(!page.findChildren<Chart *>().isEmpty());
+        QVERIFY(std::ranges::count(page.findChild<Chart *>()->visible().thresholds, 5.0, &view::ThresholdBand::value) > 0);
         saveScreenshots(console.window, u"alert-rules"_s);
         showTab(page, u"History"_s);
         WAIT_TO_SEE(page, u"|Firing|host=a, team=db|A=9, B=9, C=1|Normal|"_s);
@@ -503,6 +507,47 @@ private Q_SLOTS:
         WAIT_UNTIL(isStored() && !visibleText(page).contains("Policy tree payments"_L1));
     }
 
+    void theOverviewPredictsTheLossOfSelectedNodes_byMouseAndByKeyboard()
+    {
+        const Opened console(u"alerting/ha"_s);
+        press(console.page(u"ha"_s), u"High availability"_s);
+        auto &map = part<ClusterMap>(console.window, [](const ClusterMap &) { return true; });
+        QTRY_VERIFY_WITH_TIMEOUT(map.accessibleName().contains(u"node-3: Evaluates and sends."_s), hangLimit);
+        QVERIFY2(map.accessibleName().contains(QRegularExpression(uR"(PROM: [^,]*\(single point of failure\))"_s)),
+                 qPrintable(map.accessibleName()));
+        press(console.window, u"Show details"_s);
+        WAIT_TO_SEE(console.window, u"node-3|Ready"_s);
+
+        QTest::mouseClick(&map, Qt::LeftButton, {}, map.placeOf(u"node-1"_s).center().toPoint());
+        WAIT_TO_SEE(console.window, u"Without node-1:</b> Users are served. Rules are evaluated. Notifications are sent."_s);
+        WAIT_TO_SEE(console.window, u"Rules that fail over: "_s);
+        saveScreenshots(console.window, u"alert-simulation"_s);
+        for (int added = 0; added < 2; ++added) {
+            QTest::keyClick(&map, Qt::Key_Down, Qt::ControlModifier);
+            QTest::keyClick(&map, Qt::Key_Space);
+        }
+        WAIT_TO_SEE(console.window, u"node-3:</b> No user is served. No rule is evaluated. No notification is sent."_s);
+        QTest::keyClick(&map, Qt::Key_Right);
+        WAIT_TO_SEE(console.window, u"The nodes notify from their local copies"_s);
+        QTest::keyClick(&map, Qt::Key_Escape);
+        QVERIFY(map.selected().empty());
+    }
+
+    void aLongColumnOfTheChainKeepsWhatFailsAndWhatIsSelected()
+    {
+        std::vector<ChainBox> boxes;
+        for (int i = 0; i < 50; ++i)
+            boxes.push_back(
+                {QString::number(i), ChainPart::Kind::Source, QString::number(i), {u"text"_s, {}, i == 40 ? State::Down : State::Ok}});
+        const auto titles = [&](const std::set<ChainPart::Kind> &expanded) {
+            QStringList all;
+            std::ranges::transform(chainColumnsOf(boxes, {u"30"_s}, expanded).front().boxes, std::back_inserter(all), &ChainBox::title);
+            return all;
+        };
+        QCOMPARE(titles({}).join(u'|'), u"0|1|30|40|46 more"_s);
+        QCOMPARE(titles({ChainPart::Kind::Source}).size(), 51);
+    }
+
     void ha()
     {
         const Opened console(u"alerting/ha"_s);
@@ -524,16 +569,6 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(incident), hangLimit);
         part<QComboBox>(page, u"Result"_s).setCurrentText(u"Pending (0)"_s);
         QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(page, u"Notifications"_s).model()->rowCount(), 0, hangLimit);
-
-        showTab(page, u"HA status"_s);
-        WAIT_TO_SEE(page, u"node-3|Ready"_s);
-        showTab(page, u"Simulate"_s);
-        press(page, u"node-1"_s);
-        WAIT_TO_SEE(page, u"would be sent by: node-2, node-3."_s);
-        saveScreenshots(console.window, u"alert-simulation"_s);
-        press(page, u"node-2"_s);
-        press(page, u"node-3"_s);
-        WAIT_TO_SEE(page, u"No node would evaluate rules or send notifications."_s);
 
         showTab(page, u"Test from each node"_s);
         auto &point = part<QComboBox>(page, u"Contact point"_s);

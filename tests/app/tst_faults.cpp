@@ -1,6 +1,6 @@
 // What the window and each page show during each fault. test_faults.py runs the cluster, and causes and ends the faults on request.
 #include "client/fileio.h"
-#include "widgets/clustermap.h"
+#include "pages/overview/clustermap.h"
 #include "widgets/colours.h"
 #include "windowkit.h"
 

@@ -3,9 +3,9 @@
 #include "client/fileio.h"
 #include "clipping.h"
 #include "pages/nodes/nodespage.h"
+#include "pages/overview/clustermap.h"
 #include "pages/overview/overviewpage.h"
 #include "widgets/chartcursor.h"
-#include "widgets/clustermap.h"
 #include "widgets/readonly.h"
 #include "widgets/tailview.h"
 #include "windowkit.h"
@@ -135,7 +135,7 @@ private Q_SLOTS:
 
         const QSignalSpy wanted(&page, &Page::pageRequested);
         auto &map = part<ClusterMap>(page, [](const ClusterMap &) { return true; });
-        QTest::mouseClick(&map, Qt::LeftButton, {}, {map.width() / 4, 30});
+        QTest::mouseDClick(&map, Qt::LeftButton, {}, map.placeOf(u"<b>two"_s).center().toPoint());
         QCOMPARE(wanted.value(0), (QVariantList{u"nodes"_s, u"<b>two"_s}));
         console.cluster->window().go(u"overview"_s);
         press(page, u"Sessions"_s);

@@ -9,6 +9,7 @@
 #include "pages/access/relatedrows.h"
 #include "pages/access/rowactions.h"
 #include "pages/access/taskview.h"
+#include "widgets/actionbar.h"
 #include "widgets/banner.h"
 #include "widgets/detailpane.h"
 #include "widgets/filterbar.h"
@@ -33,6 +34,7 @@ AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClien
 {
     m_view->setAccessibleName(Page::place().title);
     m_view->setWideColumn(0);
+    m_bar->actionBar().showOnlyWithSelection(*m_view);
     m_view->setEmptyText(listing.emptyText, Page::place().icon);
     m_tabs->setDocumentMode(true);
     m_tabs->setElideMode(Qt::ElideRight);

@@ -78,6 +78,28 @@ std::vector<Row> audienceRows(const Audience &audience)
     return foldedByReason(std::move(rows));
 }
 
+/// Access without signing in comes first.
+QString audienceSentence(const Audience &audience)
+{
+    const auto count = [&](QLatin1StringView kind) { return std::ranges::count(audience.entries, QString(kind), &AudienceMember::kind); };
+    const auto changing = std::ranges::count_if(
+        audience.entries, [](const AudienceMember &each) { return each.permission == "Edit"_L1 || each.permission == "Admin"_L1; });
+    const auto links = count("publicLink"_L1) + count("snapshot"_L1), programs = count("serviceAccount"_L1) + count("apiKey"_L1);
+    QStringList parts;
+    if (count("anonymous"_L1) > 0)
+        parts.append(AudiencePane::tr("anyone who reaches the server"));
+    if (links > 0)
+        parts.append(AudiencePane::tr("anyone with a public link or snapshot (%L1)").arg(links));
+    for (const auto &[number, one, many] :
+         {std::tuple(count("user"_L1), AudiencePane::tr("1 user"), AudiencePane::tr("%L1 users")),
+          std::tuple(programs, AudiencePane::tr("1 service account or API key"), AudiencePane::tr("%L1 service accounts and API keys")),
+          std::tuple(count("reportRecipient"_L1), AudiencePane::tr("1 report recipient"), AudiencePane::tr("%L1 report recipients"))}) {
+        if (number > 0)
+            parts.append(number == 1 ? one : many.arg(number));
+    }
+    return parts.isEmpty() ? QString() : AudiencePane::tr("Visible to %1, of whom %L2 can edit it.").arg(parts.join(u", "_s)).arg(changing);
+}
+
 } // namespace
 
 QString accessControlPath(const ContentHit &object)
@@ -89,10 +111,11 @@ QString accessControlPath(const ContentHit &object)
 AudiencePane::AudiencePane(ClusterClient &client, QWidget *parent)
     : QWidget(parent), m_client(client),
       m_rows({{u"name"_s, tr("Name")}, {u"kind"_s, tr("Kind")}, {u"permission"_s, tr("Permission")}, {u"reason"_s, tr("Reason")}}),
-      m_message(new Banner(this)), m_view(new RowsView(m_rows, this)), m_reasons(hintLabel({}, this)), m_notes(hintLabel({}, this))
+      m_summary(hintLabel({}, this)), m_message(new Banner(this)), m_view(new RowsView(m_rows, this)), m_reasons(hintLabel({}, this)),
+      m_notes(hintLabel({}, this))
 {
     m_view->setAccessibleName(tr("Who can see this?"));
-    m_view->wrapTexts();
+    m_summary->setForegroundRole(QPalette::WindowText);
     m_view->setRootIsDecorated(true);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_reasons->setForegroundRole(QPalette::WindowText);
@@ -107,7 +130,7 @@ AudiencePane::AudiencePane(ClusterClient &client, QWidget *parent)
     }));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 6, 0, 0);
-    for (QWidget *part : std::initializer_list<QWidget *>{bar, m_message, m_view, m_reasons, m_notes})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_summary, bar, m_message, m_view, m_reasons, m_notes})
         layout->addWidget(part, part == m_view ? 1 : 0);
     connect(m_view, &RowsView::selectionMoved, this, &AudiencePane::showReasons);
 }
@@ -131,6 +154,7 @@ void AudiencePane::reload()
     m_view->clearSelection();
     m_rows.setRows({});
     m_message->clear();
+    m_summary->clear();
     m_notes->clear();
     setFreshness(*m_view, Freshness::Loading);
     if (m_path.isEmpty() || !isVisible())
@@ -142,6 +166,7 @@ void AudiencePane::reload()
         QStringList notes{tr("As of %1.").arg(timeText(QDateTime::currentMSecsSinceEpoch()))};
         std::ranges::transform(audience->notes, std::back_inserter(notes), serverText);
         m_notes->setText(notes.join(u' '));
+        m_summary->setText(audienceSentence(*audience));
         m_rows.setRows(audienceRows(*audience));
     });
 }

@@ -36,6 +36,7 @@ private:
 
     ClusterClient &m_client;
     KeyedModel m_rows;
+    QLabel *m_summary;
     Banner *m_message;
     RowsView *m_view;
     QLabel *m_reasons, *m_notes;

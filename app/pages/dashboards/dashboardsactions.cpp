@@ -10,13 +10,13 @@
 #include "pages/dashboards/movebar.h"
 #include "pages/dashboards/trashpane.h"
 #include "pages/dashboards/treedragging.h"
+#include "widgets/browserlink.h"
 #include "widgets/buttons.h"
 #include "widgets/filechoice.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
-#include <QDesktopServices>
 #include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QMenu>
@@ -88,7 +88,10 @@ void DashboardsPage::createFolderActions()
 
 void DashboardsPage::createActions()
 {
-    QAction *browse = action(tr("Open in browser"), u"external-link"_s, [this] { openInBrowser(); });
+    QAction *browse = action(tr("Open in browser"), u"external-link"_s, [this] {
+        if (const auto tops = selectedTops(); !tops.empty())
+            openInBrowser(m_client, m_jobs, tops.front().url);
+    });
     QAction *relocate = needsPermission(
         changesCluster(action(tr("Move…"), u"folder-input"_s, [this] { m_move->prompt(selectedTops(), m_hits); })), u"dashboards:write"_s);
     QAction *remove =
@@ -161,20 +164,6 @@ void DashboardsPage::exportOne(bool isForSharing)
             runBatch(m_client, m_jobs, this, tr("Export %1 to %2").arg(one.title, path), {fileExportRequest(one, path)}, {});
         });
     }
-}
-
-void DashboardsPage::openInBrowser()
-{
-    const auto tops = selectedTops();
-    if (tops.empty())
-        return;
-    QUrl address = m_client.state().node;
-    address.setPath(tops.front().url, QUrl::TolerantMode);
-    if (m_client.organisation() != 0)
-        address.setQuery(u"orgId=%1"_s.arg(m_client.organisation()));
-    if (!QDesktopServices::openUrl(address))
-        m_jobs.fail(m_jobs.start(tr("Open in browser")),
-                    {ErrorCode::Unavailable, tr("No browser could be started for %1.").arg(address.toString()), {}, {}});
 }
 
 } // namespace mdash::console

@@ -291,16 +291,17 @@ std::vector<ContentHit> DashboardsPage::selectedDashboards() const
 {
     std::vector<ContentHit> found;
     QSet<QString> uids;
+    const KeyedModel &all = m_view->rows().source(); // a folder counts with all that it contains, whatever the filter hides
     const std::function<void(const QModelIndex &)> collect = [&](const QModelIndex &index) {
         if (const auto hit = index.data(KeyedModel::ValueRole).value<ContentHit>(); !isFolderHit(hit) && !uids.contains(hit.uid)) {
             uids.insert(hit.uid);
             found.push_back(hit);
         }
-        for (int row = 0; row < m_view->rows().rowCount(index); ++row)
-            collect(m_view->rows().index(row, 0, index));
+        for (int row = 0; row < all.rowCount(index); ++row)
+            collect(all.index(row, 0, index));
     };
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows())
-        collect(index);
+        collect(m_view->rows().mapToSource(index));
     return found;
 }
 

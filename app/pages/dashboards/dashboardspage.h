@@ -62,7 +62,6 @@ private:
     void onSelection();
     void choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen);
     void exportOne(bool isForSharing);
-    void openInBrowser();
     /// The selected dashboards, including those in selected folders.
     [[nodiscard]] std::vector<ContentHit> selectedDashboards() const;
     /// The selected dashboards and folders that are not inside another selected folder.

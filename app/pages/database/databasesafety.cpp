@@ -1,7 +1,10 @@
 #include "pages/database/databasesafety.h"
 
+#include "api/chain.h"
 #include "api/clustertasks.h"
+#include "models/clusterrows.h"
 #include "pages/database/backupdownload.h"
+#include "widgets/factlist.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
@@ -31,13 +34,14 @@ SurvivalReport databaseChecksOf(SurvivalReport report)
 } // namespace
 
 DatabaseSafety::DatabaseSafety(ClusterClient &client, const ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_checks(new SurvivalCard(client, statusFeed, jobs, this)),
+    : QWidget(parent), m_client(client), m_hosts(new FactList(this)), m_checks(new SurvivalCard(client, statusFeed, jobs, this)),
       m_backupHint(hintLabel(
           tr("Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes."), this)),
       m_backUp(changesCluster(parent->addAction(icon(u"download"_s), tr("Back up…"))))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
+    column->addWidget(m_hosts);
     column->addWidget(m_checks);
     column->addWidget(m_backupHint);
     column->addStretch(1);
@@ -53,6 +57,14 @@ void DatabaseSafety::refresh()
 {
     m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this,
                                    [this](const Result<SurvivalReport> &report) { m_checks->showReport(report.map(databaseChecksOf)); });
+    m_client.fetch<ChainReport>({.path = u"/api/cluster/chain"_s}, this, [this](const Result<ChainReport> &chain) {
+        std::vector<Fact> hosts;
+        for (const ChainReport report = chain.value_or(ChainReport()); const ChainPart &part : report.parts) {
+            if (part.kind == ChainPart::Kind::Database && !part.name.isEmpty())
+                hosts.push_back({part.name, chainPartCell(part)});
+        }
+        m_hosts->setFacts(std::move(hosts));
+    });
     m_client.fetch<ClusterTaskList>({.path = u"/api/cluster/tasks"_s}, this, [this](const Result<ClusterTaskList> &list) {
         m_backUp->setEnabled(list && list->backupAllowed);
         m_backupHint->setVisible(list && !list->backupAllowed);

@@ -7,6 +7,7 @@
 
 namespace mdash::console {
 
+class FactList;
 class SurvivalCard;
 
 /// The checks of the database's standbys and backups, and the action that makes a backup.
@@ -22,6 +23,7 @@ public:
 
 private:
     ClusterClient &m_client;
+    FactList *m_hosts;
     SurvivalCard *m_checks;
     QLabel *m_backupHint;
     QAction *m_backUp;

@@ -1,7 +1,6 @@
 #include "pages/datasources/querybox.h"
 
-#include "languages/servertexts.h"
-#include "models/offthread.h"
+#include "models/panelpreview.h"
 #include "models/sourcekinds.h"
 #include "panels/upgrade/jsontree.h"
 #include "widgets/panelcard.h"
@@ -9,7 +8,6 @@
 
 #include <QLineEdit>
 #include <QPushButton>
-#include <QTimeZone>
 #include <QVBoxLayout>
 
 using namespace Qt::Literals::StringLiterals;
@@ -57,7 +55,7 @@ void QueryBox::open(const ListedSource &source, const SourceType &type)
     setEnabled(!source.uid.isEmpty() && hasQueries);
 }
 
-std::string QueryBox::requestBody() const
+JsonTree QueryBox::panel() const
 {
     const std::string form = m_form->currentData().toString().toStdString();
     const QString text = m_query->text().isEmpty() ? m_type.queryExample : m_query->text();
@@ -68,38 +66,16 @@ std::string QueryBox::requestBody() const
         query.remove("format");
         query.set("fields", JsonTree::array({JsonTree::object({{"jsonPath", "$"}})}));
     }
-    const JsonTree place = JsonTree::object({{"x", 0}, {"y", 0}, {"w", 24}, {"h", 8}});
-    const JsonTree panel = JsonTree::object(
-        {{"id", 1}, {"type", form}, {"gridPos", place}, {"datasource", query["datasource"]}, {"targets", JsonTree::array({query})}});
-    return JsonTree::object(
-               {{"from", m_range->currentData().toString().toStdString()},
-                {"to", "now"},
-                {"browserZone", QTimeZone::systemTimeZoneId().toStdString()},
-                {"dashboard", JsonTree::object({{"title", "query"}, {"schemaVersion", 39}, {"panels", JsonTree::array({panel})}})}})
-        .json();
+    return previewPanelOf(form, query);
 }
 
 void QueryBox::run()
 {
     const auto settings = JsonDocument::parse(m_source.jsonData.text);
-    // if so, the query is sent as a write: guarded and never retried
-    const bool mayWrite = settings && settings->root()["allowWrites"].boolean();
-    const auto deliver = [this](const Result<DashboardContent> &content) { apply(content); };
     m_card->showMessage(tr("Loading…"), false);
-    const ApiCall call{.path = u"/api/panels/preview"_s, .method = "POST", .body = requestBody(), .isRepeatable = !mayWrite};
-    m_client.send(call, m_requests.restart(), [this, deliver](const Result<ApiResponse> &response) {
-        if (!response)
-            return deliver(tl::unexpected(response.error()));
-        offThread(m_requests.context(), [body = response->body] { return readDashboardContent(body); }, deliver);
-    });
-}
-
-void QueryBox::apply(const Result<DashboardContent> &content)
-{
-    if (content && !content->views.empty())
-        m_card->show(content->views.begin()->second);
-    else
-        m_card->showMessage(content ? serverText(content->problem) : content.error().detail.english(), true);
+    previewPanel(m_client, m_requests.restart(),
+                 {panel(), m_range->currentData().toString(), settings && settings->root()["allowWrites"].boolean()},
+                 [this](const Result<PanelView> &view) { view ? m_card->show(*view) : m_card->showMessage(view.error().detail, true); });
 }
 
 } // namespace mdash::console

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "api/contentdetails.h"
-#include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
 #include "client/requestscope.h"
 #include "panels/sourcetypes/sourcetype.h"
+#include "panels/upgrade/jsontree.h"
 
 #include <QWidget>
 
@@ -27,9 +27,8 @@ public:
     void open(const ListedSource &source, const SourceType &type);
 
 private:
-    [[nodiscard]] std::string requestBody() const;
+    [[nodiscard]] JsonTree panel() const;
     void run();
-    void apply(const Result<DashboardContent> &content);
 
     ClusterClient &m_client;
     QLineEdit *m_query;

@@ -18,7 +18,7 @@ namespace mdash::console {
 MaintenancePage::MaintenancePage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"maintenance"_s, tr("Cluster jobs"), {}, u"rotate-ccw"_s, u"nodes"_s}, parent), m_client(client), m_statusFeed(statusFeed),
       m_jobs(jobs), m_tasks(taskColumns()), m_periodic(periodicJobColumns()), m_tasksView(new RowsView(m_tasks, this)),
-      m_result(hintLabel({}, this)), m_periodicView(new RowsView(m_periodic, this)),
+      m_steps(new LaneChart(LaneChart::Axis::None, this)), m_result(hintLabel({}, this)), m_periodicView(new RowsView(m_periodic, this)),
       m_showsAll(new QCheckBox(tr("Also show background jobs that have not failed"), this))
 {
     createActions();
@@ -69,7 +69,10 @@ void MaintenancePage::createLayout()
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_filter = new FilterBar(*m_periodicView, tr("Filter the background jobs"), this);
     m_filter->add(m_runNow);
+    m_steps->setAccessibleName(tr("Steps of the restart"));
+    m_steps->hide();
     body().addWidget(m_tasksView, 1);
+    body().addWidget(m_steps);
     body().addWidget(m_result);
     body().addWidget(m_showsAll);
     body().addWidget(m_filter);
@@ -90,6 +93,7 @@ void MaintenancePage::fetchTasks()
 
 void MaintenancePage::showTasks(const ClusterTaskList &list)
 {
+    m_listed = list.tasks;
     m_tasks.setRows(taskRows(list.tasks));
     const auto running = std::ranges::find(list.tasks, QString(ClusterTask::running), &ClusterTask::state);
     const qint64 id = running == list.tasks.end() ? 0 : running->id;
@@ -107,6 +111,14 @@ void MaintenancePage::showTasks(const ClusterTaskList &list)
 void MaintenancePage::showSelected()
 {
     m_result->setText(m_tasksView->selectedValues().value(0).toString());
+    const QModelIndex row = m_tasksView->selectionModel()->selectedRows().value(0);
+    const qint64 id = (row.parent().isValid() ? row.parent() : row).data(KeyedModel::KeyRole).toLongLong();
+    const auto task = id == 0 ? m_listed.begin() : std::ranges::find(m_listed, id, &ClusterTask::id);
+    if (task != m_listed.end() && task->kind == ClusterTask::restart) {
+        const std::vector<LaneChart::Lane> lanes = restartLanes(*task);
+        m_steps->setLanes(lanes, 0, lanes.empty() ? 0 : std::ssize(lanes.front().bands));
+    }
+    m_steps->setVisible(task != m_listed.end() && task->kind == ClusterTask::restart);
     m_runNow->setEnabled(!m_periodicView->selectedKeys().isEmpty());
 }
 

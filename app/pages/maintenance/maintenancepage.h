@@ -11,6 +11,7 @@
 namespace mdash::console {
 
 class FilterBar;
+class LaneChart;
 class RowsView;
 
 /// Lists the jobs of the whole cluster.
@@ -38,6 +39,8 @@ private:
     Jobs &m_jobs;
     KeyedModel m_tasks, m_periodic;
     RowsView *m_tasksView;
+    LaneChart *m_steps;
+    std::vector<ClusterTask> m_listed; // newest first
     QLabel *m_result;
     RowsView *m_periodicView;
     QCheckBox *m_showsAll;

@@ -125,6 +125,25 @@ std::vector<Row> taskRows(const std::vector<ClusterTask> &tasks)
     return rows;
 }
 
+std::vector<LaneChart::Lane> restartLanes(const ClusterTask &task)
+{
+    const std::pair<RestartPhase, QString> lastPhases[] = {{RestartPhase::Checking, TaskRows::tr("Check")},
+                                                           {RestartPhase::Drained, TaskRows::tr("Drain")},
+                                                           {RestartPhase::Restarting, TaskRows::tr("Restart")},
+                                                           {RestartPhase::Settling, TaskRows::tr("Return")}};
+    std::vector<LaneChart::Lane> lanes;
+    for (const RestartStep &step : task.detail.steps) {
+        LaneChart::Lane &lane = lanes.emplace_back(LaneChart::Lane{step.name, restartStepText(step)});
+        RestartPhase before = RestartPhase::Waiting;
+        for (const auto &[last, name] : lastPhases) {
+            const State state = step.phase > last ? State::Ok : step.phase > before ? taskStateCell(task.state).state : State::Planned;
+            lane.bands.push_back({std::ssize(lane.bands), std::ssize(lane.bands) + 1, {name, {}, state}});
+            before = last;
+        }
+    }
+    return lanes;
+}
+
 std::vector<Column> periodicJobColumns()
 {
     return {{u"job"_s, TaskRows::tr("Job")},   {u"last"_s, TaskRows::tr("Last run")}, {u"next"_s, TaskRows::tr("Next run")},

@@ -3,6 +3,7 @@
 #include "api/cluster.h"
 #include "api/clustertasks.h"
 #include "models/keyedmodel.h"
+#include "widgets/lanechart.h"
 
 namespace mdash::console {
 
@@ -12,5 +13,8 @@ namespace mdash::console {
 
 [[nodiscard]] std::vector<Column> periodicJobColumns();
 [[nodiscard]] std::vector<Row> periodicJobRows(const std::vector<JobReport> &jobs);
+
+/// One lane per node of a restart. Its bands are the steps, one unit long each. Empty for another task.
+[[nodiscard]] std::vector<LaneChart::Lane> restartLanes(const ClusterTask &task);
 
 } // namespace mdash::console

@@ -73,8 +73,8 @@ RestartPrompt::RestartPrompt(ClusterClient &client, Jobs &jobs, QWidget *parent)
     area->setFocusPolicy(Qt::StrongFocus);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
-    column->addWidget(area, 1);
     column->addWidget(m_question);
+    column->addWidget(area, 1);
     connect(m_question, &Banner::cancelled, this, &RestartPrompt::dismiss);
     connect(m_question, &Banner::actionTriggered, this, [this] { m_planId.isEmpty() ? open(m_nodeId) : start(); });
     hide();

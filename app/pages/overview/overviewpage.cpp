@@ -3,11 +3,13 @@
 #include "languages/servertexts.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
+#include "pages/overview/availabilityview.h"
+#include "pages/overview/clustermap.h"
 #include "pages/overview/clustersummary.h"
+#include "pages/overview/lastdayview.h"
 #include "pages/overview/linkbutton.h"
 #include "pages/overview/printablereport.h"
 #include "widgets/banner.h"
-#include "widgets/clustermap.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/nodecharts.h"
@@ -23,11 +25,11 @@ namespace mdash::console {
 
 OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
-      m_health(new Banner(this)), m_map(new ClusterMap(this)), m_summary(new ClusterSummary(client, this)),
-      m_survival(new SurvivalCard(client, statusFeed, jobs, this)), m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)),
-      m_nodes(nodeColumns()), m_warnings(warningColumns()), m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)),
-      m_warningsView(new RowsView(m_warnings, this)), m_eventsView(new RowsView(m_events, this)),
-      m_crashesLink(new LinkButton(tr("Show crash reports"), this))
+      m_health(new Banner(this)), m_availability(new AvailabilityView(client, statusFeed, this)), m_lastDay(new LastDayView(client, this)),
+      m_summary(new ClusterSummary(client, this)), m_survival(new SurvivalCard(client, statusFeed, jobs, this)),
+      m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)), m_nodes(nodeColumns()), m_warnings(warningColumns()),
+      m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)), m_warningsView(new RowsView(m_warnings, this)),
+      m_eventsView(new RowsView(m_events, this)), m_crashesLink(new LinkButton(tr("Show crash reports"), this))
 {
     m_nodesView->setWideColumn(0);
     m_nodesView->setAccessibleName(tr("Nodes"));
@@ -67,11 +69,13 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
 QWidget *OverviewPage::createContent()
 {
     auto *top = new QHBoxLayout;
-    top->addWidget(m_map, 3);
+    top->addWidget(m_lastDay, 3);
     top->addWidget(m_summary, 2);
     auto *column = new QVBoxLayout(new QWidget(this));
     column->setContentsMargins({});
     column->setSpacing(10);
+    m_availability->addDetail(m_lastDay->table());
+    column->addWidget(m_availability);
     column->addLayout(top);
     column->addWidget(m_warningsView);
     column->addWidget(m_crashesLink);
@@ -97,16 +101,19 @@ void OverviewPage::savePdf(const QString &path)
     PrintableReport report(tr("Overview"));
     report.addText(respondedAt() > 0 ? tr("Reported by %1 on %2.").arg(m_client.state().nodeName, time) : tr("No data was received."));
     report.addText(m_health->accessibleName());
-    report.addImage(*m_map);
+    report.addImage(m_availability->map());
+    report.addImage(*m_lastDay);
     report.addImage(*m_summary);
     report.addImage(*m_charts);
     if (const RowsView *checks = m_survival->view(); !checks->isHidden())
         report.addTable(checks->accessibleName(), checks->rows());
-    for (const RowsView *view : {m_nodesView, m_warningsView, m_eventsView})
+    for (const RowsView *view :
+         std::initializer_list<const RowsView *>{&m_availability->parts(), m_nodesView, m_warningsView, m_eventsView})
         report.addTable(view->accessibleName(), view->rows());
-    const auto end = [jobs = QPointer(&m_jobs), job = m_jobs.start(tr("Save the overview to %1").arg(path))](const Result<void> &saved) {
+    const auto end = [jobs = QPointer(&m_jobs), path,
+                      job = m_jobs.start(tr("Save the overview to %1").arg(path))](const Result<void> &saved) {
         if (jobs)
-            saved ? jobs->finish(job) : jobs->fail(job, saved.error());
+            saved ? jobs->finish(job, tr("Saved to %1.").arg(path)) : jobs->fail(job, saved.error());
     };
     QThreadPool::globalInstance()->start([report, path, end] {
         QMetaObject::invokeMethod(QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
@@ -115,7 +122,11 @@ void OverviewPage::savePdf(const QString &path)
 
 void OverviewPage::followNodes()
 {
-    connect(m_map, &ClusterMap::nodeClicked, this, [this](const QString &name) { Q_EMIT pageRequested(u"nodes"_s, name); });
+    connect(m_availability, &AvailabilityView::pageRequested, this, &Page::pageRequested);
+    connect(m_availability, &AvailabilityView::responseReceived, this, [this] {
+        if (progress() == Progress::Loading)
+            recordResponse();
+    });
     connect(m_nodesView, &RowsView::selectionMoved, this, [this] {
         const QString name = m_nodesView->selectionModel()->selectedRows().value(0).data().toString();
         Q_EMIT objectChanged(name, name);
@@ -133,6 +144,7 @@ void OverviewPage::showObject(const QString &object)
 void OverviewPage::refresh()
 {
     m_statusFeed.refresh();
+    m_availability->refresh();
     m_charts->refresh();
     m_summary->refresh();
     m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this, [this](const Result<SurvivalReport> &report) {
@@ -143,6 +155,7 @@ void OverviewPage::refresh()
         showOutcome(*m_eventsView, events);
         if (events)
             m_events.setRows(eventRows(*events));
+        m_lastDay->refresh(events && !events->events.empty() ? events->events.back().id : 0);
     });
 }
 
@@ -160,7 +173,7 @@ void OverviewPage::follow()
 
 void OverviewPage::recordResponse()
 {
-    if (m_statusFeed.isCurrent() && isVisible() && m_charts->hasResponse() && m_summary->hasResponses())
+    if (m_statusFeed.isCurrent() && isVisible() && m_availability->hasResponse() && m_charts->hasResponse() && m_summary->hasResponses())
         setReady();
 }
 
@@ -180,8 +193,6 @@ void OverviewPage::showHealth()
 
 void OverviewPage::showCluster(const ClusterReport &cluster)
 {
-    m_map->showBalancer(balancerCell(m_statusFeed));
-    m_map->show(cluster, databaseCell(m_statusFeed));
     m_nodes.setRows(nodeRows(cluster));
     if (!m_pendingSelection.isEmpty())
         showObject(std::exchange(m_pendingSelection, {}));

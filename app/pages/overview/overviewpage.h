@@ -8,13 +8,14 @@ class QAbstractButton;
 
 namespace mdash::console {
 
-class ClusterMap;
+class AvailabilityView;
 class ClusterSummary;
+class LastDayView;
 class NodeCharts;
 class RowsView;
 class SurvivalCard;
 
-/// Cluster overview: health message, nodes, summary, survival checks, metrics, and recent events.
+/// Cluster overview: health message, the chain and its last day, summary, survival checks, metrics, and recent events.
 class OverviewPage final : public Page
 {
     Q_OBJECT
@@ -42,7 +43,8 @@ private:
     ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     Banner *m_health;
-    ClusterMap *m_map;
+    AvailabilityView *m_availability;
+    LastDayView *m_lastDay;
     ClusterSummary *m_summary;
     SurvivalCard *m_survival;
     NodeCharts *m_charts;

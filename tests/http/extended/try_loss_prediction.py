@@ -27,6 +27,12 @@ def happens(condition):
     return False
 
 
+def is_back(node):
+    """A node is ready a moment before it leaves outage mode."""
+    response = node.api()("GET", "/readyz")
+    return response.ok and not response.json().get("outageMode")
+
+
 class Site:
     def __init__(self, cluster, scenario, prometheus, link):
         self.cluster, self.scenario, self.prometheus, self.link = cluster, scenario, prometheus, link
@@ -88,7 +94,7 @@ def test_each_loss_does_what_was_predicted(seed, tmp_path):
         site = Site(cluster, scenario, prometheus, link)
 
         def is_settled():
-            if not all(node.status_of("/readyz") == 200 for node in cluster.nodes):
+            if not all(is_back(node) for node in cluster.nodes):
                 return False
             good = {name for name, check in checks_of(cluster.nodes[0]).items() if check["state"] == "good"}
             return "public-url" in good and ("database.outage_mode" in outage or "outage-mode" in good)

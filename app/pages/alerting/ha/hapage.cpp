@@ -10,7 +10,6 @@
 #include "pages/alerting/ha/incidentexport.h"
 #include "pages/alerting/ha/notificationdetailview.h"
 #include "pages/alerting/ha/notificationhistoryview.h"
-#include "pages/alerting/ha/outageview.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
@@ -37,29 +36,20 @@ Badge haBadgeOf(const Result<DeliveryStatus> &totals)
 
 HaPage::HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"alerting/ha"_s, tr("Notifications"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_statusFeed(statusFeed),
-      m_jobs(jobs), m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_nodes(evaluatorColumns()), m_owners(ownerColumns()),
-      m_nodesView(alertingTable(m_nodes, tr("Nodes"), 0, {}, this)),
-      m_ownersView(alertingTable(m_owners, tr("Rule groups"), 0, tr("There are no alert rules yet."), this)), m_mode(hintLabel({}, this)),
-      m_tabs(alertingTabs(this)), m_history(new NotificationHistoryView(client, jobs, this)), m_outage(new OutageView(client, this)),
-      m_test(createTest())
+      m_jobs(jobs), m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_owners(ownerColumns()),
+      m_ownersView(alertingTable(m_owners, tr("Rule groups"), 0, tr("There are no alert rules yet."), this)), m_tabs(alertingTabs(this)),
+      m_history(new NotificationHistoryView(client, jobs, this)), m_test(createTest())
 {
     m_tabs->addTab(m_history, tr("Log"));
-    m_tabs->addTab(createNodes(), tr("HA status"));
     m_tabs->addTab(m_ownersView, tr("Rule groups"));
-    m_tabs->addTab(m_outage, tr("Simulate"));
     m_tabs->addTab(m_test, tr("Test from each node"));
     body().addWidget(m_summary);
     m_summary->shareLine(Banner::Subject::Page);
     body().addWidget(m_notice);
     body().addWidget(m_tabs, 1);
-    for (RowsView *view : {m_nodesView, m_ownersView})
-        setFreshness(*view, Freshness::Loading);
+    setFreshness(*m_ownersView, Freshness::Loading);
     createActions();
     connect(m_summary, &Banner::actionTriggered, this, [this] { showFiltered(problemsObject); });
-    connect(&statusFeed, &ClusterStatusFeed::changed, this, [this] {
-        if (isVisible())
-            showNodes();
-    });
     connect(m_tabs, &QTabWidget::currentChanged, this, &HaPage::refreshTab);
     connect(m_history, &NotificationHistoryView::loaded, this, &HaPage::setReady);
     connect(m_history, &NotificationHistoryView::failed, this, &HaPage::setFailed);
@@ -75,7 +65,7 @@ void HaPage::createActions()
         m_tabs->setCurrentWidget(m_history);
         m_history->focusSearch();
     })->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    addAction(icon(u"unplug"_s), tr("Simulate a node failure"), this, [this] { m_tabs->setCurrentWidget(m_outage); });
+    addPageAction(addAction(icon(u"network"_s), tr("High availability"), this, [this] { Q_EMIT pageRequested(u"overview"_s, {}); }));
     addAction(icon(u"send"_s), tr("Test a contact point from each node"), this, [this] { m_tabs->setCurrentWidget(m_test); });
     QAction *save = addAction(icon(u"download"_s), tr("Export incident…"), this, [this] {
         chooseFileToWrite(this, tr("Export incident"), u"incident.json"_s,
@@ -107,16 +97,6 @@ void HaPage::confirmDismissAll()
                       });
 }
 
-QWidget *HaPage::createNodes()
-{
-    auto *frame = new QWidget(this);
-    auto *layout = new QVBoxLayout(frame);
-    layout->setContentsMargins(0, 10, 0, 0);
-    layout->addWidget(m_mode);
-    layout->addWidget(m_nodesView, 1);
-    return frame;
-}
-
 QWidget *HaPage::createTest()
 {
     auto *frame = new QWidget(this);
@@ -146,7 +126,6 @@ QWidget *HaPage::createTest()
 void HaPage::refresh()
 {
     m_statusFeed.refresh();
-    refreshShards();
     fetchDeliveryStatus(m_client, this, DeliveryScope::WithHistory, [this](const Result<DeliveryStatus> &totals) {
         showTotals(totals);
         if (totals || totals.error().code == ErrorCode::NotFound) // older nodes lack the totals but have the list
@@ -155,15 +134,6 @@ void HaPage::refresh()
             setFailed(totals.error());
     });
     refreshTab();
-}
-
-void HaPage::refreshShards()
-{
-    m_client.fetch<AlertShardsResponse>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsResponse> &shards) {
-        showOutcome(*m_ownersView, shards);
-        m_shards = shards ? std::optional(*shards) : std::nullopt;
-        showNodes();
-    });
 }
 
 void HaPage::refreshBadge()
@@ -191,8 +161,13 @@ void HaPage::showObject(const QString &idempotencyKey)
 
 void HaPage::refreshTab()
 {
-    if (m_tabs->currentWidget() == m_outage)
-        m_outage->refresh();
+    if (m_tabs->currentWidget() == m_ownersView) {
+        m_client.fetch<AlertShardsResponse>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsResponse> &shards) {
+            showOutcome(*m_ownersView, shards);
+            if (shards && m_statusFeed.cluster())
+                m_owners.setRows(ownerRows(*shards, m_statusFeed.cluster()->now));
+        });
+    }
     if (m_tabs->currentWidget() != m_test)
         return;
     m_client.fetch<ListedRouting>({.path = alertRoutingPath + u"/alerts"_s}, this, [this](const Result<ListedRouting> &routing) {
@@ -211,25 +186,6 @@ void HaPage::showContactPoints(const std::vector<ListedContactPoint> &points)
     for (const ListedContactPoint &point : points)
         m_point->addItem(point.name);
     m_point->setCurrentText(chosen);
-}
-
-void HaPage::showNodes()
-{
-    if (m_statusFeed.cluster()) {
-        const ClusterReport &cluster = *m_statusFeed.cluster();
-        m_nodes.setRows(evaluatorRows(cluster, m_shards, m_totals));
-        if (m_shards)
-            m_owners.setRows(ownerRows(*m_shards, cluster.now));
-        m_outage->setCluster(cluster);
-        setFreshness(*m_nodesView, Freshness::Fresh);
-    }
-    if (m_statusFeed.error())
-        showFailure(*m_nodesView, *m_statusFeed.error());
-    const QString mode = m_shards ? m_shards->mode : QString();
-    m_mode->setText(mode == "all"_L1
-                        ? tr("Each node that evaluates rules evaluates all of them, and the owner of a rule's shard stores its result.")
-                    : mode == "shard"_L1 ? tr("Each node evaluates the rules of the shards that it owns.")
-                                         : QString());
 }
 
 void HaPage::markStale()
@@ -251,7 +207,6 @@ void HaPage::showTotals(const Result<DeliveryStatus> &totals)
     showDeliverySummary(*m_summary, totals, totals ? nodes : m_lastProblems);
     m_history->setTotals(m_totals);
     m_dismissAll->setVisible(totals && totals->failed > 0);
-    showNodes();
     Q_EMIT badgeChanged(haBadgeOf(totals));
 }
 

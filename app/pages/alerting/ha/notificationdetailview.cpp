@@ -32,8 +32,8 @@ QString firstRuleOf(const NotificationDetails &message)
 
 NotificationDetailView::NotificationDetailView(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs), m_pane(new DetailPane(tr("Select a notification to see its attempts."), this)),
-      m_notice(new AlertingNotice(this)), m_messages(alertingText({}, this)), m_steps(new FactList(this)),
-      m_earlier(new QPushButton(tr("Show earlier attempts"), this))
+      m_notice(new AlertingNotice(this)), m_messages(alertingText({}, this)), m_delay(new LaneChart(LaneChart::Axis::None, this)),
+      m_steps(new FactList(this)), m_earlier(new QPushButton(tr("Show earlier attempts"), this))
 {
     m_retry = primary(addWriteAction(u"send"_s, tr("Retry"), [this] { retry(); }));
     m_dismiss = addWriteAction(u"x"_s, tr("Dismiss"), [this] { post(tr("Dismiss the notification %1"), u"dismiss"_s); });
@@ -44,6 +44,8 @@ NotificationDetailView::NotificationDetailView(ClusterClient &client, Jobs &jobs
     for (QAction *action : actions())
         m_pane->addDetailAction(action);
     m_messages->setMinimumWidth(1);
+    m_delay->setAccessibleName(tr("Delay by cause"));
+    m_pane->addAboveFacts(m_delay);
     m_pane->addSection(tr("Timeline"), m_steps);
     m_pane->addSection(m_earlier);
     m_pane->addSection(tr("What happened"), m_messages);
@@ -111,6 +113,9 @@ void NotificationDetailView::showMessage(const NotificationDetails &message)
                             {tr("Cannot retry"), {showsRejection ? serverText(m_message.retryRejection) : QString(), {}}}};
     std::ranges::move(waitTotalFacts(m_message), std::inserter(facts, facts.begin() + 2));
     m_pane->setDetail(notifiedRulesText(entry), facts);
+    const std::vector<LaneChart::Band> causes = waitTotalBands(m_message);
+    m_delay->setLanes({{{}, {}, causes}}, 0, causes.empty() ? 0 : causes.back().to);
+    m_delay->setVisible(!causes.empty());
     QStringList messages;
     std::ranges::transform(m_message.explanation, std::back_inserter(messages), serverText);
     m_messages->setText(messages.join(u' '));

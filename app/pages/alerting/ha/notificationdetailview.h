@@ -13,6 +13,7 @@ namespace mdash::console {
 class AlertingNotice;
 class DetailPane;
 class FactList;
+class LaneChart;
 class RowsView;
 
 /// The details of one notification, with actions to handle a failed delivery.
@@ -49,6 +50,7 @@ private:
     DetailPane *m_pane;
     AlertingNotice *m_notice;
     QLabel *m_messages;
+    LaneChart *m_delay;
     FactList *m_steps;
     QPushButton *m_earlier;
     QAction *m_retry = nullptr, *m_dismiss = nullptr, *m_arrived = nullptr, *m_rule = nullptr;

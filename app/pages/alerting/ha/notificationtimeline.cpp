@@ -117,11 +117,23 @@ std::vector<Fact> waitTotalFacts(const NotificationDetails &message)
 {
     std::vector<Fact> facts;
     for (const auto &[duration, reason, text] : message.waitTotals) {
-        if (duration < message.waitTotals.front().durationMs / 5) // the timeline has these
+        if (duration < message.waitTotals.front().durationMs / 20) // the timeline has these
             break;
         facts.push_back({facts.empty() ? TimelineTexts::tr("By cause") : QString(), waitCell({0, duration, reason, text})});
+        facts.back().value.series = static_cast<int>(facts.size()) - 1;
     }
     return facts;
+}
+
+std::vector<LaneChart::Band> waitTotalBands(const NotificationDetails &message)
+{
+    std::vector<LaneChart::Band> bands;
+    for (const auto &[duration, reason, text] : message.waitTotals) {
+        const qint64 from = bands.empty() ? 0 : bands.back().to;
+        bands.push_back({from, from + duration, waitCell({0, duration, reason, text})});
+        bands.back().state.series = static_cast<int>(bands.size()) - 1;
+    }
+    return bands;
 }
 
 } // namespace mdash::console

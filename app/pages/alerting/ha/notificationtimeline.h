@@ -2,6 +2,7 @@
 
 #include "api/alertnotifications.h"
 #include "widgets/factlist.h"
+#include "widgets/lanechart.h"
 
 namespace mdash::console {
 
@@ -10,5 +11,7 @@ namespace mdash::console {
 /// Both are empty if the node reports no waits.
 [[nodiscard]] Cell totalWaitCell(const NotificationDetails &message);
 [[nodiscard]] std::vector<Fact> waitTotalFacts(const NotificationDetails &message);
+/// All causes side by side, from 0 to their sum, in the colours of those facts.
+[[nodiscard]] std::vector<LaneChart::Band> waitTotalBands(const NotificationDetails &message);
 
 } // namespace mdash::console

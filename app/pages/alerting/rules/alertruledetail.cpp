@@ -4,7 +4,9 @@
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/common/matcherfields.h"
 #include "pages/alerting/rules/alertrulehistory.h"
+#include "pages/alerting/rules/rulegraph.h"
 #include "widgets/banner.h"
+#include "widgets/freshness.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>
@@ -20,7 +22,7 @@ AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
       m_queries(alertQueryColumns()), m_pane(new DetailPane(tr("Select one rule to see its instances and history."), this)),
       m_note(new Banner(this)), m_cut(new Banner(this)), m_tabs(alertingTabs(this)),
       m_instancesView(alertingTable(m_instances, tr("Instances"), 1, tr("The rule has no instances."), this)),
-      m_history(new AlertRuleHistory(this)), m_yaml(new QPlainTextEdit(this))
+      m_history(new AlertRuleHistory(this)), m_yaml(new QPlainTextEdit(this)), m_graph(new RuleGraph(client, this))
 {
     RowsView *reasons = alertingTable(m_reasons, tr("Notifications"), 2, tr("No alert of this rule is firing."), this);
     m_instancesView->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -36,6 +38,7 @@ AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
     layout->addWidget(m_pane);
     m_tabs->setMinimumHeight(240);
     m_tabs->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_pane->addAboveFacts(m_graph);
     m_pane->addSection(m_note);
     m_pane->addSection(m_tabs, 1);
     m_pane->addSection(m_cut);
@@ -65,6 +68,7 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const AlertRuleFacts &
         std::erase_if(*m_suppressed, [&rule](const ListedAlert &alert) { return alert.ruleUid != rule.uid; });
     m_sourceNames = facts.sourceNames;
     rule.uid.isEmpty() ? m_pane->clear() : m_pane->setDetail(rule.title, alertRuleFacts(rule, facts));
+    m_graph->showRule(rule);
     showNote({});
     load();
 }
@@ -157,4 +161,3 @@ std::vector<ListedMatcher> AlertRuleDetail::matchers() const
 } // namespace mdash::console
 
 #include "moc_alertruledetail.cpp"
-#include "widgets/freshness.h"

@@ -13,6 +13,7 @@ namespace mdash::console {
 class AlertRuleHistory;
 class Banner;
 class RowsView;
+class RuleGraph;
 
 /// Details of one rule: its instances, state history, notifications, queries and YAML. Loads only the visible tab.
 class AlertRuleDetail final : public QWidget
@@ -57,6 +58,7 @@ private:
     RowsView *m_instancesView;
     AlertRuleHistory *m_history;
     QPlainTextEdit *m_yaml;
+    RuleGraph *m_graph;
 };
 
 } // namespace mdash::console

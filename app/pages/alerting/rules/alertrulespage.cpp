@@ -11,6 +11,7 @@
 #include "pages/alerting/silences/silenceform.h"
 #include "widgets/actionbar.h"
 #include "widgets/banner.h"
+#include "widgets/browserlink.h"
 #include "widgets/buttons.h"
 #include "widgets/icons.h"
 
@@ -93,19 +94,25 @@ void AlertRulesPage::createActions()
         addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this] { m_silence->open(m_detail->matchers(), selected().at(0).title); }));
     m_pause = changesCluster(addAction(icon(u"pause"_s), tr("Pause"), this, [this] { setPaused(true); }));
     m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { setPaused(false); }));
-    m_edit = changesCluster(addAction(icon(u"pencil"_s), tr("Edit"), this, &AlertRulesPage::edit));
+    m_edit = changesCluster(addAction(icon(u"pencil"_s), tr("Edit JSON"), this, &AlertRulesPage::edit));
+    m_browse = addAction(icon(u"external-link"_s), tr("Edit in browser"), this, [this] {
+        const QString root = m_client.state().node.path(QUrl::FullyEncoded);
+        openInBrowser(m_client, m_jobs,
+                      root.chopped(root.endsWith(u'/') ? 1 : 0) + u"/alerting/%1/edit"_s.arg(inAlertingPath(selected().at(0).uid)));
+    });
     m_delete = changesCluster(addAction(icon(u"trash-2"_s), tr("Delete…"), this, &AlertRulesPage::confirmDelete));
     m_dashboard = addAction(icon(u"layout-dashboard"_s), tr("Open dashboard"), this,
                             [this] { Q_EMIT pageRequested(u"dashboards"_s, selected().at(0).dashboardUid); });
     m_copyLabels = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                              [this] { QGuiApplication::clipboard()->setText(alertLabelsText(m_detail->labels())); });
-    for (QAction *action : {m_edit, m_makeSilence, m_pause, m_resume, destructive(m_delete), m_dashboard, m_copyLabels}) {
+    for (QAction *action : {m_browse, m_edit, m_makeSilence, m_pause, m_resume, destructive(m_delete), m_dashboard, m_copyLabels}) {
         m_search->actionBar().add(action);
         m_list->view().addRowAction(action);
     }
     for (QAction *action : {m_edit, m_pause, m_resume, m_makeSilence})
         needsPermission(action, u"alert.rules:write"_s);
     needsPermission(m_delete, u"alert.rules:delete"_s);
+    m_search->actionBar().showOnlyWithSelection(m_list->view());
     m_list->view().setDefaultAction(m_edit);
 }
 
@@ -264,6 +271,7 @@ void AlertRulesPage::enableActions()
     const auto paused = std::ranges::count(rules, u"paused"_s, &RuleListEntry::state);
     m_pause->setEnabled(arePausable && paused < std::ssize(rules));
     m_resume->setEnabled(arePausable && paused > 0);
+    m_browse->setEnabled(isOne);
     m_edit->setEnabled(isOne && areOwn && m_editor->isHidden());
     m_delete->setEnabled(areOwn);
     m_makeSilence->setEnabled(isOne);

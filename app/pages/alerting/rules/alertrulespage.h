@@ -55,7 +55,7 @@ private:
     AlertRuleList *m_list;
     AlertRuleDetail *m_detail;
     AlertRuleEditor *m_editor;
-    QAction *m_pause = nullptr, *m_resume = nullptr, *m_edit = nullptr, *m_delete = nullptr, *m_makeSilence = nullptr,
+    QAction *m_pause = nullptr, *m_resume = nullptr, *m_edit = nullptr, *m_browse = nullptr, *m_delete = nullptr, *m_makeSilence = nullptr,
             *m_dashboard = nullptr, *m_copyLabels = nullptr;
     std::vector<RuleListEntry> m_rules;
     AlertRuleFacts m_facts;
