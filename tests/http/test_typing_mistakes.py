@@ -66,6 +66,9 @@ def test_a_mistake_in_a_provisioning_file_is_named_and_deletes_nothing(make_node
                                   ("  - name: Second", "datasources:\n  - name: Second", "line 8: the key datasources is written twice"),
                                   (': "#ops"', ':ops', "line 10: expected a key, a colon and a space"),
                                   ("  - name: Second", "---\n  - name: Second", "only the first of its 2 YAML documents"),
+                                  ("'main'", "!Xy7abc", "line 7: a value that begins with ! must be in quotes"),
+                                  ("'main'", "!important text", "line 7: a value that begins with ! must be in quotes"),
+                                  ("'main'", "&Xy7abc", "line 7: a value that begins with & must be in quotes"),
                                   ("apiVersion", ",apiVersion", "line 1: unknown token"),
                                   ("apiVersion", " apiVersion", "line 2: the document ends before this line")]:
         write(node, "datasources/a.yaml", SOURCES.replace(right, wrong))
@@ -75,7 +78,8 @@ def test_a_mistake_in_a_provisioning_file_is_named_and_deletes_nothing(make_node
 
 
 @pytest.mark.parametrize("text", ['a: "one\n  two"\n', "a: 'it''s\n  so'  # a \"comment\n", 'a: ["x\n  y", "\\""]\n', "a: |\n  \"open\n",
-                                  "a: [1]\na: [1]\n", "a: 5\" disk\n...\n# the end\n", '\ufeffa: "b"'])
+                                  "a: [1]\na: [1]\n", "a: 5\" disk\n...\n# the end\n", '\ufeffa: "b"', "a: !unsafe '{{ b }}'\n",
+                                  "a: &none\nb: *none\n", "a:\n- b =~\n  c\n", yaml.safe_dump({"a": ["long text - " * 30 + "end"]})])
 def test_what_only_looks_like_a_mistake_is_read(scenario, text):
     assert imported(scenario, text.replace("...", RULES + "...") if "..." in text else text + "\n" + RULES)["rules"] == 1
 
@@ -86,6 +90,9 @@ def test_what_only_looks_like_a_mistake_is_read(scenario, text):
     (RULES, "for: 5m", "for: 5", "5 has no unit, and is read as seconds (line 7)"),
     (RULES, "    rules:", "    rules: []\n    rules:", "the key rules is written twice"),
     (ROUTES, "30s", "1h30M", "write 1h30m for minutes, or use d for days (line 6)"),
+    (ROUTES, "group_wait: 30s", "matchers:\n      - a = b\n        c = d", "line 8: this line would continue the item above it"),
+    (ROUTES, "group_wait: 30s", "group_by:\n      - a\n        - b", "line 8: this line would continue the item above it"),
+    (ROUTES, "30s", "#soon", "a value that begins with # must be in quotes (line 6)"),
     (ROUTES, "- receiver: team", "  receiver: team", "line 7: the key receiver is written twice, first in line 5"),
     (json.dumps(yaml.safe_load(RULES)), "{", '{"groups": [], ', "written twice")])
 def test_the_import_names_a_mistake(scenario, text, right, wrong, message):
@@ -99,6 +106,8 @@ def test_the_api_refuses_waits_in_months_but_not_time_ranges(scenario):
                        ("policies", {"receiver": "empty", "repeat_interval": "5M"})]:
         response = scenario.api("PUT" if path == "policies" else "POST", f"{PROVISIONING}/{path}", json=body)
         assert (response.status_code, "write 5m for minutes" in response.text) == (400, True)
+    point = {"name": "late", "type": "webhook", "settings": {"url": "http://127.0.0.1:9", "fallbackAfter": "5M"}}
+    assert "such as 5m" in scenario.api("POST", f"{PROVISIONING}/contact-points", json=point).json()["message"]
     rule = threshold_rule("a", isPaused=True)
     rule["data"][0]["relativeTimeRange"]["from"] = "1M"
     assert scenario.call("POST", f"{PROVISIONING}/alert-rules", rule)["data"][0]["relativeTimeRange"]["from"] == 30 * 86_400
@@ -157,6 +166,21 @@ contactPoints:
         assert node.start().api()("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "Down"}}]).ok
         wait_until(lambda: hook.requests, 60, "the notification")
     assert [hook.requests[0].headers[name] for name in ("Authorization", "X-Long", "X-Key")] == ["Bearer 1234.50", "1234567890" * 3, "1e3"]
+
+
+def test_a_contact_point_that_is_empty_by_mistake_replaces_no_route(make_node):
+    def provision(**points):
+        listed = [{"name": name, key: [{"type": "webhook", "settings": {"url": "http://127.0.0.1:9"}}]} for name, key in points.items()]
+        write(node, "alerting/a.yaml", yaml.safe_dump({"contactPoints": listed, "policies": [{"receiver": listed[-1]["name"]}]}))
+
+    node = make_node()
+    provision(old="receivers")
+    api = node.start().api()
+    for points in ({"old": "receivers", "new": "receiver"}, {"old": "receiver"}):
+        provision(**points)
+        assert "lists no receivers" in api("POST", "/api/admin/provisioning/alerting/reload").text
+        assert api("GET", f"{PROVISIONING}/policies").json()["receiver"] == "old"
+        assert len(api("GET", f"{PROVISIONING}/contact-points?name=old").json()) == 1
 
 
 def test_check_config_names_doubtful_values(make_node):

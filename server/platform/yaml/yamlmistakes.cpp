@@ -88,6 +88,43 @@ std::string withYamlEscapesInUtf8(const std::string &value, std::string_view wri
     return text;
 }
 
+void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, int column)
+{
+    constexpr std::size_t usualWidth = 80;
+    const std::string_view start = text.substr(std::min(position, text.size()), value.size());
+    const std::string_view first = trimmed(start.substr(0, start.find('\n')));
+    if (start.find('\n') == start.npos || first.empty() || !value.starts_with(first) || first.find_last_of(",=~") == first.size() - 1)
+        return;
+    if (static_cast<std::size_t>(column) + std::min(value.find(' ', first.size() + 1), value.size()) < usualWidth)
+        throw YamlSyntaxError(
+            line + 1,
+            userText(
+                "yaml.joinedItems",
+                u"this line would continue the item above it: begin it with a dash in the same column, or put the whole text in quotes"_s));
+}
+
+UserText yamlQuotesMissing(char first)
+{
+    return userText("yaml.quotesMissing", u"a value that begins with %1 must be in quotes"_s, std::string(1, first));
+}
+
+void requireIntendedYamlTag(std::string_view text, std::size_t position, const std::string &tag, int line)
+{
+    if (tag.size() < 2 || !tag.starts_with('!'))
+        return;
+    const std::size_t after = text.find_first_not_of(" \t", text.find_first_of(yamlSpaces, text.find('!', position)));
+    if (after == text.npos || std::string_view("\"'|>").find(text[after]) == text.npos)
+        throw YamlSyntaxError(line, yamlQuotesMissing('!'));
+}
+
+bool hasYamlCommentForValue(std::string_view text, std::size_t position)
+{
+    const std::string_view rest = text.substr(std::min(position, text.size()), 200), written = trimmed(rest.substr(0, rest.find('\n')));
+    const std::size_t word = written.find_last_of(" \t") + 1;
+    return word + 1 < written.size() && written[word] == '#' && written.find('#') == word &&
+           trimmed(written.substr(0, word)).ends_with(':');
+}
+
 void requireDistinctYamlKeys(const YamlNode &mapping)
 {
     std::unordered_map<std::string_view, std::size_t> positions;

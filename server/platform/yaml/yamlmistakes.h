@@ -14,6 +14,14 @@ namespace mdash {
 [[nodiscard]] std::string_view quotedYamlAt(std::string_view text, std::size_t position, int line);
 /// yaml-cpp turns `\_` and `\N` in @p written into single bytes of Latin-1.
 [[nodiscard]] std::string withYamlEscapesInUtf8(const std::string &value, std::string_view written);
+/// For an item of a list without quotes, which begins at @p position and in @p column. Throws YamlSyntaxError if it takes in the next line,
+/// unless a program may have wrapped it there.
+void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, int column);
+/// For a scalar with @p tag. Throws YamlSyntaxError if that is rather the beginning of a value without quotes.
+void requireIntendedYamlTag(std::string_view text, std::size_t position, const std::string &tag, int line);
+[[nodiscard]] UserText yamlQuotesMissing(char first);
+/// Whether the key at @p position is followed only by one word that begins with `#`, such as a colour or a channel.
+[[nodiscard]] bool hasYamlCommentForValue(std::string_view text, std::size_t position);
 /// Throws YamlSyntaxError if @p mapping has a key twice, with different values.
 void requireDistinctYamlKeys(const YamlNode &mapping);
 

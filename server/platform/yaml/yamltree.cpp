@@ -1,7 +1,9 @@
 #include "platform/yaml/yamltree.h"
 
 #include "base/try.h"
+#include "base/utf8.h"
 #include "platform/yaml/yamlmistakes.h"
+#include "platform/yaml/yamlvalue.h"
 
 #include <istream>
 #include <yaml-cpp/eventhandler.h>
@@ -114,15 +116,27 @@ public:
 
 private:
     void OnDocumentStart(const YAML::Mark &) override {}
-    void OnDocumentEnd() override {}
+    void OnDocumentEnd() override
+    {
+        if (!m_unusedEmptyAnchors.empty())
+            throw YamlSyntaxError(m_unusedEmptyAnchors.begin()->second, yamlQuotesMissing('&'));
+    }
     void OnNull(const YAML::Mark &mark, YAML::anchor_t anchor) override
     {
         if (mark.pos == m_blockKeyAt) // yaml-cpp takes the last line of a file for a key, also without a colon
             throw YamlSyntaxError(m_firstLine + mark.line, yamlColonMissing());
+        if (anchor != YAML::NullAnchor)
+            m_unusedEmptyAnchors[anchor] = m_firstLine + mark.line;
+        if (m_blockKeyAt >= 0 && m_open.back()->children.size() % 2 == 1 && m_tree.warnings.size() < YamlTree::maxWarnings &&
+            hasYamlCommentForValue(m_text, static_cast<std::size_t>(m_blockKeyAt))) {
+            const YamlNode &key = *m_open.back()->children.back();
+            m_tree.warnings.try_emplace(fromUtf8(key.text), UnreadKey{.line = key.line}.withDetails(yamlQuotesMissing('#')));
+        }
         append({}, anchor);
     }
     void OnAlias(const YAML::Mark &, YAML::anchor_t anchor) override
     {
+        m_unusedEmptyAnchors.erase(anchor);
         append({}, YAML::NullAnchor); // charged as a node, since it is read as one
         m_open.back()->children.back() = m_anchors.at(anchor);
     }
@@ -131,7 +145,11 @@ private:
         const int line = m_firstLine + mark.line;
         requireFirstDocument(mark);
         m_blockKeyAt = m_open.back()->isBlockMapping && m_open.back()->children.size() % 2 == 0 ? mark.pos : -1;
-        const std::string_view written = quotedYamlAt(m_text, static_cast<std::size_t>(mark.pos), line);
+        const auto position = static_cast<std::size_t>(mark.pos);
+        requireIntendedYamlTag(m_text, position, tag, line);
+        if (tag == "?" && m_open.back()->kind == YamlNode::Kind::List)
+            requireSeparateYamlItem(m_text, position, value, line, mark.column);
+        const std::string_view written = quotedYamlAt(m_text, position, line);
         append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = line, .text = withYamlEscapesInUtf8(value, written)},
                anchor);
     }
@@ -185,6 +203,7 @@ private:
     YamlNode m_document;
     std::vector<YamlNode *> m_open{&m_document};
     std::map<YAML::anchor_t, const YamlNode *> m_anchors;
+    std::map<YAML::anchor_t, int> m_unusedEmptyAnchors; // with their lines
 };
 
 Result<const YamlNode *> YamlTree::parse(std::string_view text, int firstLine)

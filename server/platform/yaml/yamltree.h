@@ -48,6 +48,7 @@ public:
     void recordKey(const YamlNode &mapping, std::string_view key);
     [[nodiscard]] QStringList recordedKeys(const YamlNode &mapping) const;
 
+    static constexpr std::size_t maxWarnings = 100;
     std::map<QString, UserText> warnings; // by field; see YamlValue::warn()
 
 private:

@@ -223,7 +223,7 @@ tl::unexpected<Error> YamlValue::failWith(const UserText &problem) const
 
 void YamlValue::warn(const UserText &problem) const
 {
-    if (constexpr std::size_t maxWarnings = 100; m_document->tree->warnings.size() < maxWarnings)
+    if (m_document->tree->warnings.size() < YamlTree::maxWarnings)
         m_document->tree->warnings.try_emplace(m_field, UnreadKey{.line = m_node->line}.withDetails(problem));
 }
 

@@ -220,9 +220,14 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
     const QString wanted = request.query("name").value_or(QString());
     const auto document = TRY(m_configs.document(caller.orgId));
     ExportedFile file(request, "contactPoints");
+    std::string omitted = document.templates.empty() ? "" : "the templates. Copy them with /api/v1/provisioning/templates.";
     for (const StoredContactPoint &point : document.contactPoints) {
         if (!wanted.isEmpty() && point.name != wanted)
             continue;
+        if (point.isEmptied && point.integrations.empty()) {
+            omitted += (omitted.empty() ? "" : "\n# Not exported: ") + std::string("the integrations of ") +
+                       point.name.simplified().toStdString() + ", which could not be read. It notifies nobody.";
+        }
         JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
         for (const StoredIntegration &each : point.integrations) {
             const auto settings =
@@ -232,7 +237,7 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
         }
         json.endArray().endObject();
     }
-    return file.finish(document.templates.empty() ? "" : "the templates. Copy them with /api/v1/provisioning/templates.");
+    return file.finish(omitted);
 }
 
 } // namespace mdash

@@ -144,7 +144,14 @@ private:
         if (!name)
             return;
         wanted.contactPoints.append(*name);
-        for (int position = 0; const YamlValue &receiver : m_unread.list(m_file.path, point["receivers"])) {
+        const std::vector<YamlValue> receivers = m_unread.list(m_file.path, point["receivers"]);
+        if (const std::vector<UnreadKey> unread = point.unreadKeys(0); receivers.empty() && !unread.empty()) { // not empty on purpose
+            wanted.sendingContactPoints.append(*name);
+            const UserText problem =
+                userText("provisioning.noReceiversList", u"this key is unknown, and the contact point lists no receivers"_s);
+            take(Result<bool>(fail(ErrorCode::InvalidInput, withLabel(unread.front().field, unread.front().withDetails(problem)))), point);
+        }
+        for (int position = 0; const YamlValue &receiver : receivers) {
             wanted.sendingContactPoints.append(*name);
             auto read = readYamlIntegration(receiver);
             if (!read)

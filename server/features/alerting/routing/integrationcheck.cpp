@@ -44,7 +44,7 @@ UserText expectedOfSetting(const IntegrationOption &option, const std::string &t
     constexpr std::size_t maxDigits = 18;
     if (option.kind == Number && (text.find_first_not_of("0123456789") != std::string::npos || text.size() > maxDigits))
         return userText("expected.nonNegativeInteger", u"a whole number of 0 or more"_s);
-    if (option.kind == Duration && !parseDuration(text))
+    if (option.kind == Duration && (!parseDuration(text) || text.find('M') != std::string::npos)) // 5M would be months
         return userText("expected.duration5m", u"a duration such as 5m"_s);
     if (option.kind == Switch && lowered(text) != "true" && lowered(text) != "false")
         return userText("expected.boolean", u"true or false"_s);
