@@ -117,6 +117,18 @@ def test_an_incomplete_result_of_one_replica_resolves_nothing(scenario, pair):
     scenario.call("DELETE", "/api/v1/provisioning/alert-rules/disk")
 
 
+def test_an_error_of_the_only_replica_with_the_series_resolves_nothing(scenario, pair):
+    pair.servers[0].set(heap=9)
+    scenario.put_rules([threshold_rule("heap", pair.uid, noDataState="OK")])
+    scenario.notified("heap", 1)
+    pair.servers[0].envelope = {"status": "error", "errorType": "execution", "error": "too many samples"}
+    path = "/api/prometheus/grafana/api/v1/rules?rule_uid=heap"
+    wait_until(lambda: "One replica has no data" in scenario.api("GET", path).text, 60, "the error", 0.3)
+    assert len(scenario.notified("heap")) == 1
+    pair.servers[0].envelope = {}
+    scenario.call("DELETE", "/api/v1/provisioning/alert-rules/heap")
+
+
 def test_a_frozen_replica_of_a_target_does_not_delay_the_writes_to_the_other(scenario, pair):
     with HttpMock() as healthy:
         pair.servers[0].set(raw=1), pair.servers[1].set(raw=1)

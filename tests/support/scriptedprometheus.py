@@ -47,7 +47,7 @@ class ScriptedPrometheus:
                 is_broken = form["query"].startswith("broken") or form["query"] in source.failing
                 envelope = {"warnings": source.warnings[form["query"]]} if form["query"] in source.warnings else source.envelope
                 body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **envelope}).encode()
-                self.send_response(500 if is_broken else 200)
+                self.send_response(500 if is_broken else 422 if "error" in envelope else 200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <span>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -103,6 +105,12 @@ AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const Que
     }
     AlertOutcome outcome = std::move(joined).value_or(AlertOutcome());
     outcome.keepsAlerts |= std::ranges::any_of(data, [](const auto &each) { return each.second.isIncompleteElsewhere; });
+    if (outcome.keepsAlerts && outcome.error && !outcome.error->isError && !rule.settings.recording) {
+        outcome.error = {.isError = true,
+                         .text = userText("evaluation.emptyBesideFailure",
+                                          u"One replica has no data, and another has returned an error or only a part of its data"_s),
+                         .isIncomplete = true};
+    }
     if (recordsEach)
         outcome.ofReplicas = std::make_shared<const decltype(ofReplicas)>(std::move(ofReplicas));
     return outcome;

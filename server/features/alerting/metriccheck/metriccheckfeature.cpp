@@ -1,8 +1,10 @@
 #include "features/alerting/metriccheck/metriccheckfeature.h"
 
+#include "api/policytreelabel.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/rules/metriccheck.h"
+#include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/rules/unknownmetricsstore.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/config/alertingswitches.h"
@@ -21,11 +23,13 @@ Millis metricCheckInterval(const Settings &settings)
     return settings.duration(u"unified_alerting"_s, u"metric_check_interval"_s);
 }
 
-/// It has the rule's fixed labels, so that it is routed to the same people.
+/// It has the rule's fixed labels and its policy tree, so that the policies route it to the same people.
 ReceivedAlert unknownMetricAlert(const AlertRule &rule, const std::vector<UnknownMetric> &metrics, const QUrl &rootUrl)
 {
     ReceivedAlert alert{withoutInternal(rule.labels), {}};
     std::erase_if(alert.labels, [](const auto &label) { return label.second.empty() || label.second.find("{{") != std::string::npos; });
+    if (const QString tree = chosenTreeOf(rule); !tree.isEmpty())
+        alert.labels[namedTreeLabel] = tree.toStdString();
     alert.labels["alertname"] = "UnknownMetric";
     alert.labels["rulename"] = rule.title.toStdString();
     alert.labels["rule_uid"] = rule.uid.toStdString();

@@ -177,7 +177,11 @@ void MetricCheck::read(Source &source, std::size_t stage, const QueryResults &re
             return finish();
         }
     }
-    std::erase_if(source.missing, [&](const auto &each) { return stage == 0 && times.contains(each.first); });
+    // A replica without a result may have the others.
+    const bool isPartial = std::ranges::any_of(results, [](const auto &each) { return each.second.lacksReplica; });
+    std::erase_if(source.missing, [&](const auto &each) {
+        return stage == 0 && (times.contains(each.first) || (isPartial && each.second == notSearchedYet));
+    });
     for (auto &[name, lastSeen] : source.missing) {
         if (lastSeen == notSearchedYet && (times.contains(name) || stage + 1 == metricSearchStages.size()))
             lastSeen = std::min(times[name], epochMillisOf(m_now));

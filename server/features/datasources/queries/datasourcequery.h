@@ -60,7 +60,8 @@ struct QueryResult
     // For the query of a rule, if its data source has replicas:
     std::optional<std::size_t> replica{}; // whose result this is
     std::vector<QueryResult> ofOtherReplicas{}; // that have returned one
-    bool isIncompleteElsewhere = false; // another replica has responded, but lacks a part of its data
+    bool isIncompleteElsewhere = false; // another replica has responded with an error, or lacks a part of its data
+    bool lacksReplica = false; // one has no result, also because it is down
 };
 using QueryResults = std::map<std::string, QueryResult>;
 

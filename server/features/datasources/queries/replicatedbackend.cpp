@@ -67,7 +67,8 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::string &refId
     });
     QueryResult first = std::move(all.front());
     for (QueryResult &other : std::span(all).subspan(1)) {
-        first.isIncompleteElsewhere |= other.error && isIncomplete(*other.error);
+        first.isIncompleteElsewhere |= other.error && (isIncomplete(*other.error) || !isFailureOfReplica(other.error));
+        first.lacksReplica |= other.error.has_value();
         if (!other.error)
             first.ofOtherReplicas.push_back(std::move(other));
         else if (!first.error && !isFailureOfReplica(other.error))
@@ -102,17 +103,20 @@ public:
             return m_inner->query(source, std::move(queries));
         const bool isForRule = needsCompleteResponse(queries.front());
         const auto choice = isForRule ? ReplicaMonitor::Choice::Reachable : ReplicaMonitor::Choice::BestFirst;
-        return whenFinished(ReplicaQuery::run(m_monitor, source, choice, stepsFor(queries), queries.front().isUnwanted),
-                            [isForRule, jsonData = source.jsonData](const QFuture<ReplicaQuery::Values> &done) {
-                                ReplicaQuery::Values values = takeResultOf(done);
-                                if (!isForRule)
-                                    return resultsForPanel(std::move(values));
-                                const JsonDocument settings = jsonOrEmpty(jsonData);
-                                QueryResults merged;
-                                for (const auto &each : values.front().second)
-                                    merged[each.first] = resultForRule(values, each.first, settings.root()[replicaLabelsSetting]);
-                                return merged;
-                            });
+        return whenFinished(
+            ReplicaQuery::run(m_monitor, source, choice, stepsFor(queries), queries.front().isUnwanted),
+            [isForRule, jsonData = source.jsonData, count = source.replicas.size() + 1](const QFuture<ReplicaQuery::Values> &done) {
+                ReplicaQuery::Values values = takeResultOf(done);
+                if (!isForRule)
+                    return resultsForPanel(std::move(values));
+                const JsonDocument settings = jsonOrEmpty(jsonData);
+                QueryResults merged;
+                for (const auto &each : values.front().second) {
+                    merged[each.first] = resultForRule(values, each.first, settings.root()[replicaLabelsSetting]);
+                    merged[each.first].lacksReplica |= values.size() < count;
+                }
+                return merged;
+            });
     }
 
     QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override
