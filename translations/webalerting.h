@@ -1405,6 +1405,8 @@ qtTrId("alerting.nobodyWasNotified");
 qtTrId("alerting.acknowledgedBy");
 //% "Silenced on the page of the alert"
 qtTrId("alerting.silencedOnPage");
+//% "Other alerts that have these labels and would be silenced too: %1"
+qtTrId("alerting.silenceCoversOthers");
 //% "Saved with a warning: %1"
 qtTrId("alerting.savedWithWarning");
 //% "Silence for %1"

@@ -63,6 +63,8 @@ it('shows a posted alert with its source and who was notified, and silences it w
   await assertOnFirstScreen(page.getByText('on call'))
   await picture(page, 'alert-page-posted')
   assert.deepEqual(await axe(page), [])
+  await api('POST', 'alertmanager/grafana/api/v2/alerts', [{ labels: { alertname: 'Posted', job: 'web', instance: 'web-2' } }])
+  await page.getByText('would be silenced too: 1').waitFor()
   await silence.click()
   await page.getByRole('link', { name: 'Silenced' }).waitFor()
   const [{ matchers, startsAt, endsAt }] = await api('GET', 'alertmanager/grafana/api/v2/silences')

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { explainAlert } from '../../../api/alerthistory'
-import { findFiring, saveSilence, type ActiveAlert } from '../../../api/alerting'
+import { findFiring, listFiring, saveSilence, type ActiveAlert } from '../../../api/alerting'
 import { getRule } from '../../../api/alertrules'
+import { ok } from '../../../api/result'
 import { place } from '../../../app/router'
 import { may, user } from '../../../app/session'
 import { Button } from '../../../ui/button'
@@ -16,14 +17,14 @@ import { toast } from '../../../ui/toast'
 import { useData } from '../../../ui/usedata'
 import { QueryChart } from '../editor/querychart'
 import { isExpression } from '../editor/steps'
-import { hasRule, RULE_LABELS, shownLabels } from '../labelsets'
+import { hasRule, instanceText, RULE_LABELS, shownLabels } from '../labelsets'
 import { usePolled } from '../loading'
-import { matcherOf } from '../matchers'
+import { matcherOf, matcherText } from '../matchers'
 import { Labels, ListPlaceholder, RequestState, Timestamp, useList } from '../parts'
 import { ExplainedReceivers } from '../rulenotifications'
 import { instanceState, measuredText } from '../statelabels'
 import type { SubpageProps } from '../subpageprops'
-import { panelUrl, ruleUrl, silencedLabels, silenceUrl } from '../urls'
+import { alertUrl, panelUrl, ruleUrl, silencedLabels, silenceUrl } from '../urls'
 import { AcknowledgeForm } from './acknowledge'
 import { isSilenced, SuppressionBadges } from './badges'
 
@@ -40,9 +41,18 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
   const alert = firing.value?.find((one) => !linkedRule || one.ruleUid === linkedRule)
   const ruleUid = linkedRule ?? alert?.ruleUid ?? POSTED
   const explained = usePolled((signal) => explainAlert(ruleUid, uid, signal), POLL_INTERVAL_MS, ruleUid + String(alert?.status.silencedBy))
-  if (!firing.value || (!alert && !explained.value && !explained.error)) return <ListPlaceholder list={firing} />
   const past = explained.value?.[0]
   const labels = alert?.labels ?? past?.labels
+  const filter = labels ? silencedLabels(ruleUid, labels).map(([name, value]) => matcherText(matcherOf([name, '=', value]))) : []
+  const covered =
+    usePolled((signal) => (labels ? listFiring(signal, filter) : Promise.resolve(ok([]))), POLL_INTERVAL_MS, filter.join()).value ?? []
+  // Once it has resolved, an alert whose rule has chosen another policy tree gets another fingerprint.
+  const successor =
+    !alert && labels && covered.find((one) => one.fingerprint !== uid && instanceText(one.labels) === instanceText(labels))?.fingerprint
+  useEffect(() => {
+    if (successor && firing.value) location.replace(alertUrl({ ruleUid, fingerprint: successor }))
+  }, [successor, !firing.value])
+  if (!firing.value || (!alert && !explained.value && !explained.error)) return <ListPlaceholder list={firing} />
   if (!labels)
     return explained.error && explained.error.kind !== 'missing' ? (
       <ListPlaceholder list={explained} />
@@ -67,6 +77,9 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
         {alert && <Problem alert={alert} />}
         {!hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
         {alert?.canSilence && <Actions alert={alert} onChanged={firing.again} />}
+        {alert?.canSilence && !isSilenced(alert) && covered.length > 1 && (
+          <p class="soft">{t('alerting.silenceCoversOthers', String(covered.length - 1))}</p>
+        )}
         <RequestState to={explained}>{() => past && <ExplainedReceivers of={past} />}</RequestState>
         <Links ruleUid={ruleUid} alert={alert} />
         {hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
