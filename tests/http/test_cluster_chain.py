@@ -41,6 +41,8 @@ def test_data_sources_and_contact_points_are_parts_whose_loss_is_predicted(make_
             "data-source:pair": ("limited", "limited", "full"), "data-source:pair/1": ("full",) * 3, "data-source:pair/2": ("full",) * 3,
             "contact-point:ops": ("full",) * 3, "contact-point:phone": ("full", "full", "limited")}
         assert (parts["data-source:unused"]["state"], parts["data-source:pair/2"]["name"]) == ("unknown", f"127.0.0.1:{link.port}")
+        both = scenario.call("GET", "/api/cluster/chain", lost=["contact-point:ops", "contact-point:phone"])["outcome"]
+        assert "fallback" not in str(both)
         both = scenario.call("GET", "/api/cluster/chain", lost=["data-source:pair/1", "data-source:pair/2"])["outcome"]
         assert levels(both) == ("limited", "limited", "full")
         assert "nothing" in scenario.api("GET", "/api/cluster/chain?lost=nothing").json()["message"]
@@ -93,6 +95,9 @@ def test_the_hosts_have_roles_and_a_failover_is_an_event():
         wait_until(lambda: hosts() == {first: ("up", "Primary.", False), second: ("up", "Standby,", False)}, 60, "the roles", 0.3)
         loss = chain_of(node)[f"database:{first}"]["ifLost"]
         assert "promotes a standby" in loss["assumptions"][0] and loss["effects"] == ["The latest changes can be lost."]
+        primary.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'")
+        primary.sql("SELECT pg_reload_conf()")
+        wait_until(lambda: [each[2] for each in hosts().values()] == [True, True], 30, "neither can commit without the other", 0.3)
         primary.stop()
         standby.sql("SELECT pg_promote()")
         wait_until(lambda: hosts() == {first: ("down", "Down,", False), second: ("up", "Primary.", True)}, 60, "the new roles", 0.3)

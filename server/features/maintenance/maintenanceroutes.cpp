@@ -52,13 +52,14 @@ Result<Response> MaintenanceWorker::checks(const Request &, const Principal &)
 Result<Response> MaintenanceWorker::chain(const Request &request, const Principal &caller)
 {
     const ChainFacts facts = TRY(readChainFacts(database, m_maintenance.ruleCounts, caller));
+    TRY(requireCurrentHeartbeat(facts.cluster, m_node.nodeId));
     const ChainReport report = TRY(chainReportOf(facts, m_node.nodeId, request.queryAll("lost")));
     return Response::json(jsonOf(report));
 }
 
 Result<Response> MaintenanceWorker::timeline(const Request &, const Principal &)
 {
-    return readClusterTimeline(database).map([](const ClusterTimeline &read) { return Response::json(jsonOf(read)); });
+    return readClusterTimeline(database, m_node.nodeId).map([](const ClusterTimeline &read) { return Response::json(jsonOf(read)); });
 }
 
 Result<Response> MaintenanceWorker::setHandled(const Request &request, const Principal &caller)

@@ -46,13 +46,12 @@ Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, OrgId 
     std::vector<ChainReceiver> receivers;
     for (const StoredContactPoint &point : document.contactPoints) {
         const auto counts = std::ranges::find(status.receivers, point.name, &ReceiverDeliveryStatus::name);
-        receivers.push_back({point.name, std::ssize(point.integrations),
-                             counts == status.receivers.end() ? 0 : counts->overdue + counts->failed,
-                             std::ranges::any_of(point.integrations, [&](const StoredIntegration &each) {
-                                 const auto settings = JsonDocument::parse(each.settings);
-                                 const QString fallback = settings ? settings->root()["fallbackTo"].text() : QString();
-                                 return !fallback.isEmpty() && fallback != point.name;
-                             })});
+        receivers.push_back(
+            {point.name, std::ssize(point.integrations), counts == status.receivers.end() ? 0 : counts->overdue + counts->failed});
+        for (const StoredIntegration &each : point.integrations) {
+            if (const auto settings = JsonDocument::parse(each.settings))
+                receivers.back().fallbacks.append(settings->root()["fallbackTo"].text());
+        }
     }
     return receivers;
 }
@@ -82,6 +81,14 @@ Result<SourceRuleCounts::ByUid> SourceRuleCounts::of(Database &database, OrgId o
     counted.keptUntil = begin + 20 * (std::chrono::steady_clock::now() - begin); // so that counting takes at most 5 % of a thread
     lock.lock();
     return (m_counted[orgId] = std::move(counted)).rules;
+}
+
+Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString &selfId)
+{
+    if (const auto self = std::ranges::find(cluster.nodes, selfId, &ClusterNode::id); self != cluster.nodes.end() && self->isLive())
+        return {};
+    return fail(ErrorCode::Unavailable,
+                userText("chain.outdated", u"The database does not store this node's heartbeats, so its records are outdated"_s));
 }
 
 Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller)

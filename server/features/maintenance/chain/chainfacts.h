@@ -20,7 +20,7 @@ struct ChainReceiver
 {
     QString name;
     qint64 integrations = 0, problems = 0; // the latter are overdue or failed notifications
-    bool hasFallback = false; // in another contact point
+    QStringList fallbacks{}; // the contact points that its integrations fall back to
 };
 
 /// What the chain is made of. Data sources and contact points are those of one organisation.
@@ -51,6 +51,8 @@ private:
     std::map<OrgId, Counted> m_counted; // guarded by m_mutex
 };
 
+/// Fails as Unavailable if the node @p selfId, which is running, counts as gone. All nodes look so while commits hang.
+[[nodiscard]] Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString &selfId);
 [[nodiscard]] Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller);
 
 } // namespace mdash

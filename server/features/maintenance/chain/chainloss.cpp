@@ -13,6 +13,15 @@ void limitTo(ServiceLevel &level, ServiceLevel best)
     level = std::max(level, best);
 }
 
+/// @p left counts the standbys that the primary, or its successor, would still have.
+LostParts::Database databaseWithStandbys(const Replication &replication, qint64 left, LossOutcome &outcome)
+{
+    if (left >= replication.awaited)
+        return LostParts::Database::Kept;
+    outcome.effects.append(userText("chain.commitsHang", u"Commits wait for a synchronous standby that is gone."_s));
+    return LostParts::Database::Unwritable;
+}
+
 /// A standby that the nodes do not list takes over only behind a virtual address or a proxy.
 LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts, const QStringList &lostIds,
                                       LossOutcome &outcome)
@@ -23,18 +32,16 @@ LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector
     for (const DatabaseHost &host : hosts) {
         const bool isLost = lostIds.contains(partIdOf(host));
         isPrimaryLost |= isLost && host.role == DatabaseHost::Role::Primary;
-        lostStandbys += isLost && host.role == DatabaseHost::Role::Standby ? 1 : 0;
+        lostStandbys += isLost && host.isCurrentStandby() ? 1 : 0;
         currentStandbys += !isLost && host.isCurrentStandby() ? 1 : 0;
     }
-    if (!isPrimaryLost) {
-        const bool isLastStandbyLost = lostStandbys >= replication.standbys.value_or(std::ssize(hosts) - 1);
-        const bool blocksWrites =
-            lostStandbys > 0 && (replication.needsEveryStandby || (replication.waitsWithoutLimit && isLastStandbyLost));
-        if (blocksWrites)
-            outcome.effects.append(userText("chain.commitsHang", u"Commits wait for a synchronous standby that is gone."_s));
-        return blocksWrites ? LostParts::Database::Unwritable : LostParts::Database::Kept;
-    }
-    const bool hasUnlistedStandby = hosts.size() == 1 && replication.standbys.value_or(0) > 0;
+    const qint64 connected = replication.standbys.value_or(lostStandbys + currentStandbys);
+    const qint64 confirming = replication.needsEveryStandby ? std::min(connected, replication.awaited) : connected;
+    if (!isPrimaryLost && lostStandbys > 0 && confirming < connected)
+        outcome.assumptions.append(userText("chain.lostIsSynchronous", u"The lost standby is one of those that commits wait for."_s));
+    if (!isPrimaryLost)
+        return lostStandbys > 0 ? databaseWithStandbys(replication, confirming - lostStandbys, outcome) : LostParts::Database::Kept;
+    const bool hasUnlistedStandby = hosts.size() == 1 && connected > 0;
     if (currentStandbys == 0 && !hasUnlistedStandby)
         return LostParts::Database::Lost;
     outcome.assumptions.append(
@@ -42,9 +49,11 @@ LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector
             ? userText("chain.addressMoves", u"Your failover tool promotes a standby, and moves the database's address to it."_s)
             : userText("chain.standbyPromoted",
                        u"Your failover tool promotes a standby. The nodes do not, and treat the database as down until then."_s));
+    if (replication.awaited > 0)
+        outcome.assumptions.append(userText("chain.sameQuorum", u"Its successor waits for as many standbys, and the others follow it."_s));
     if (replication.isSynchronous != true)
         outcome.effects.append(userText("chain.commitsLost", u"The latest changes can be lost."_s));
-    return LostParts::Database::Kept;
+    return databaseWithStandbys(replication, std::max<qint64>(0, connected - lostStandbys - 1), outcome);
 }
 
 void describeOutage(const ChainFacts &facts, const LossPrediction &left, LossOutcome &outcome)
@@ -97,9 +106,13 @@ void addSourceLimits(const ChainFacts &facts, const ChainSource &source, const Q
     }
 }
 
-void addReceiverLimits(const ChainReceiver &receiver, LossOutcome &outcome)
+void addReceiverLimits(const ChainFacts &facts, const ChainReceiver &receiver, const QStringList &lostIds, LossOutcome &outcome)
 {
-    if (receiver.hasFallback) {
+    const auto takesOver = [&](const ChainReceiver &other) {
+        return receiver.fallbacks.contains(other.name) && other.integrations > 0 && other.problems == 0 &&
+               !lostIds.contains(partIdOf(other));
+    };
+    if (std::ranges::any_of(facts.receivers, takesOver)) {
         outcome.effects.append(userText("chain.fallbackNotified", u"The fallback of %1 is notified instead."_s, receiver.name));
         return outcome.assumptions.append(userText("chain.fallbackWorks", u"The fallback works."_s));
     }
@@ -163,7 +176,7 @@ LossOutcome outcomeOfLosing(const ChainFacts &facts, const std::vector<DatabaseH
     }
     for (const ChainReceiver &receiver : facts.receivers) {
         if (lostIds.contains(partIdOf(receiver)) && receiver.integrations > 0)
-            addReceiverLimits(receiver, outcome);
+            addReceiverLimits(facts, receiver, lostIds, outcome);
     }
     return outcome;
 }

@@ -115,7 +115,7 @@ bool isSinglePointOfFailure(const ChainFacts &facts, const ChainPart &part, cons
         return source->addresses.size() == 1 && !source->addresses.first().isEmpty();
     const auto receiver = std::ranges::find(facts.receivers, part.object, &ChainReceiver::name);
     if (part.kind == ChainPart::Kind::Receiver)
-        return receiver->integrations == 1 && !receiver->hasFallback;
+        return receiver->integrations == 1 && part.ifLost.notifications != ServiceLevel::Full;
     return part.ifLost.users > present.users || part.ifLost.rules > present.rules || part.ifLost.notifications > present.notifications;
 }
 

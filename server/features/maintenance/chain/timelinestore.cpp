@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
+#include "features/maintenance/chain/chainfacts.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/cluster/nodeturnover.h"
@@ -58,6 +59,16 @@ TimelineSpans stateSpansOf(const ClusterNode &node, const std::vector<ClusterEve
     return spans;
 }
 
+/// A node that starts as the database returns takes the gap in the heartbeats for a time without nodes. Those that saw the outage ran.
+bool isGapOfOutage(const ClusterEventRow &gap, const std::vector<ClusterEventRow> &events)
+{
+    return gap.kind == "cluster-down"_L1 && std::ranges::any_of(events, [&](const ClusterEventRow &outage) {
+               const qint64 middle = gap.at + recordedOutageLength(gap.detail).count() / 2;
+               return outage.kind == "database-outage"_L1 && outage.at >= middle &&
+                      outage.at - recordedOutageLength(outage.detail).count() <= middle;
+           });
+}
+
 /// An outage is recorded at its end, and a time without nodes at its beginning.
 void addOutageSpans(ClusterTimeline &timeline, const ClusterEventRow &event)
 {
@@ -103,10 +114,11 @@ void clipSpans(TimelineSpans &spans, qint64 from)
 
 } // namespace
 
-Result<ClusterTimeline> readClusterTimeline(Database &database)
+Result<ClusterTimeline> readClusterTimeline(Database &database, const QString &selfId)
 {
     NodesStore store(database);
     ClusterState cluster = TRY(store.state());
+    TRY(requireCurrentHeartbeat(cluster, selfId));
     cluster = TRY(withoutRetiredNodes(std::move(cluster), store));
     const std::vector<ClusterEventRow> events = TRY(readTimelineEvents(database));
     ClusterTimeline timeline{cluster.now - timelineMs, cluster.now};
@@ -116,8 +128,10 @@ Result<ClusterTimeline> readClusterTimeline(Database &database)
         firstStart = std::min(firstStart, timeline.nodes.back().spans.front().from);
     }
     timeline.database = timeline.notifications = {{SpanKind::Up, firstStart, cluster.now}};
-    for (const ClusterEventRow &event : events)
-        addOutageSpans(timeline, event);
+    for (const ClusterEventRow &event : events) {
+        if (!isGapOfOutage(event, events))
+            addOutageSpans(timeline, event);
+    }
     TRY(addLateSpans(database, timeline));
     for (NodeTimeline &node : timeline.nodes)
         clipSpans(node.spans, timeline.from);

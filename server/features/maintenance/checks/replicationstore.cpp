@@ -44,7 +44,7 @@ Result<Replication> readPostgresReplication(Database &database)
     const auto read = [&](const Row &row) {
         const qint64 awaited = awaitedStandbysOf(row.text(columns["awaited"]));
         found.needsEveryStandby = awaited > 0 && row.integer(columns["candidates"]) <= awaited;
-        found.waitsWithoutLimit = awaited > 0;
+        found.awaited = awaited;
         if (awaited == 0)
             found.isSynchronous = false;
         if (row.integer(columns["visible"]) < row.integer(columns["senders"])) {
@@ -98,9 +98,9 @@ Result<Replication> readMysqlReplication(Database &database)
     if (*found.isSynchronous) {
         constexpr qint64 defaultTimeoutMs = 10'000;
         TRY(database.forEach(u"SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync%'"_s, {}, keep));
-        found.waitsWithoutLimit = status.value(u"rpl_semi_sync_master_timeout"_s).toDouble() > defaultTimeoutMs;
-        found.needsEveryStandby =
-            found.waitsWithoutLimit && clients <= status.value(u"rpl_semi_sync_master_wait_for_slave_count"_s, u"1"_s).toInt();
+        if (status.value(u"rpl_semi_sync_master_timeout"_s).toDouble() > defaultTimeoutMs)
+            found.awaited = status.value(u"rpl_semi_sync_master_wait_for_slave_count"_s, u"1"_s).toInt();
+        found.needsEveryStandby = clients <= found.awaited;
     }
     if (const auto replicas = status.constFind(u"Slaves_connected"_s); replicas != status.cend())
         found.standbys = replicas->toLongLong();

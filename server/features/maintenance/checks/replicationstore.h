@@ -16,7 +16,7 @@ struct Replication
     std::optional<qint64> standbys;
     std::optional<bool> isSynchronous;
     bool needsEveryStandby = false; // commits would stop if one more failed
-    bool waitsWithoutLimit = false; // for synchronous standbys that are gone
+    qint64 awaited = 0; // standbys for which a commit waits without a time limit
     std::optional<Lag> lag; // of the standby that is furthest behind
     bool canReportLag = false; // given the privilege
     QString missingGrant; // the statement that would make more known
