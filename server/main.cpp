@@ -340,11 +340,12 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
 
 int backUp(const mdash::Command &command, const mdash::NodeOptions &options)
 {
-    const auto sha256 = mdash::backUpDatabase(options, command.operand);
-    if (!sha256)
-        return reportFatal(sha256.error());
+    const auto made = mdash::backUpDatabase(options, command.operand);
+    if (!made)
+        return reportFatal(made.error());
     const auto recorded = mdash::openServedDatabase(options).and_then([&](const auto &database) {
-        return changeBackupRecords(*database, [&](mdash::TasksStore &tasks) { return tasks.recordBackup(operatorName(), *sha256); });
+        return changeBackupRecords(
+            *database, [&](mdash::TasksStore &tasks) { return tasks.recordBackup(operatorName(), made->sha256, made->isSaved); });
     });
     if (!recorded) // as with a full disk; the backup is valid
         QTextStream(stderr) << "metrics-dashboard-server: failed to record the backup's time: " << recorded.error().detail << '\n';

@@ -102,16 +102,11 @@ public:
         return require(from.error() == QFile::NoError, from);
     }
 
-    /// Empty if the backup is certainly saved, because the shell has redirected it to a file.
-    Result<QString> checksumToConfirm()
+    /// Whether the shell has redirected the backup to a file.
+    bool isSaved()
     {
-        if (struct stat status{}; fstat(m_pipe.handle(), &status) == 0 && S_ISREG(status.st_mode) && fsync(m_pipe.handle()) == 0)
-            return QString();
-        QFile file(path());
-        QCryptographicHash hash(QCryptographicHash::Sha256);
-        return require(file.open(QIODevice::ReadOnly) && hash.addData(&file), file).map([&] {
-            return QString::fromLatin1(hash.result().toHex());
-        });
+        struct stat status{};
+        return fstat(m_pipe.handle(), &status) == 0 && S_ISREG(status.st_mode) && fsync(m_pipe.handle()) == 0;
     }
 
 private:
@@ -123,6 +118,14 @@ private:
     QFile m_pipe;
     QTemporaryDir m_folder;
 };
+
+/// Empty if it cannot be read.
+QString sha256OfFile(const QString &path)
+{
+    QFile file(path);
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    return file.open(QIODevice::ReadOnly) && hash.addData(&file) ? QString::fromLatin1(hash.result().toHex()) : QString();
+}
 
 Result<void> restoreFromFile(const NodeOptions &options, const QString &path, const QString &by)
 {
@@ -148,27 +151,27 @@ Result<void> restoreFromFile(const NodeOptions &options, const QString &path, co
 
 } // namespace
 
-Result<QString> backUpDatabase(const NodeOptions &options, const QString &path)
+Result<MadeBackup> backUpDatabase(const NodeOptions &options, const QString &path)
 {
     const auto database = TRY(openServedDatabase(options));
     TRY(requireServable(*database, options));
     RowProgress progress{u"copying: %1 rows"_s, isBackupPipe(path) ? stderr : stdout};
-    QString unconfirmed;
+    MadeBackup made;
     if (isBackupPipe(path)) {
         PipedBackup piped(options, path);
         TRY(piped.open(QIODevice::WriteOnly));
         TRY(writeBackup(*database, piped.path(), std::ref(progress)));
         TRY(piped.copy());
-        unconfirmed = TRY(piped.checksumToConfirm());
+        made = {sha256OfFile(piped.path()), piped.isSaved()};
     } else {
         TRY(writeBackup(*database, path, std::ref(progress)));
+        made = {sha256OfFile(path), true};
     }
     const QString key = options.security.secretKey.isEmpty() ? options.dataPath + "/secret_key"_L1 : u"[security] secret_key"_s;
     QTextStream(progress.output) << "backed up " << progress.rows << " rows of " << databaseName(options.database) << " to " << path << '\n'
                                  << "a restore also needs " << key << ", which is not in the backup\n"
-                                 << (unconfirmed.isEmpty() ? ""
-                                                           : "it counts once you pass the saved file's SHA-256 to admin confirm-backup\n");
-    return unconfirmed;
+                                 << (made.isSaved ? "" : "it counts once you pass the saved file's SHA-256 to admin confirm-backup\n");
+    return made;
 }
 
 Result<void> restoreDatabase(const NodeOptions &options, const QString &path, const QString &by)

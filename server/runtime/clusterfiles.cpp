@@ -35,10 +35,17 @@ Result<QStringList> nodeAddressesOf(const QStringList &given)
 
 } // namespace
 
+std::optional<int> commonPortOf(const QStringList &nodes)
+{
+    const QString port = nodes.value(0).section(u':', -1);
+    const bool isCommon = std::ranges::all_of(nodes, [&](const QString &node) { return node.section(u':', -1) == port; });
+    return isCommon && port.toInt() != 3000 && port.toInt() > 0 ? std::optional(port.toInt()) : std::nullopt;
+}
+
 Result<DatabaseAddress> DatabaseAddress::parse(const QString &text)
 {
     static const QRegularExpression form(
-        uR"(\A(postgres|postgresql|mysql|mariadb)://(?:(\w+)(?::(.*))?@)?([\w.:,\[\]-]+)(?:/(\w*))?(?:\?sslmode=([\w-]+))?\z)"_s);
+        uR"(\A(postgres|postgresql|mysql|mariadb)://(?:([\w-]+)(?::(.*))?@)?([\w.:,\[\]-]+)(?:/([\w-]*))?(?:\?sslmode=([\w-]+))?\z)"_s);
     const auto match = form.match(text);
     if (!match.hasMatch())
         return fail(
@@ -65,6 +72,9 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
         u"; Written by metrics-dashboard-server cluster init. To list all settings: metrics-dashboard-server config defaults"_s,
         u"\n[paths]\ndata = <data>\nprovisioning = <provisioning>"_s, u"\n[server]\nroot_url = "_s + url.toString(QUrl::FullyEncoded),
         u"advertise_url = <own>"_s, u"trusted_proxies = "_s + request.proxies.join(u", "_s).simplified()};
+    const QStringList nodes = TRY(nodeAddressesOf(request.nodes));
+    if (const auto port = commonPortOf(nodes))
+        lines << u"http_port = %1"_s.arg(*port);
     if (url.path().size() > 1)
         lines << u"serve_from_sub_path = true"_s;
     lines << u"\n[database]\ntype = %1\nhost = %2\nname = %3\nuser = %4"_s.arg(database.type, database.hosts, database.name, database.user)
@@ -77,7 +87,7 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
     if (request.allowsBackupApi)
         lines << u"backup_api_enabled = true"_s;
     lines << u"\n[security]\nsecret_key = $__file{<folder>/%1}\nadmin_password = $__file{<folder>/%2}\n"_s.arg(secretKey, adminPassword);
-    return nodeAddressesOf(request.nodes).map([&](const QStringList &nodes) { return ClusterFiles{lines.join(u'\n'), nodes, {}}; });
+    return ClusterFiles{lines.join(u'\n'), nodes, {}};
 }
 
 QByteArray ClusterFiles::joinFile() const
@@ -130,7 +140,9 @@ std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database)
     const QString file = isPostgres ? u"postgresql.sql"_s : u"mariadb.sql"_s;
     QString text = shippedFile(u"databases/"_s + file).remove(comments).replace(names, u"\\1<name>"_s);
     QString password = QString(database.password).replace(u'\'', "''"_L1);
-    text.replace("metrics_dashboard"_L1, database.user).replace("<name>"_L1, database.name);
+    const auto quoted = [](const QString &name, QChar quote) { return QString(quote + name + quote); };
+    text.replace("metrics_dashboard"_L1, isPostgres ? quoted(database.user, u'"') : database.user);
+    text.replace("<name>"_L1, quoted(database.name, isPostgres ? u'"' : u'`'));
     return {file, text.replace("change-me"_L1, isPostgres ? password : password.replace(u'\\', "\\\\"_L1)).toUtf8()};
 }
 

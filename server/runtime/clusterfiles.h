@@ -44,4 +44,7 @@ struct ClusterFiles
 /// The name and the content of the script that creates @p database and its user.
 [[nodiscard]] std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database);
 
+/// The port that all @p nodes have, unless it is the default.
+[[nodiscard]] std::optional<int> commonPortOf(const QStringList &nodes);
+
 } // namespace mdash

@@ -48,6 +48,23 @@ Result<void> writeSetupFile(const QString &path, const QByteArray &content, std:
     return {};
 }
 
+/// Keeps the file @p path under a name with the time, unless it is missing or has the content @p next.
+Result<void> keepCopy(const QString &path, const QByteArray &next)
+{
+    const QByteArray before = contentOfFile(path);
+    if (before.isEmpty() || before == next)
+        return {};
+    return writeSetupFile(path + QDateTime::currentDateTimeUtc().toString(u".yyyyMMdd-HHmmss"_s), before);
+}
+
+QStringList notesOnUnusedData(const NodeOptions &present)
+{
+    if (present.database.kind != DatabaseKind::Sqlite || !QFile::exists(present.database.path))
+        return {};
+    return {
+        u"The data in %1 is not used any more. To keep it, restore a backup of it before you start a node."_s.arg(present.database.path)};
+}
+
 /// The files of the node on this machine.
 class LocalNode
 {
@@ -70,8 +87,9 @@ public:
         const QList<QHostAddress> own = QNetworkInterface::allAddresses();
         for (const QString &node : nodes) {
             const QUrl url(u"http://%1/"_s.arg(node));
-            const QList<QHostAddress> addresses =
-                url.port() == m_present.server.port ? QHostInfo::fromName(url.host()).addresses() : QList<QHostAddress>();
+            const QList<QHostAddress> addresses = url.port() == commonPortOf(nodes).value_or(m_present.server.port)
+                                                      ? QHostInfo::fromName(url.host()).addresses()
+                                                      : QList<QHostAddress>();
             if (std::ranges::any_of(addresses, [&](const QHostAddress &address) { return own.contains(address); }))
                 return url.toString();
         }
@@ -91,16 +109,16 @@ public:
         return checkConfiguration(options, false).map([&](const ConfigReport &) { return options; });
     }
 
-    /// Keeps a copy of an ini file that somebody has changed.
+    /// Keeps a copy of an ini file that somebody has changed, and of another password.
     [[nodiscard]] Result<void> install(const ClusterFiles &cluster, bool mayReplace, const AskOperator &ask) const
     {
-        const QByteArray before = contentOfFile(iniPath());
-        if (hasOwnSettings() && before != iniText(cluster, m_ini)) {
+        if (hasOwnSettings() && contentOfFile(iniPath()) != iniText(cluster, m_ini)) {
             if (!mayReplace &&
                 !ask(u"%1 has settings of your own. Replace it? [y/N]"_s.arg(iniPath())).startsWith(u'y', Qt::CaseInsensitive))
                 return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces it, and keeps a copy"_s.arg(iniPath()));
-            TRY(writeSetupFile(iniPath() + QDateTime::currentDateTimeUtc().toString(u".yyyyMMdd-HHmmss"_s), before));
+            TRY(keepCopy(iniPath(), {}));
         }
+        TRY(keepCopy(m_ini.dir().filePath(ClusterFiles::databasePassword), cluster.files.value(ClusterFiles::databasePassword)));
         return write(cluster, m_ini);
     }
 
@@ -214,8 +232,16 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
     const auto connected = Database::open(options.database);
     if (const auto checked = connected ? checkConfiguration(options, true) : ConfigReport(); !checked)
         return fail(ErrorCode::Conflict, u"%1. To add a node to an existing cluster, run cluster join."_s.arg(checked.error().detail));
+    const auto changes = [&](QLatin1StringView file) {
+        return !node.existing(file).isEmpty() && cluster.files.contains(file) && node.existing(file) != cluster.files[file].trimmed();
+    };
+    if (!connected && !request.replaces && (changes(ClusterFiles::databasePassword) || changes(ClusterFiles::databaseCa)))
+        return fail(ErrorCode::Conflict, u"the new password or CA does not work, so the present one is kept; --replace replaces it: "_s +
+                                             connected.error().detail);
+    const bool hasNewKey = node.configuredKey().isEmpty();
     TRY(node.install(cluster, request.replaces, ask));
     TRY(writeSetupFile(u"cluster.join"_s, cluster.joinFile()));
+    TRY(keepCopy(u"haproxy.cfg"_s, cluster.haproxyFile()));
     TRY(writeSetupFile(u"haproxy.cfg"_s, cluster.haproxyFile()));
     QStringList lines{u"Wrote %1, and its secrets beside it. Keep a copy of secret-key: a restore needs it."_s.arg(node.iniPath())};
     if (!connected) {
@@ -223,10 +249,12 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
         TRY(writeSetupFile(name, script));
         lines << u"The database is not usable yet: %1\nRun %2 as its administrator, and allow connections from the nodes."_s.arg(
             connected.error().detail, name);
+        if (hasNewKey)
+            lines << u"If that database already holds a cluster, run nothing: remove secret-key and the ini file, and use cluster join."_s;
     }
-    if (present.database.kind == DatabaseKind::Sqlite && QFile::exists(present.database.path))
-        lines << u"The data in %1 is not used any more. To keep it, restore a backup of it before you start a node."_s.arg(
-            present.database.path);
+    if (const QUrl url(request.publicUrl); url.scheme() != "https"_L1 || url.port(443) != 443)
+        lines << u"haproxy.cfg serves HTTPS on port 443. Change its frontend to match %1."_s.arg(request.publicUrl);
+    lines += notesOnUnusedData(present);
     lines << u"Install haproxy.cfg on the load balancers. On each other node, run: metrics-dashboard-server cluster join cluster.join"_s
           << u"Then start the nodes, and sign in as admin with the password in admin-password. Delete the copies of cluster.join."_s;
     return lines.join(u'\n');
@@ -247,8 +275,9 @@ Result<QString> joinCluster(const ClusterSetupRequest &request, const SettingSou
     TRY(checkOtherNodes(options));
     TRY(node.install(cluster, request.replaces, ask));
     const QString unlisted = u" This machine was not among the nodes of cluster init, so add it to each backend in haproxy.cfg."_s;
-    return u"Wrote %1. You can start the node %2."_s.arg(node.iniPath(), options.instanceName) +
-           (node.ownUrl(cluster.nodes).isEmpty() ? unlisted : QString());
+    const QString done = u"Wrote %1. You can start the node %2."_s.arg(node.iniPath(), options.instanceName) +
+                         (node.ownUrl(cluster.nodes).isEmpty() ? unlisted : QString());
+    return (QStringList{done} + notesOnUnusedData(present)).join(u'\n');
 }
 
 } // namespace mdash

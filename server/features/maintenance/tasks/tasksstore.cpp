@@ -65,11 +65,11 @@ Result<ClusterTask> TasksStore::begin(const QString &kind, const QString &login,
     });
 }
 
-Result<void> TasksStore::recordBackup(const QString &login, const QString &sha256)
+Result<void> TasksStore::recordBackup(const QString &login, const QString &sha256, bool isSaved)
 {
     const TaskDetail detail{.message = userText("tasks.byCommand", u"Made with the backup command."_s),
                             .sha256 = sha256,
-                            .isConfirmed = sha256.isEmpty() ? std::nullopt : std::optional(false)};
+                            .isConfirmed = isSaved ? std::nullopt : std::optional(false)};
     return insert(ClusterTask::backup, ClusterTask::done, login, detail).map([](qint64) {});
 }
 

@@ -22,8 +22,8 @@ public:
     Result<void> requireNoneRunning();
     /// Fails likewise. If @p detail has a message, the task is recorded as failed.
     Result<ClusterTask> begin(const QString &kind, const QString &login, const TaskDetail &detail);
-    /// For the backup command. With @p sha256, the backup counts only once it is confirmed.
-    Result<void> recordBackup(const QString &login, const QString &sha256);
+    /// For the backup command. Unless it @p isSaved, the backup counts only once it is confirmed.
+    Result<void> recordBackup(const QString &login, const QString &sha256, bool isSaved);
     /// Fails with NotFound unless a backup has that checksum.
     Result<void> confirmBackup(const QString &sha256);
     /// Call in the transaction that changes the secret key, because the new one restores none of the backups.
