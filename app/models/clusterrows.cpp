@@ -23,10 +23,11 @@ bool isReporting(const MemberReport &node)
     return node.state == "ready"_L1 || node.state == "draining"_L1 || node.state == "starting"_L1;
 }
 
-/// Whether the node has handed over all its work, and other nodes are ready to do it.
+/// Whether the node has handed over all its work and requests, and other nodes are ready to do it.
 bool isSafeToStop(const MemberReport &node, const ClusterReport &cluster)
 {
     return node.state == "draining"_L1 && node.ifLost.isEmpty() && node.shards == 0 &&
+           std::ranges::count(cluster.warnings, u"drain-ignored"_s, &ClusterWarningReport::kind) == 0 &&
            std::ranges::count(cluster.leases, node.name, &LeaseReport::node) == 0 &&
            std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state) > 0;
 }

@@ -166,7 +166,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"101–104 of 104"_s);
         page.showObject(u"tool007"_s);
         WAIT_TO_SEE(page, u"This rule is provisioned through the API"_s);
-        QVERIFY(!action(page, u"Edit"_s).isEnabled());
+        QVERIFY(!action(page, u"Edit JSON"_s).isEnabled());
         enter(page, u"Search"_s, u"team=db mem"_s);
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), hangLimit);
         press(page, u"Delete…"_s);
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), hangLimit);
 
         auto &editor = part<QPlainTextEdit>(page, u"Definition"_s);
-        press(page, u"Edit"_s);
+        press(page, u"Edit JSON"_s);
         WAIT_TO_SEE(page, u"Editing version"_s);
         retype(editor, u"\"Memory\""_s, u"Mine"_s);
         QVERIFY(isBlocked(page, u"Save"_s, u"is not valid JSON"_s));
@@ -510,7 +510,7 @@ private Q_SLOTS:
     void theOverviewPredictsTheLossOfSelectedNodes_byMouseAndByKeyboard()
     {
         const Opened console(u"alerting/ha"_s);
-        press(console.page(u"ha"_s), u"High availability"_s);
+        action(console.page(u"ha"_s), u"High availability"_s).trigger();
         auto &map = part<ClusterMap>(console.window, [](const ClusterMap &) { return true; });
         QTRY_VERIFY_WITH_TIMEOUT(map.accessibleName().contains(u"node-3: Evaluates and sends."_s), hangLimit);
         QVERIFY2(map.accessibleName().contains(QRegularExpression(uR"(PROM: [^,]*\(single point of failure\))"_s)),
@@ -649,7 +649,7 @@ private Q_SLOTS:
         page.showObject(u"lag"_s);
         WAIT_TO_SEE(page, u"Normal|host=a, team=db|"_s);
         QTRY_VERIFY_WITH_TIMEOUT(console.cluster->client().nodes().size() >= 3, hangLimit);
-        press(page, u"Edit"_s);
+        press(page, u"Edit JSON"_s);
         WAIT_TO_SEE(page, u"Editing version 1"_s);
         retype(part<QPlainTextEdit>(page, u"Definition"_s), u"\"Lag\""_s, u"\"Lag, saved once\""_s);
         Page &policies = console.page(u"policies"_s);

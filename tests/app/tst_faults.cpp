@@ -210,7 +210,7 @@ private Q_SLOTS:
                                               .badges = {{u"Nodes"_s, State::Down}},
                                               .withinMs = 8'000,
                                               .profile = toFirstNode,
-                                              .map = u"Load balancer: Up, node-1"_s,
+                                              .map = u"Load balancer: Up (single point of failure), node-1: Down"_s,
                                               .failovers = 1};
     }
 

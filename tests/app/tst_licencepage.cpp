@@ -136,7 +136,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(open.page, u"URL|http://old.example/|http://new.example/|"_s);
         saveScreenshots(*open.page.window(), u"licence-renamed"_s);
         press(open.page, u"Install"_s);
-        WAIT_TO_SEE(open.page, u"<b>Valid.</b>"_s);
+        WAIT_TO_SEE(open.page, u"Status\nValid\n"_s);
     }
 };
 

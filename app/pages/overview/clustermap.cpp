@@ -143,6 +143,16 @@ void ClusterMap::setCurrent(const ChainBox &box)
     update();
 }
 
+void ClusterMap::revealCurrent()
+{
+    const std::vector<Placed> all = placed();
+    const auto current = std::ranges::find_if(all, [this](const Placed &each) { return isCurrent(*each.box); });
+    for (QWidget *outer = parentWidget(); outer && current != all.end(); outer = outer->parentWidget()) {
+        if (auto *area = qobject_cast<QScrollArea *>(outer))
+            area->ensureVisible(0, mapTo(area->widget(), current->place.center().toPoint()).y());
+    }
+}
+
 void ClusterMap::choose(const ChainBox &box, bool isAdded)
 {
     setCurrent(box);
@@ -152,7 +162,10 @@ void ClusterMap::choose(const ChainBox &box, bool isAdded)
         m_selectedIds = {box.id};
     else if (!box.id.isEmpty() && m_selectedIds.removeAll(box.id) == 0)
         m_selectedIds.append(box.id);
+    if (!box.id.isEmpty())
+        m_expanded.clear(); // so that the outcome below the map is in sight
     arrange();
+    revealCurrent();
     Q_EMIT selectionChanged();
 }
 
@@ -161,12 +174,9 @@ void ClusterMap::keyPressEvent(QKeyEvent *event)
     const int key = event->key();
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter, hasCurrent = !m_current.title.isEmpty();
     if (const auto next = key >= Qt::Key_Left && key <= Qt::Key_Down ? neighbour(key) : std::nullopt) {
-        next->id.isEmpty() || event->modifiers().testFlag(Qt::ControlModifier) ? setCurrent(*next) : choose(*next, false);
-        const QPoint centre = placeOf(next->title).center().toPoint();
-        for (QWidget *outer = parentWidget(); outer; outer = outer->parentWidget()) {
-            if (auto *area = qobject_cast<QScrollArea *>(outer))
-                area->ensureVisible(0, mapTo(area->widget(), centre).y());
-        }
+        const bool onlyMoves = next->id.isEmpty() || !m_expanded.empty() || event->modifiers().testFlag(Qt::ControlModifier);
+        onlyMoves ? setCurrent(*next) : choose(*next, false);
+        revealCurrent();
     } else if (hasCurrent && (key == Qt::Key_Space || (isEnter && m_current.id.isEmpty()))) {
         choose(ChainBox(m_current), true);
     } else if (hasCurrent && isEnter) {
@@ -188,7 +198,7 @@ void ClusterMap::mousePressEvent(QMouseEvent *event)
 
 void ClusterMap::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    if (const auto box = boxAt(event->position()); box && !box->id.isEmpty())
+    if (const auto box = boxAt(event->position()); box && !box->id.isEmpty() && isCurrent(*box))
         Q_EMIT opened(*box);
 }
 

@@ -46,6 +46,7 @@ private:
     [[nodiscard]] std::optional<ChainBox> boxAt(const QPointF &point) const;
     [[nodiscard]] std::optional<ChainBox> neighbour(int key) const;
     void setCurrent(const ChainBox &box);
+    void revealCurrent();
     void choose(const ChainBox &box, bool isAdded);
     void drawLines(QPainter &painter, const std::vector<Placed> &all) const;
     void drawBox(QPainter &painter, const Placed &each) const;

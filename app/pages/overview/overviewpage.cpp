@@ -76,9 +76,9 @@ QWidget *OverviewPage::createContent()
     column->setSpacing(10);
     m_availability->addDetail(m_lastDay->table());
     column->addWidget(m_availability);
-    column->addLayout(top);
     column->addWidget(m_warningsView);
     column->addWidget(m_crashesLink);
+    column->addLayout(top);
     column->addWidget(m_survival);
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
