@@ -72,12 +72,14 @@ Result<void> readType(SettingKey &key, const QString &annotation)
     return {};
 }
 
-Result<void> readComparison(SettingKey &key, const QString &mark)
+Result<void> readMark(SettingKey &key, const QString &mark)
 {
     if (mark == "per node"_L1)
         key.comparison = SettingKey::Comparison::PerNode;
     else if (mark == "critical"_L1)
         key.comparison = SettingKey::Comparison::Critical;
+    else if (mark == "raised"_L1)
+        key.isRaised = true;
     else if (!mark.isEmpty())
         return fail(ErrorCode::Internal, u"defaults.ini: unknown mark \"%1\" of %2"_s.arg(mark, key.key));
     return {};
@@ -271,7 +273,7 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
             return fail(ErrorCode::Internal, u"defaults.ini line %1: %2 has no type"_s.arg(entry.line).arg(entry.key));
         key.sentence = entry.comments.mid(0, entry.comments.size() - 1).join(u' ');
         const QString annotation = entry.comments.last().mid(1).section(u',', 0, 0).trimmed();
-        TRY(readComparison(key, entry.comments.last().section(u',', 1).trimmed()));
+        TRY(readMark(key, entry.comments.last().section(u',', 1).trimmed()));
         const bool isAlias = annotation.startsWith("alias "_L1);
         TRY(isAlias ? readAlias(key, keys.find(key.section, annotation.section(u' ', 1))) : readType(key, annotation));
         keys.m_keys.push_back(std::move(key));

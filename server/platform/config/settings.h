@@ -24,7 +24,7 @@ struct Setting
     const SettingKey *key = nullptr;
     QString value;
     QString origin; // "default", "/etc/…/metrics-dashboard.ini line 12", "environment GF_SERVER_HTTP_PORT", "command line"
-    QString problem; // why the configured value of a lenient key was replaced by the default
+    QString problem; // why the configured value of a lenient or raised key was replaced
     QString unexpanded; // the value with its $__file{} and $__env{} references
 };
 

@@ -1,3 +1,4 @@
+#include "base/duration.h"
 #include "base/textfile.h"
 #include "base/try.h"
 #include "platform/config/expander.h"
@@ -323,10 +324,12 @@ private:
             const auto checked = expandAndCheck(setting);
             if (checked)
                 continue;
-            if (!setting.key->isLenient)
+            const auto duration = parseDuration(setting.value.toStdString());
+            const bool isTooShort = setting.key->isRaised && duration && duration->count() < *setting.key->least;
+            if (!setting.key->isLenient && !isTooShort)
                 return checked;
             setting.problem = checked.error().detail;
-            setting.value = setting.key->defaultValue;
+            setting.value = isTooShort ? u"%1s"_s.arg(*setting.key->least / 1'000) : setting.key->defaultValue;
         }
         for (ShownSetting &setting : m_result.m_free) {
             if (const auto done = expand(setting); !done)

@@ -125,7 +125,7 @@ void addMistakes(ConfigNotices &notices, const Settings &settings)
     for (const Setting &setting : settings.all()) {
         if (!setting.problem.isEmpty() && !isSignInMethodSection(settings.keys(), setting.key->section))
             notices.push_back({isRestrictionKey(setting.key->key) ? Level::Error : Level::LostFunction, setting.key->name(),
-                               u"the default applies instead (%1)"_s.arg(setting.problem)});
+                               u"the %1 applies instead (%2)"_s.arg(setting.key->isRaised ? u"minimum"_s : u"default"_s, setting.problem)});
     }
 }
 
