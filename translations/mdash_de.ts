@@ -14575,6 +14575,14 @@
         <source>Certificate rejected</source>
         <translation>Zertifikat abgelehnt</translation>
     </message>
+    <message id="query.valuesByLine">
+        <source>Values, one on each line</source>
+        <translation>Werte, einer pro Zeile</translation>
+    </message>
+    <message id="alerting.silenceCoversOthers">
+        <source>Other alerts that have these labels and would be silenced too: %1</source>
+        <translation>Weitere Alarme mit diesen Labels, die ebenfalls stummgeschaltet würden: %1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16314,6 +16322,14 @@
     <message>
         <source>Show fewer</source>
         <translation>Weniger anzeigen</translation>
+    </message>
+    <message>
+        <source>The nodes reach it.</source>
+        <translation>Die Knoten erreichen ihn.</translation>
+    </message>
+    <message>
+        <source>No usable primary.</source>
+        <translation>Kein nutzbarer Primärserver.</translation>
     </message>
 </context>
 <context>
@@ -32123,6 +32139,66 @@ Browser: %3</translation>
         <source>The database would refuse connections. Raise its limit (%1), or lower [server] worker_threads.</source>
         <comment>restart.tooManyConnections</comment>
         <translation>Die Datenbank würde Verbindungen ablehnen. Erhöhen Sie ihr Limit (%1) oder senken Sie [server] worker_threads.</translation>
+    </message>
+    <message>
+        <source>Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy.</source>
+        <comment>infinity.dateOrder</comment>
+        <translation>Spalte %1: %2 wurde mit dem Monat zuerst gelesen. Setzen Sie dateOrder auf dmy oder mdy.</translation>
+    </message>
+    <message>
+        <source>If the decimal mark is unclear, set decimalMark.</source>
+        <comment>infinity.decimalMark</comment>
+        <translation>Wenn das Dezimalzeichen unklar ist, setzen Sie decimalMark.</translation>
+    </message>
+    <message>
+        <source>%1: expected at most %2 combinations of values</source>
+        <comment>variables.tooManyCombinations</comment>
+        <translation>%1: höchstens %2 Kombinationen von Werten erwartet</translation>
+    </message>
+    <message>
+        <source>The newest row comes first, so Last is the oldest value. Choose First, or sort by time.</source>
+        <comment>panels.lastIsOldest</comment>
+        <translation>Die neueste Zeile steht zuerst, daher ist „Letzter“ der älteste Wert. Wählen Sie „Erster“, oder sortieren Sie nach Zeit.</translation>
+    </message>
+    <message>
+        <source>Values that you enter in the query</source>
+        <comment>sourceTypes.static</comment>
+        <translation>Werte, die Sie in der Abfrage eingeben</translation>
+    </message>
+    <message>
+        <source>One replica has no data, and another has returned an error or only a part of its data</source>
+        <comment>evaluation.emptyBesideFailure</comment>
+        <translation>Ein Replikat hat keine Daten, und ein anderes hat einen Fehler oder nur einen Teil seiner Daten geliefert</translation>
+    </message>
+    <message>
+        <source>this key is unknown, and the contact point lists no receivers</source>
+        <comment>provisioning.noReceiversList</comment>
+        <translation>dieser Schlüssel ist unbekannt, und der Kontaktpunkt führt keine receivers auf</translation>
+    </message>
+    <message>
+        <source>this line would continue the item above it: begin it with a dash in the same column, or put the whole text in quotes</source>
+        <comment>yaml.joinedItems</comment>
+        <translation>diese Zeile würde den Eintrag darüber fortsetzen: Beginnen Sie sie mit einem Strich in derselben Spalte, oder setzen Sie den ganzen Text in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a value that begins with %1 must be in quotes</source>
+        <comment>yaml.quotesMissing</comment>
+        <translation>ein Wert, der mit %1 beginnt, muss in Anführungszeichen stehen</translation>
+    </message>
+    <message>
+        <source>The lost standby is one of those that commits wait for.</source>
+        <comment>chain.lostIsSynchronous</comment>
+        <translation>Der verlorene Standby gehört zu denen, auf die Commits warten.</translation>
+    </message>
+    <message>
+        <source>The database does not store this node&apos;s heartbeats, so its records are outdated</source>
+        <comment>chain.outdated</comment>
+        <translation>Die Datenbank speichert die Heartbeats dieses Knotens nicht, daher sind ihre Aufzeichnungen veraltet</translation>
+    </message>
+    <message>
+        <source>Its successor waits for as many standbys, and the others follow it.</source>
+        <comment>chain.sameQuorum</comment>
+        <translation>Sein Nachfolger wartet auf ebenso viele Standbys, und die anderen folgen ihm.</translation>
     </message>
 </context>
 <context>

@@ -14514,6 +14514,14 @@
         <source>Certificate rejected</source>
         <translation>证书被拒绝</translation>
     </message>
+    <message id="query.valuesByLine">
+        <source>Values, one on each line</source>
+        <translation>值，每行一个</translation>
+    </message>
+    <message id="alerting.silenceCoversOthers">
+        <source>Other alerts that have these labels and would be silenced too: %1</source>
+        <translation>具有这些标签且也会被静默的其他告警：%1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -16253,6 +16261,14 @@
     <message>
         <source>Show fewer</source>
         <translation>收起</translation>
+    </message>
+    <message>
+        <source>The nodes reach it.</source>
+        <translation>节点可以访问它。</translation>
+    </message>
+    <message>
+        <source>No usable primary.</source>
+        <translation>没有可用的主库。</translation>
     </message>
 </context>
 <context>
@@ -32062,6 +32078,66 @@ IP 地址：%2
         <source>The database would refuse connections. Raise its limit (%1), or lower [server] worker_threads.</source>
         <comment>restart.tooManyConnections</comment>
         <translation>数据库将拒绝连接。请提高其上限（%1），或降低 [server] worker_threads。</translation>
+    </message>
+    <message>
+        <source>Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy.</source>
+        <comment>infinity.dateOrder</comment>
+        <translation>列 %1：%2 按月份在前读取。请将 dateOrder 设为 dmy 或 mdy。</translation>
+    </message>
+    <message>
+        <source>If the decimal mark is unclear, set decimalMark.</source>
+        <comment>infinity.decimalMark</comment>
+        <translation>如果小数点符号不明确，请设置 decimalMark。</translation>
+    </message>
+    <message>
+        <source>%1: expected at most %2 combinations of values</source>
+        <comment>variables.tooManyCombinations</comment>
+        <translation>%1：值的组合最多应为 %2 个</translation>
+    </message>
+    <message>
+        <source>The newest row comes first, so Last is the oldest value. Choose First, or sort by time.</source>
+        <comment>panels.lastIsOldest</comment>
+        <translation>最新的行排在最前，因此“最后”是最旧的值。请选择“第一个”，或按时间排序。</translation>
+    </message>
+    <message>
+        <source>Values that you enter in the query</source>
+        <comment>sourceTypes.static</comment>
+        <translation>在查询中输入的值</translation>
+    </message>
+    <message>
+        <source>One replica has no data, and another has returned an error or only a part of its data</source>
+        <comment>evaluation.emptyBesideFailure</comment>
+        <translation>一个副本没有数据，另一个副本返回了错误或仅返回了部分数据</translation>
+    </message>
+    <message>
+        <source>this key is unknown, and the contact point lists no receivers</source>
+        <comment>provisioning.noReceiversList</comment>
+        <translation>此键未知，且该联络点未列出 receivers</translation>
+    </message>
+    <message>
+        <source>this line would continue the item above it: begin it with a dash in the same column, or put the whole text in quotes</source>
+        <comment>yaml.joinedItems</comment>
+        <translation>此行会接续上一项：请在同一列以短横线开头，或将整段文本放在引号中</translation>
+    </message>
+    <message>
+        <source>a value that begins with %1 must be in quotes</source>
+        <comment>yaml.quotesMissing</comment>
+        <translation>以 %1 开头的值必须放在引号中</translation>
+    </message>
+    <message>
+        <source>The lost standby is one of those that commits wait for.</source>
+        <comment>chain.lostIsSynchronous</comment>
+        <translation>丢失的备库是提交所等待的备库之一。</translation>
+    </message>
+    <message>
+        <source>The database does not store this node&apos;s heartbeats, so its records are outdated</source>
+        <comment>chain.outdated</comment>
+        <translation>数据库未存储此节点的心跳，因此其记录已过时</translation>
+    </message>
+    <message>
+        <source>Its successor waits for as many standbys, and the others follow it.</source>
+        <comment>chain.sameQuorum</comment>
+        <translation>其继任者等待相同数量的备库，其余备库跟随它。</translation>
     </message>
 </context>
 <context>

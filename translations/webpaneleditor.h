@@ -1656,3 +1656,5 @@ qtTrId("query.maxDuration");
 qtTrId("query.traceQlOrId");
 //% "Scope"
 qtTrId("query.scope");
+//% "Values, one on each line"
+qtTrId("query.valuesByLine");

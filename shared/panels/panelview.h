@@ -81,6 +81,7 @@ struct PanelView
     std::string noValue; // what the panel says in place of "no data", if it says so itself
     view::Body body;
     std::optional<view::ExportedQueries> exported{}; // in place of a body; the notices then name what it lacks
+    qint64 timeShiftMs = 0; // by which its times lie before the dashboard's
 
     friend bool operator==(const PanelView &, const PanelView &) = default;
 };

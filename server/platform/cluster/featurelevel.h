@@ -8,7 +8,7 @@ namespace mdash {
 enum class FeatureLevel {
     AllReceivers = 1, // also named policy trees
     MoreSources = 2, // the data source types whose descriptors have this featureLevel
-    TreesInFiles = 3,
+    TreesInFiles = 3, // also the data source types with this featureLevel
     Current = TreesInFiles,
 };
 inline constexpr std::string_view featureLevelField = "featureLevel";

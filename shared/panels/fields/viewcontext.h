@@ -33,6 +33,7 @@ struct ViewContext
     ExploreTargets exploreTargets{}; // empty: links to Explore are left out
     std::vector<view::TableFilter> footerFilters{};
     const DateFormats *dateFormats = nullptr; // null: the built-in ones
+    qint64 timeShiftMs = 0;
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }
     /// @p text with its variables replaced by their values as shown to people.

@@ -7,6 +7,9 @@
 #include "panels/queries/logsqlvariables.h"
 #include "panels/queries/querylexer.h"
 #include "panels/queries/variablesite.h"
+#include "panels/variables/interpolateformats.h"
+
+#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -31,7 +34,38 @@ std::optional<std::string> stringOrAmount(const VariableSite &site, const std::s
 
 std::optional<std::string> writeTraceVariable(const VariableSite &site)
 {
-    return stringOrAmount(site, site.formatted("pipe"));
+    static const QRegularExpression inPattern(uR"([=!]~\s*["`]([^"`]*)$)"_s);
+    const QRegularExpressionMatch pattern = inPattern.match(fromUtf8(site.before));
+    if (!site.value.multi || site.value.verbatim || !site.reference.format.empty() || site.quote == 0 || !pattern.hasMatch())
+        return stringOrAmount(site, site.formatted("pipe"));
+    std::string any;
+    for (const std::string &value : site.value.values)
+        any += (any.empty() ? "" : "|") + escaped(value, R"(\^$.|?*+()[]{})", "\\");
+    const bool isWholePattern = pattern.captured(1).isEmpty() && site.after.starts_with(site.quote);
+    return stringOrAmount(site, isWholePattern || site.value.values.size() == 1 ? any : '(' + any + ')');
+}
+
+/// One text for each combination of the values of its variables, as `prod-a` and `prod-b` for `prod-$queue`.
+Result<QStringList> interpolateEach(std::string_view text, const Scope &scope)
+{
+    constexpr qsizetype mostCombinations = 10'000;
+    for (auto reference = nextReference(text, 0); reference; reference = nextReference(text, reference->end)) {
+        const auto value = reference->format.empty() && reference->path.empty() ? scope.find(reference->name) : nullptr;
+        if (!value || value->values.size() < 2 || value->verbatim)
+            continue;
+        QStringList all;
+        for (const std::string &each : value->values) {
+            Scope inner(&scope);
+            inner.set(std::string(reference->name), ScopeValue::single(each));
+            all += TRY(interpolateEach(text, inner));
+            if (all.size() > mostCombinations)
+                return fail(ErrorCode::TooLarge,
+                            userText("variables.tooManyCombinations", u"%1: expected at most %2 combinations of values"_s,
+                                     text.substr(0, 100), mostCombinations));
+        }
+        return all;
+    }
+    return fromUtf8(interpolate(text, scope, "join:\n")).split(u'\n');
 }
 
 std::optional<std::string> writePlainVariable(const VariableSite &site)
@@ -99,6 +133,8 @@ bool isAbsoluteUrl(std::string_view url)
 Result<std::string> interpolateFormMember(std::string_view text, std::string_view key, const Scope &scope, QueryLanguage language)
 {
     using enum QueryLanguage;
+    if (language == StaticFrame)
+        return key == "values" ? interpolate(text, scope, "csv") : std::string(text);
     if (language == HttpRequest)
         return inHttpRequest(text, key, scope);
     if (language == LogsQl && isAnyOfKeys(key, {"expr", "query", "extraFilters", "extraStreamFilters"}))
@@ -112,8 +148,10 @@ Result<std::string> interpolateFormMember(std::string_view text, std::string_vie
     // The backends quote these, or only show them.
     if (isAnyOfKeys(key, {"service", "operation", "serviceName", "spanName"}))
         return interpolate(text, scope, "pipe");
-    if (key == "values" || key == "value")
-        return interpolate(text, scope, key == "values" || language == TraceQl ? "join:\n" : "pipe");
+    if (key == "values" || (key == "value" && language == TraceQl))
+        return interpolateEach(text, scope).map([](const QStringList &all) { return all.join(u'\n').toStdString(); });
+    if (key == "value")
+        return interpolate(text, scope, "pipe");
     if (isAnyOfKeys(key, {"legendFormat", "alias"}) || (language == AwsMetrics && key == "label"))
         return interpolate(text, scope);
     return writeVariables(text, scope, "", writePlainVariable);
@@ -129,8 +167,8 @@ Result<std::string> interpolateDimensions(const JsonValue &dimensions, const Sco
         json.key(key).beginArray();
         for (const JsonValue &each : given.isArray() ? given.elements() : std::vector{given}) {
             const std::string_view typed = typedName(each.string(), scope);
-            for (const QString &value :
-                 fromUtf8(each.isNumber() ? each.json() : interpolate(each.string(), scope, "join:\n")).split(u'\n')) {
+            const QStringList values = TRY(interpolateEach(each.isNumber() ? each.json() : std::string(each.string()), scope));
+            for (const QString &value : values) {
                 if (value == u'*' && !typed.empty())
                     return refuseTyped(typed);
                 json.value(value);

@@ -3,6 +3,8 @@
 #include "panels/queries/querylexer.h"
 #include "panels/variables/interpolateformats.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -28,7 +30,7 @@ public:
         using enum SqlScanner::Place;
         const std::string_view format = reference.format;
         const SqlScanner::Place place = m_scanner.place();
-        const bool isList = m_dialect == SqlDialect::ClickHouse ? value.isList || value.all : value.multi;
+        const bool isList = m_dialect == SqlDialect::ClickHouse ? value.isList || value.all || (value.multi && isAfterIn()) : value.multi;
         const bool requestsStrings = format == "sqlstring" || format == "singlequote" || (format.empty() && isList) ||
                                      (format == "doublequote" && m_dialect == SqlDialect::MySql);
         const std::string text = formatValue(reference.name, value, format.empty() ? "csv" : format, zone);
@@ -48,6 +50,13 @@ public:
     [[nodiscard]] const std::string &sql() const { return m_sql; }
 
 private:
+    /// The copy of a repeated panel has one value, which may as well name a table. After `IN (` it is one of a list.
+    [[nodiscard]] bool isAfterIn() const
+    {
+        static const QRegularExpression list(uR"(\bin\s*[(\[]\s*$)"_s, QRegularExpression::CaseInsensitiveOption);
+        return QString::fromUtf8(QByteArrayView(m_sql).last(std::min<qsizetype>(std::ssize(m_sql), 100))).contains(list);
+    }
+
     [[nodiscard]] bool staysNumber(std::string_view text) const
     {
         if (text.starts_with('-') && !m_sql.ends_with('-'))

@@ -22,7 +22,8 @@ enum class SourceCapability {
     Scenarios,
     Traces,
     Billed,
-    CurrentOnly
+    CurrentOnly,
+    ViewerZone, // its queries depend on the viewer's time zone
 };
 enum class SourceConnection { None, Http, Database, Own };
 

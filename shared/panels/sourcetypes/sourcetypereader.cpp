@@ -19,7 +19,8 @@ constexpr std::pair<std::string_view, QueryLanguage> sourceLanguageNames[] = {{"
                                                                               {"httpcolumns", QueryLanguage::HttpRequest},
                                                                               {"spansearch", QueryLanguage::SpanSearch},
                                                                               {"traceql", QueryLanguage::TraceQl},
-                                                                              {"awsmetrics", QueryLanguage::AwsMetrics}};
+                                                                              {"awsmetrics", QueryLanguage::AwsMetrics},
+                                                                              {"staticframe", QueryLanguage::StaticFrame}};
 constexpr std::pair<std::string_view, SourceCapability> sourceCapabilityNames[] = {{"queries", SourceCapability::Queries},
                                                                                    {"exemplars", SourceCapability::Exemplars},
                                                                                    {"metricMetadata", SourceCapability::MetricMetadata},
@@ -30,7 +31,8 @@ constexpr std::pair<std::string_view, SourceCapability> sourceCapabilityNames[] 
                                                                                    {"scenarios", SourceCapability::Scenarios},
                                                                                    {"traces", SourceCapability::Traces},
                                                                                    {"billed", SourceCapability::Billed},
-                                                                                   {"currentOnly", SourceCapability::CurrentOnly}};
+                                                                                   {"currentOnly", SourceCapability::CurrentOnly},
+                                                                                   {"viewerZone", SourceCapability::ViewerZone}};
 constexpr std::pair<std::string_view, SourceConnection> sourceConnectionNames[] = {
     {"http", SourceConnection::Http}, {"database", SourceConnection::Database}, {"own", SourceConnection::Own}};
 constexpr std::pair<std::string_view, SourceSetting::Form> sourceSettingFormNames[] = {

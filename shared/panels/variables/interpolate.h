@@ -29,6 +29,7 @@ enum class QueryLanguage {
     SpanSearch,
     TraceQl,
     AwsMetrics,
+    StaticFrame,
 };
 
 /// Replaces `$x ${x} ${x:format} ${x.path} [[x]] [[x:format]]` by the values in @p scope. A name that nobody knows is left as it

@@ -88,6 +88,7 @@ PanelView emptyView(const PanelModel &panel, const ViewContext &context)
     view.descriptionNodes = formattedMarkdown(view.description);
     view.links = panelLinks(panel, context);
     view.timeInfo = context.timeInfo;
+    view.timeShiftMs = context.timeShiftMs;
     return view;
 }
 

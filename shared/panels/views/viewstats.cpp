@@ -1,3 +1,4 @@
+#include "base/epochtime.h"
 #include "panels/fields/fieldoptionsread.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
@@ -51,8 +52,23 @@ Bounds boundsOf(const PanelField &field, bool followsUnit)
     return bounds;
 }
 
+/// Adds a gap at each end of @p range that the data falls short of, so that old values do not look current.
+void extendToRange(view::Spark &spark, const TimeRange &range)
+{
+    const auto from = static_cast<double>(epochMillisOf(range.from)), to = static_cast<double>(epochMillisOf(range.to));
+    const double usualStep = (spark.x.back() - spark.x.front()) / static_cast<double>(spark.x.size() - 1);
+    if (spark.x.back() + 2 * usualStep < to) {
+        spark.x.push_back(to);
+        spark.values.push_back(NAN);
+    }
+    if (spark.x.front() - 2 * usualStep > from) {
+        spark.x.insert(spark.x.begin(), from);
+        spark.values.insert(spark.values.begin(), NAN);
+    }
+}
+
 /// The series behind a value, no finer than two points a pixel.
-std::optional<view::Spark> sparkOf(const SingleValue &single, int width)
+std::optional<view::Spark> sparkOf(const SingleValue &single, const TimeRange &range, int width)
 {
     const PanelField *time = single.frame->first(FieldType::Time);
     if (!time || single.row || !single.field->isNumber() || single.frame->rows() < 2)
@@ -62,19 +78,34 @@ std::optional<view::Spark> sparkOf(const SingleValue &single, int width)
     view::Spark spark;
     spark.x.assign(joined.times.begin(), joined.times.end());
     spark.values = std::move(joined.values.front());
+    if (spark.x.size() > 1)
+        extendToRange(spark, range);
     return spark;
 }
 
 void addChange(view::StatItem &item, const PanelField &field, std::string_view colourMode)
 {
-    const auto percent = Reduction(field.field.values).number("diffperc");
+    Reduction reduction(field.field.values);
+    auto percent = reduction.number("diffperc");
     if (!percent)
         return;
+    percent = std::copysign(*percent, reduction.number("diff").value_or(0)); // a rise from below zero is a rise
     item.change = (*percent > 0 ? "+" : "") + fixedText(*percent, std::abs(*percent) < 10 ? 1 : 0) + "%";
     if (colourMode == "same_as_value")
         item.changeColour = item.colour;
     else if (*percent != 0)
         item.changeColour = (*percent > 0) == (colourMode == "inverted") ? "red" : "green";
+}
+
+/// As in Grafana, Last is the last row.
+bool showsOldestAsLast(const SingleValue &single, const JsonValue &options)
+{
+    const PanelField *time = single.frame->first(FieldType::Time);
+    const std::vector<JsonValue> reducers = options["reduceOptions"]["calcs"].elements();
+    if (!time || single.row || !single.field->isNumber() || (!reducers.empty() && !reducers.front().string().starts_with("last")))
+        return false;
+    const auto &times = time->field.values.times();
+    return times.size() > 1 && times.front() > times.back() && std::ranges::is_sorted(times, std::greater());
 }
 
 /// Old single stats have words before and behind their value. Some complete a unit that is complete today: "day" + "s".
@@ -184,7 +215,7 @@ void addGaugeItems(const ViewInput &input, view::StatsBody &body, std::vector<No
         if (body.gauge)
             item.arcs = gaugeArcsOf(item, display, input.options());
         if (body.graphMode == "area")
-            item.spark = sparkOf(single, input.context.width / 4);
+            item.spark = sparkOf(single, input.context.range, input.context.width / 4);
         body.items.push_back(std::move(item));
     }
 }
@@ -226,15 +257,21 @@ void buildStat(const ViewInput &input, PanelView &view)
     body.nameOnTop = !options["wideLayout"].boolean(true);
     body.changeSize = numberWithin(options["text"]["percentSize"], 1, 200);
     const bool change = options["showPercentChange"].boolean();
+    bool showsOldest = false;
     for (const SingleValue &single : singleValues(input, view.notices)) {
         const ValueDisplay display(*single.field, input.context);
         view::StatItem item = itemOf(single, input, display.show(single.value));
+        showsOldest = showsOldest || showsOldestAsLast(single, options);
         if (body.graphMode == "area")
-            item.spark = sparkOf(single, input.context.width);
+            item.spark = sparkOf(single, input.context.range, input.context.width);
         if (change && !single.row)
             addChange(item, *single.field, options["percentChangeColorMode"].string());
         body.items.push_back(std::move(item));
     }
+    if (showsOldest)
+        view.notices.push_back(
+            {"warning", userText("panels.lastIsOldest",
+                                 u"The newest row comes first, so Last is the oldest value. Choose First, or sort by time."_s)});
     const auto isNameless = [](const view::StatItem &item) { return item.name.empty(); };
     if (body.textMode == "name" && !body.items.empty() && std::ranges::all_of(body.items, isNameless)) {
         body.textMode = "value";

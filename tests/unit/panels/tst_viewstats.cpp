@@ -42,7 +42,31 @@ private Q_SLOTS:
         QCOMPARE(*body.items[0].number, 15.0);
         QCOMPARE(body.items[0].colour, std::string("green"));
         QCOMPARE(body.items[1].colour, std::string("red"));
-        QCOMPARE(body.items[0].spark->values, (view::Numbers{10, 20}));
+    }
+
+    void stat_drawsItsSparkWithinTheTimeRange()
+    {
+        const view::Spark spark = *bodyOf(PanelFixture(R"({"type":"stat"})").view({series("a", {10, 20})})).items[0].spark;
+        QCOMPARE(spark.values.size(), std::size_t(3));
+        QCOMPARE(spark.values[1], 20.0);
+        QVERIFY(std::isnan(spark.values[2]));
+        QCOMPARE(spark.x.back() - spark.x.front(), 3'600'000.0);
+    }
+
+    void stat_showsARiseFromBelowZeroAsARise()
+    {
+        const PanelFixture panel(R"({"type":"stat","options":{"showPercentChange":true}})");
+        QCOMPARE(bodyOf(panel.view({series("a", {-10, -5})})).items[0].change, std::string("+50%"));
+        QCOMPARE(bodyOf(panel.view({series("a", {-10, -20})})).items[0].change, std::string("-100%"));
+    }
+
+    void stat_saysIfItsLastRowIsTheOldest()
+    {
+        Frame frame = series("a", {10, 20});
+        const PanelFixture panel(R"({"type":"stat"})");
+        QVERIFY(panel.view({frame}).notices.empty());
+        frame.fields.front().values = Column::times({2'000, 1'000});
+        QVERIFY(panel.view({frame}).notices.at(0).text.contains(QLatin1String("oldest")));
     }
 
     // Expected ranges: grafana/grafana, pull requests 67517 (gauge) and 34234 (no other visualization).

@@ -18,16 +18,16 @@ mdash_add_library(mdash_queries HOT
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
         alertmanager/alertmanagerapi.cpp alertmanager/alertmanagerbackend.cpp
-        graphite/graphiteresponse.cpp graphite/graphitebackend.cpp
+        graphite/graphiteresponse.cpp graphite/graphitebackend.cpp staticdata/staticdata.cpp
         sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
         sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
-        replicamonitor.cpp runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
+        queryzone.cpp replicamonitor.cpp runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
     PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(
     SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp clickhouse/clickhouse.cpp clickhouse/clickhouseclient.cpp
         clickhouse/clickhousesql.cpp cloudwatch/cloudwatch.cpp cloudwatch/cloudwatchclient.cpp cloudwatch/cloudwatchlists.cpp
-        cloudwatch/metrictarget.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
+        cloudwatch/metrictarget.cpp infinity/cellformats.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp

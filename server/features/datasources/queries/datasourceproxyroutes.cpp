@@ -47,9 +47,10 @@ std::string_view proxiedPathOf(const Request &request)
     return encodedRest(request.rawPath, request.param("id").isEmpty() ? "/datasources/proxy/uid/" : "/datasources/proxy/", 1);
 }
 
-std::string_view resourceNameOf(const Request &request)
+/// Grafana's Go client encodes the slashes.
+std::string resourceNameOf(const Request &request)
 {
-    return encodedRest(request.rawPath, "/resources/", 0);
+    return fromUtf8(encodedRest(request.rawPath, "/resources/", 0)).replace("%2F"_L1, "/"_L1, Qt::CaseInsensitive).toStdString();
 }
 
 /// Hands on the source's bytes at the client's pace.
@@ -220,7 +221,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
-    const std::string_view rest = resourceNameOf(request);
+    const std::string rest = resourceNameOf(request);
     const std::string &type = (*source)->type;
     if (sourceTypeOf(type).has(SourceCapability::Scenarios) && rest == "scenarios")
         return Result<Response>(Response::json(TestDataBackend::scenariosJson()));

@@ -17,6 +17,7 @@
 #include "features/datasources/queries/replicatedbackend.h"
 #include "features/datasources/queries/runningqueries.h"
 #include "features/datasources/queries/sql/sqlbackend.h"
+#include "features/datasources/queries/staticdata/staticdata.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
 #include "features/datasources/queries/traces/jaeger/jaeger.h"
 #include "features/datasources/queries/traces/tempo/tempo.h"
@@ -158,6 +159,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add("grafana-clickhouse-datasource", over(clickHouseProtocol()));
     add("yesoreyeram-infinity-datasource", over(infinityProtocol()));
     add("marcusolsson-json-datasource", over(jsonApiProtocol()));
+    add("marcusolsson-static-datasource", over(staticDataProtocol()));
     add("jaeger", over(jaegerProtocol()));
     add("tempo", over(tempoProtocol()));
     add("cloudwatch", over(cloudWatchProtocol()));

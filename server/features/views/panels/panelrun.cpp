@@ -248,6 +248,7 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     context.scope = &scope;
     context.exploreTargets = request.exploreTargets;
     context.timeInfo = plan.time.info;
+    context.timeShiftMs = plan.time.shiftMs;
     return context;
 }
 

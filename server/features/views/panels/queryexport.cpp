@@ -2,6 +2,9 @@
 
 #include "base/commontexts.h"
 #include "base/epochtime.h"
+#include "features/datasources/queries/queryzone.h"
+#include "panels/queries/metricmath.h"
+#include "panels/upgrade/jsontree.h"
 #include "panels/variables/interpolate.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -17,6 +20,32 @@ const DataQuery *ownQueryOf(const PanelPlan &plan, const std::string &refId)
         return &*found;
     const auto found = std::ranges::find(plan.queries, refId, [](const PlannedQuery &each) { return each.query.refId; });
     return found == plan.queries.end() ? nullptr : &found->query;
+}
+
+/// Takes out what the planner has added. The inputs of metric math that the panel hides become hidden queries.
+void restoreOwnModels(view::ExportedQueries &exported)
+{
+    auto inputs = decltype(exported.queries)();
+    QSet<QString> ids;
+    for (auto &query : exported.queries) {
+        const auto document = JsonDocument::parse(query.model);
+        if (!document)
+            continue;
+        ids.insert(fromUtf8(awsMetricIdOf(document->root(), query.refId)));
+        JsonTree model(document->root());
+        if (!model.has(viewerZoneMember) && !model.has("referencedQueries"))
+            continue;
+        model.remove(viewerZoneMember);
+        for (const JsonTree referenced = model.take("referencedQueries"); const JsonTree &input : referenced.elements())
+            inputs.push_back({std::string(input["id"].text()), query.sourceUid, query.sourceType, input.json(), true});
+        query.model = model.json();
+    }
+    for (auto &input : inputs) {
+        if (!ids.contains(fromUtf8(input.refId))) {
+            ids.insert(fromUtf8(input.refId));
+            exported.queries.push_back(std::move(input));
+        }
+    }
 }
 
 void appendTransformationIds(const std::vector<JsonValue> &steps, const PanelPlan &plan, QStringList &ids)
@@ -49,6 +78,7 @@ PanelView exportQueries(const QueryExport &input, const PanelPlan &plan)
         if (const DataQuery *query = ownQueryOf(own, refId))
             exported.queries.push_back({refId, query->datasourceUid, query->datasourceType, query->model, query->hidden});
     }
+    restoreOwnModels(exported);
     const auto warn = [&](UserText text) { view.notices.push_back({"warning", std::move(text)}); };
     for (const auto &[refId, error] : own.errors)
         warn(withLabel(refId, error.detail));

@@ -2,9 +2,11 @@
 
 #include "api/bodyreader.h"
 #include "base/duration.h"
+#include "base/epochtime.h"
 #include "base/queryinterval.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/queryzone.h"
 #include "features/views/panels/answers.h"
 #include "features/views/panels/panelfilters.h"
 #include "features/views/panels/timecomparison.h"
@@ -158,6 +160,7 @@ void applyTimeShift(PanelTime &time, const std::string &text, const Calendar &ca
                                          text));
         return;
     }
+    time.shiftMs = epochMillisOf(time.range.from) - epochMillisOf(*begin);
     time.range = {*begin, *end};
     if (!followsClock(math))
         time.moving = {};
@@ -447,6 +450,8 @@ private:
         query.model = std::move(*model);
         if (source && needsExemplars(target) && sourceTypeOf(source->type).has(SourceCapability::Exemplars))
             query.model = withMembersOfObject(query.model, {{"exemplar", "true"}});
+        if (source && sourceTypeOf(source->type).has(SourceCapability::ViewerZone) && m_input.calendar.zone != QTimeZone::utc())
+            query.model = withMembersOfObject(query.model, {{viewerZoneMember, '"' + m_input.calendar.zone.id().toStdString() + '"'}});
         query.queryType = std::string(target.model["queryType"].string());
         query.maxDataPoints = pointsFor(m_input);
         query.interval = calculateInterval(m_plan.time.range, query.maxDataPoints, leastInterval(m_input, source));

@@ -18,6 +18,7 @@ struct PanelTime
     UserText info; // words about a time of its own, such as "last 6 hours"; or empty
     UserTextList problems{}; // sentences about what could not be read
     MovingEnds moving{};
+    qint64 shiftMs = 0; // into the past
 };
 
 /// What a plan is made for.

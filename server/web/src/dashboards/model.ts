@@ -87,7 +87,10 @@ export function openDashboard(uid: string, ask?: Ask): DashboardModel {
   const setInstants = (wanted: Instants) => setRange(absoluteText(wanted))
   const alerts = { badgeOf: signal(() => null), bands: signal<Annotation[]>([]) }
   const environment = createEnvironment(zone, computed(() => [...session.annotations.items.value, ...alerts.bands.value]), {
-    select: (from, to) => setInstants(between(from, to)),
+    select: (from, to, key) => {
+      const shiftMs = session.cells.peek().find((cell) => cell.key === key)?.view.peek()?.timeShiftMs ?? 0
+      setInstants(between(from + shiftMs, to + shiftMs))
+    },
     zoomOut: () => setInstants(zoomOut(instants.peek(), 2, Date.now())),
     zoomIn: (at) => { const { from, to } = instants.peek(); const quarter = (to - from) / 4; setInstants({ from: at - quarter, to: at + quarter }) },
     chooseFrame: (key, frame) => session.changeTable(key, { frame }),

@@ -48,7 +48,8 @@ export type PanelEnvironment = {
   /** 0: each chart for itself, 1: shared crosshair, 2: shared tooltip */
   sharing: Signal<number>
   tips: Signal<Tip[]>
-  select(from: number, to: number): void
+  /** `key` names the panel whose times these are */
+  select(from: number, to: number, key?: string): void
   zoomOut(): void
   zoomIn(at: number): void
   /** Shows another frame in a table */

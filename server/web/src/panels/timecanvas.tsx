@@ -65,7 +65,7 @@ function useHands(props: Props, area: { current: Area }) {
   const onPointerUp = (event: PointerEvent) => {
     const box = (event.currentTarget as HTMLElement).getBoundingClientRect()
     hasDragged.current = Math.abs(event.clientX - (start.current ?? event.clientX)) > 8
-    if (start.current !== null && hasDragged.current) environment.select(xToTime(start.current - box.left, props.range, area.current), xToTime(event.clientX - box.left, props.range, area.current))
+    if (start.current !== null && hasDragged.current) environment.select(xToTime(start.current - box.left, props.range, area.current), xToTime(event.clientX - box.left, props.range, area.current), props.panelKey)
     start.current = null
   }
   const onClick = (event: MouseEvent) => {

@@ -9,6 +9,7 @@ import type { QueryLanguage } from './languages/language'
 import { LOGQL } from './languages/loki'
 import { PROMQL } from './languages/prometheus'
 import { CLICKHOUSE_SQL, SQL } from './languages/sql'
+import { STATIC_FRAME } from './languages/staticframe'
 import { TEST_DATA } from './languages/testdata'
 import { AWS_METRICS } from './languages/awsmetrics'
 import { HTTP_COLUMNS, HTTP_ROWS } from './languages/http'
@@ -34,6 +35,7 @@ const BY_NAME: Record<LanguageName, QueryLanguage> = {
   spansearch: SPAN_SEARCH,
   traceql: TRACEQL,
   awsmetrics: AWS_METRICS,
+  staticframe: STATIC_FRAME,
   test: TEST_DATA,
   expression: EXPRESSIONS,
 }

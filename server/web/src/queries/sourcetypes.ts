@@ -25,6 +25,7 @@ const LANGUAGES = [
   'spansearch',
   'traceql',
   'awsmetrics',
+  'staticframe',
   'test',
   'expression',
 ] as const

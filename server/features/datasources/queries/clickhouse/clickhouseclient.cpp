@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/queryzone.h"
 #include "features/datasources/queries/sql/sqlrows.h"
 
 #include <QRegularExpression>
@@ -92,12 +93,11 @@ struct ClickHouseColumn
         const auto wallClock = zone && !value.string().ends_with('Z') ? parseSqlTime(value.string()) : std::nullopt;
         if (!wallClock)
             return textSetting(value);
-        const QDateTime shown = QDateTime::fromMSecsSinceEpoch(*wallClock, Qt::UTC);
-        return QDateTime(shown.date(), shown.time(), *zone).toUTC().toString(Qt::ISODateWithMs).toStdString();
+        return QDateTime::fromMSecsSinceEpoch(fromWallClock(*wallClock, *zone), Qt::UTC).toString(Qt::ISODateWithMs).toStdString();
     }
 };
 
-Result<ClickHouseColumn> clickHouseColumn(QString type, const std::string &serverZone)
+Result<ClickHouseColumn> clickHouseColumn(QString type, const std::string &serverZone, const QTimeZone &zoneOfDays)
 {
     static const QRegularExpression wrappers(uR"(^((Nullable|LowCardinality)\(|SimpleAggregateFunction\(\w+, )+)"_s),
         number(uR"(^(U?Int\d|B?Float|Decimal))"_s);
@@ -107,6 +107,8 @@ Result<ClickHouseColumn> clickHouseColumn(QString type, const std::string &serve
         return ClickHouseColumn{FieldType::Time, zone};
     }
     using enum FieldType;
+    if ((type.startsWith("Date"_L1) && !type.startsWith("DateTime"_L1)) && zoneOfDays != QTimeZone::utc())
+        return ClickHouseColumn{Time, zoneOfDays};
     return ClickHouseColumn{type.startsWith("Date"_L1)   ? Time
                             : type.startsWith("Bool"_L1) ? Boolean
                             : type.contains(number)      ? Number
@@ -130,14 +132,14 @@ Result<JsonDocument> clickHouseResult(const EgressResponse &response)
     return responseFailure(clickHouse, response);
 }
 
-Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, const std::string &serverZone)
+Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, const std::string &serverZone, const QTimeZone &zoneOfDays)
 {
     constexpr std::size_t maxRows = 1'000'000;
     const JsonDocument result = TRY(clickHouseResult(response));
     SqlRows rows(maxRows, keepsText);
     std::vector<ClickHouseColumn> columns;
     for (const JsonValue &column : result.root()["meta"].elements()) {
-        const ClickHouseColumn read = TRY(clickHouseColumn(column["type"].text(), serverZone));
+        const ClickHouseColumn read = TRY(clickHouseColumn(column["type"].text(), serverZone, zoneOfDays));
         columns.push_back(read);
         rows.addColumn(column["name"].string(), columns.back().type);
     }
@@ -161,6 +163,7 @@ struct ClickHouseCall
     std::string sql;
     bool keepsText;
     std::function<Result<Frames>(Frame)> finish;
+    QTimeZone zoneOfDays;
 
     [[nodiscard]] QueryStep withOwnSettings() const
     {
@@ -175,7 +178,7 @@ struct ClickHouseCall
         if (post.url.find("max_execution_time=") == std::string::npos)
             post.url += "&max_execution_time=" + std::to_string(request.timeout.value_or(Millis(0)).count() / 1'000);
         return {std::move(post), [*this](const EgressResponse &response) -> Result<QueryStep> {
-                    auto table = clickHouseTable(response, keepsText, {});
+                    auto table = clickHouseTable(response, keepsText, {}, zoneOfDays);
                     if (!table && table.error().detail.contains(refusal))
                         return withoutOwnSettings();
                     return QueryStep::from(std::move(table).and_then(finish));
@@ -186,11 +189,11 @@ struct ClickHouseCall
     [[nodiscard]] QueryStep withoutOwnSettings() const
     {
         return {get("SELECT timezone()"), [*this](const EgressResponse &response) -> Result<QueryStep> {
-                    const Frame zone = TRY(clickHouseTable(response, true, {}));
+                    const Frame zone = TRY(clickHouseTable(response, true, {}, zoneOfDays));
                     if (zone.rows() != 1 || zone.fields.front().type() != FieldType::String)
                         return upstreamFailure(clickHouse, response.status);
                     return QueryStep(get(sql), [*this, name = zone.fields.front().values.strings().front()](const EgressResponse &result) {
-                        return clickHouseTable(result, keepsText, name).and_then(finish);
+                        return clickHouseTable(result, keepsText, name, zoneOfDays).and_then(finish);
                     });
                 }};
     }
@@ -222,7 +225,8 @@ Result<qint64> clickHouseHttpPort(const JsonValue &settings)
 Result<QueryStep> askClickHouse(const SourceQuery &asked, std::string sql, bool keepsText, std::function<Result<Frames>(Frame)> finish)
 {
     EgressRequest request = TRY(clickHouseRequest(asked));
-    return ClickHouseCall{std::move(request), std::move(sql), keepsText, std::move(finish)}.withOwnSettings();
+    const QTimeZone zone = TRY(zoneOfQuery(asked.model, !keepsText));
+    return ClickHouseCall{std::move(request), std::move(sql), keepsText, std::move(finish), zone}.withOwnSettings();
 }
 
 } // namespace mdash

@@ -42,6 +42,18 @@ Result<void> appendAwsPoints(Frame &frame, const AwsElement &result)
     return {};
 }
 
+/// CloudWatch omits the periods without data, and a line must not be drawn through them. An expression can have a longer period.
+void setAwsInterval(Frame &frame, const MetricTarget &target)
+{
+    Field &time = frame.fields.front();
+    std::int64_t closest = 0;
+    for (std::size_t row = 1; row < frame.rows() && target.kind == MetricTarget::Kind::Math; ++row) {
+        const std::int64_t distance = time.values.times()[row] - time.values.times()[row - 1];
+        closest = row == 1 ? distance : std::min(closest, distance);
+    }
+    time.config.intervalMs = static_cast<double>(std::max<std::int64_t>(target.period * 1'000, closest));
+}
+
 QString awsMessageText(const AwsElement &message)
 {
     return fromUtf8(message["Code"].text + ": " + message["Value"].text).left(500);
@@ -73,6 +85,8 @@ Result<QueryStep> awsMetricFrames(const MetricTarget &target, const AwsPages &pa
         }
         unfinished.merge(continuing);
     }
+    for (Frame &frame : frames)
+        setAwsInterval(frame, target);
     if (!messages.empty() || !unfinished.empty())
         addWarning(frames, missingDataNotice(messages.empty() ? u"PartialData"_s : awsMessageText(*messages.front())));
     signFrames(frames, {}, target.expression);

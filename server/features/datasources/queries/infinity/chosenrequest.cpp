@@ -48,7 +48,9 @@ std::string wholeChosenUrl(const std::string &base, std::string_view chosen)
 {
     chosen = trimmed(chosen.substr(0, chosen.find('#')));
     std::string url(chosen);
-    if (!isAbsoluteUrl(chosen)) {
+    if (base.find('?') != std::string::npos && base.ends_with('=') && !chosen.starts_with('/') && !isAbsoluteUrl(chosen)) {
+        url = base + url; // the value of its last parameter
+    } else if (!isAbsoluteUrl(chosen)) {
         const std::size_t query = std::min(base.find('?'), base.size());
         const bool hasPath = !chosen.empty() && !chosen.starts_with('?');
         url = hasPath ? std::string(trimmed(base.substr(0, query), "/")) + (chosen.starts_with('/') ? "" : "/") + url
@@ -75,6 +77,12 @@ Result<RequestPairs> addChosenCredentials(EgressRequest &request, const SourceQu
         reader.choice("jsonData.auth_method", settings["auth_method"], {"none", "basicAuth", "bearerToken", "apiKey", "oauthPassThru"});
     reader.choice("jsonData.proxy_type", settings["proxy_type"], {"env"});
     TRY(reader.done());
+    for (const auto &[key, name] : settings.members()) {
+        const std::string value = QByteArray(key.data(), std::ssize(key)).replace("Name", "Value").toStdString();
+        if (value != key && secret(value).find("${__") != std::string::npos)
+            return fail(ErrorCode::InvalidInput, userText("queries.unsupportedMember", u"Query %1: %2 is not supported"_s,
+                                                          asked.query.refId, "${__…} in secureJsonData." + value));
+    }
     RequestPairs parameters;
     if (method == "basicAuth") {
         request.basicUser = asked.source.basicAuthUser;

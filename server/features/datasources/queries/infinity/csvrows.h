@@ -5,7 +5,15 @@
 
 namespace mdash {
 
-/// Converts CSV into a JSON list of objects, by a query's `csv_options`. Without a delimiter there, @p separator applies.
-[[nodiscard]] Result<JsonDocument> csvAsJson(std::string_view text, const JsonValue &options, char separator, const MemoryCharge &memory);
+struct CsvTable
+{
+    JsonDocument rows; // a list of objects
+    char separator = ',';
+};
+
+/// Reads CSV by a query's `csv_options`. Without a delimiter there, it tries @p separator first. A header that differs from one of
+/// @p wantedNames only in spaces or letter case gets that name.
+[[nodiscard]] Result<CsvTable> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames,
+                                            const MemoryCharge &memory);
 
 } // namespace mdash

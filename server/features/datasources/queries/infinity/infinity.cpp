@@ -19,14 +19,13 @@ namespace mdash {
 
 namespace {
 
-JsonColumn readInfinityColumn(const JsonValue &given, bool isJson, bool isSimple, ModelReader &reader)
+JsonColumn readInfinityColumn(const JsonValue &given, bool isJson, ModelReader &reader)
 {
     JsonColumn column{.name = reader.text("columns.text", given["text"]),
                       .selector = reader.text("columns.selector", given["selector"]),
                       .type = reader.choice("columns.type", given["type"],
                                             {"string", "number", "boolean", "timestamp", "timestamp_epoch", "timestamp_epoch_s"}),
-                      .timeLayout = reader.text("columns.timestampFormat", given["timestampFormat"]),
-                      .isLenient = isSimple};
+                      .timeLayout = reader.text("columns.timestampFormat", given["timestampFormat"])};
     if (column.selector != "$$key" && column.selector != "$$value")
         column.path = isJson && !column.selector.empty() ? readPlainPath(reader, "columns.selector", given["selector"])
                                                          : PlainPath::ofName(column.selector);
@@ -56,7 +55,7 @@ InfinityShape readInfinityShape(const JsonValue &model, bool isJson, bool isOfPa
     shape.hasRowsInObject = shape.isSimple && isJson && isSettingOn(model["json_options"]["root_is_not_array"]);
     shape.isColumnar = shape.isSimple && isJson && isSettingOn(model["json_options"]["columnar"]);
     for (const JsonValue &column : model["columns"].elements())
-        shape.columns.push_back(readInfinityColumn(column, isJson, shape.isSimple, reader));
+        shape.columns.push_back(readInfinityColumn(column, isJson, reader));
     return shape;
 }
 
@@ -119,10 +118,21 @@ Result<QueryStep> finishInfinityRun(const InfinityRun &run, bool hasMore)
     return QueryStep(run.finish(std::move(frames)));
 }
 
+Result<JsonDocument> infinityDocument(InfinityRun &run, const std::string &text)
+{
+    if (run.separator == 0)
+        return jsonOfText(text);
+    QStringList selectors;
+    for (const JsonColumn &column : run.shape.columns)
+        selectors.append(fromUtf8(column.selector));
+    const CsvTable table = TRY(readCsvTable(text, run.model.root()["csv_options"], run.separator, selectors, run.query.memory));
+    run.shape.formats.hasSemicolons = table.separator == ';';
+    return table.rows;
+}
+
 Result<QueryStep> readInfinityPage(const std::shared_ptr<InfinityRun> &run, const std::string &text)
 {
-    const JsonDocument page =
-        TRY(run->separator == 0 ? jsonOfText(text) : csvAsJson(text, run->model.root()["csv_options"], run->separator, run->query.memory));
+    const JsonDocument page = TRY(infinityDocument(*run, text));
     run->pages.push_back(page);
     const std::size_t rows = TRY(infinityRowCount(page.root(), run->shape));
     const bool hasMore = run->pagination.advance(page.root(), rows);
@@ -141,7 +151,7 @@ Result<QueryStep> requestInfinityPage(const std::shared_ptr<InfinityRun> &run)
         TRY(checkedRequest({.source = run->source, .query = run->query, .settings = run->settings.root(), .model = run->model.root()},
                            run->pagination.applyTo(run->request)));
     return QueryStep(std::move(request), [run](const EgressResponse &response) {
-        if (response.status == 404 && !run->pages.empty() && run->pagination.isNumbered())
+        if (run->pagination.isPastTheEnd(response.status))
             return finishInfinityRun(*run, false);
         return textOfResponse(response).and_then([&run](const std::string &text) { return readInfinityPage(run, text); });
     });
@@ -159,6 +169,7 @@ Result<QueryStep> runInfinity(const SourceQuery &asked, const JsonValue &written
         std::make_shared<InfinityRun>(InfinityRun{asked.source, asked.query, jsonOrEmpty(asked.settings.json()), document, finish});
     run->separator = isJson ? '\0' : type == "tsv" ? '\t' : ',';
     run->shape = readInfinityShape(model, isJson, isOfPanel, reader);
+    run->shape.formats = TRY(CellFormats::of(model, run->shape.isSimple, reader));
     if (isInline) {
         TRY(reader.done());
         const std::string text = TRY(decodeText(textSetting(model["data"])));

@@ -92,7 +92,7 @@ Result<Frame> infinityTable(const JsonRows &rows, const InfinityShape &shape, co
             for (const JsonMember &row : rows)
                 keys.append(shape.hasRowsInObject ? std::string(row.key) : std::to_string(keys.size()));
         } else {
-            addJsonColumn(frame, column, cells);
+            addJsonColumn(frame, column, cells, shape.formats);
         }
         TRY(query.memory.add(sizeOf(Frame{.fields = {frame.fields.back()}})));
     }
@@ -145,8 +145,7 @@ Result<Frames> infinityFrames(const std::vector<JsonDocument> &pages, const Infi
         rows.insert(rows.end(), more.begin(), more.end());
     }
     Frame table = TRY(infinityTable(rows, shape, query));
-    if (needsCompleteResponse(query) && !table.meta.notices.empty())
-        table.meta.notices.front().text = missingDataNotice(table.meta.notices.front().text);
+    markIncompleteForRule(table, query);
     if (shape.format == "timeseries" && !shape.isSimple)
         return seriesOfLongTable(std::move(table), query);
     if (shape.format == "timeseries") {

@@ -14,6 +14,7 @@ struct InfinityShape
     std::string_view format;
     bool isSimple = false; // the parser that Grafana runs in the browser
     bool hasRowsInObject = false, isColumnar = false;
+    CellFormats formats{};
 };
 
 [[nodiscard]] Result<std::size_t> infinityRowCount(const JsonValue &page, const InfinityShape &shape);

@@ -34,15 +34,43 @@ std::string_view jsonApiTypeOf(std::string_view given, const std::vector<JsonVal
     return all([](const JsonValue &cell) { return cell.number() < 1e12; }) ? "timestamp_epoch_s" : "timestamp_epoch";
 }
 
-Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColumn> &columns, const DataQuery &query)
+using JsonCells = std::vector<JsonValue>;
+
+std::vector<JsonCells> jsonApiCells(const JsonValue &document, const std::vector<JsonColumn> &columns, bool keepsMissing)
+{
+    std::vector<JsonCells> all;
+    for (const JsonColumn &column : columns) {
+        JsonCells &cells = all.emplace_back();
+        for (const JsonValue &match : column.path.select(document, column.isJsonata, keepsMissing))
+            std::ranges::copy(column.isJsonata && match.isArray() ? match.elements() : std::vector{match}, std::back_inserter(cells));
+    }
+    return all;
+}
+
+/// An object that lacks a member gets an empty cell, so that the later values stay in their rows. One that lacks all gets no row.
+std::vector<JsonCells> alignedJsonApiCells(const JsonValue &document, const std::vector<JsonColumn> &columns)
+{
+    const std::vector<JsonCells> all = jsonApiCells(document, columns, true);
+    if (std::ranges::any_of(all, [&](const JsonCells &cells) { return cells.size() != all.front().size(); }))
+        return jsonApiCells(document, columns, false);
+    std::vector<JsonCells> kept(all.size());
+    for (std::size_t row = 0; row < all.front().size(); ++row) {
+        if (std::ranges::none_of(all, [row](const JsonCells &cells) { return cells[row].exists(); }))
+            continue;
+        for (std::size_t column = 0; column < all.size(); ++column)
+            kept[column].push_back(all[column][row]);
+    }
+    return kept;
+}
+
+Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColumn> &columns, const CellFormats &formats,
+                           const DataQuery &query)
 {
     Frame frame{.name = query.refId};
+    const std::vector<JsonCells> all = alignedJsonApiCells(document, columns);
     for (JsonColumn column : columns) {
-        const std::vector<JsonValue> matches = column.path.select(document, column.isJsonata);
-        std::vector<JsonValue> cells;
-        for (const JsonValue &match : matches)
-            std::ranges::copy(column.isJsonata && match.isArray() ? match.elements() : std::vector{match}, std::back_inserter(cells));
-        if (matches.empty() && column.path.isMissingIn(document, column.isJsonata))
+        const JsonCells &cells = all[frame.fields.size()];
+        if (std::ranges::none_of(cells, &JsonValue::exists) && column.path.isMissingIn(document, column.isJsonata))
             return fail(ErrorCode::InvalidInput,
                         userText("infinity.noMatch", u"The selector \"%1\" matches nothing in the response."_s, column.selector));
         if (!frame.fields.empty() && cells.size() != frame.rows())
@@ -51,11 +79,10 @@ Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColu
                                   userText("frames.columnLengthMismatch", u"expected columns of equal length, got %1 and %2 rows"_s,
                                            frame.rows(), cells.size())));
         column.type = jsonApiTypeOf(column.type, cells);
-        addJsonColumn(frame, column, cells);
+        addJsonColumn(frame, column, cells, formats);
         TRY(query.memory.add(sizeOf(Frame{.fields = {frame.fields.back()}})));
     }
-    if (needsCompleteResponse(query) && !frame.meta.notices.empty())
-        frame.meta.notices.front().text = missingDataNotice(frame.meta.notices.front().text);
+    markIncompleteForRule(frame, query);
     return frame;
 }
 
@@ -112,7 +139,6 @@ Result<QueryStep> runJsonApi(const SourceQuery &asked)
                            .selector = std::string(field["jsonPath"].string()),
                            .path = path,
                            .type = reader.choice("fields.type", field["type"], {"auto", "string", "number", "boolean", "time"}),
-                           .isLenient = true,
                            .isJsonata = reader.choice("fields.language", field["language"], {"jsonpath", "jsonata"}) == "jsonata"});
         if (name.empty() && columns.back().isJsonata)
             columns.back().name = "result" + (model["fields"].size() > 1 ? std::to_string(columns.size() - 1) : "");
@@ -126,15 +152,17 @@ Result<QueryStep> runJsonApi(const SourceQuery &asked)
                          "application/json, text/plain, */*"};
     if (!model["params"].isArray()) // of early versions
         reader.refuseIfSet(model, {"queryParams", "jsonPath"});
+    const CellFormats formats = TRY(CellFormats::of(model, true, reader));
     TRY(reader.done());
     if (columns.empty())
         return Frames();
     EgressRequest request = TRY(checkedRequest(asked, chosen));
-    return QueryStep(std::move(request), [document, columns, query = asked.query](const EgressResponse &response) -> Result<Frames> {
-        const JsonDocument data = TRY(textOfResponse(response).and_then(jsonOfText));
-        Frame table = TRY(jsonApiTable(data.root(), columns, query));
-        return finish(std::move(table), document.root());
-    });
+    return QueryStep(std::move(request),
+                     [document, columns, formats, query = asked.query](const EgressResponse &response) -> Result<Frames> {
+                         const JsonDocument data = TRY(textOfResponse(response).and_then(jsonOfText));
+                         Frame table = TRY(jsonApiTable(data.root(), columns, formats, query));
+                         return finish(std::move(table), document.root());
+                     });
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "api/bodyreader.h"
 #include "base/gotimelayout.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/protocolbackend.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/sql/sqlrows.h"
 #include "frames/numbertext.h"
@@ -16,47 +17,36 @@ namespace mdash {
 
 namespace {
 
-std::optional<double> numberOfJsonCell(const JsonValue &cell, bool isLenient)
-{
-    if (cell.isNumber())
-        return cell.number();
-    std::string text(trimmed(cell.string()));
-    if (!isLenient)
-        return numberInText(trimmed(text, "+"));
-    // A comma that does not separate thousands is a decimal comma, which would change the number. So would other separators.
-    static const QRegularExpression decimalComma(uR"(\d,(?!\d{3}(\D|$))\d|^-?0,\d|\d[\h\x27]\d{3})"_s);
-    if (fromUtf8(text).contains(decimalComma))
-        return std::nullopt;
-    std::erase(text, ',');
-    const double number = leadingNumber(text);
-    return std::isfinite(number) ? std::optional(number) : std::nullopt;
-}
-
-std::optional<std::int64_t> timeOfJsonText(const std::string &text, const std::string &layout)
-{
-    if (const auto time = layout.empty() ? std::nullopt : tmpl::parseTime(text, layout))
-        return time->millis;
-    if (const auto time = text.size() >= 8 && text[4] == '-' ? parseSqlTime(text) : std::nullopt)
-        return time;
-    const bool isMonthFirst = layout.starts_with('M') || layout.starts_with("01") || layout.starts_with('1');
-    for (const std::string date : {"2006-1-2", "2006/1/2", "1/2/2006", "2.1.2006", "Mon, 2 Jan 2006", "2006-01", "2006/01", "2006"}) {
-        if (!layout.empty() && layout != "auto" && date == (isMonthFirst ? "2.1.2006" : "1/2/2006"))
-            continue; // it would swap the layout's day and month
-        for (const char *clock : {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC",
-                                  " 15:04:05 GMT", " 3:04:05 PM"}) {
-            if (const auto time = tmpl::parseTime(text, date + clock))
-                return time->millis;
-        }
-    }
-    return std::nullopt;
-}
-
-std::optional<std::int64_t> timeOfJsonCell(const JsonValue &cell, const JsonColumn &column)
+std::optional<std::int64_t> timeOfJsonCell(const JsonValue &cell, const JsonColumn &column, const CellFormats &formats)
 {
     if (column.type == "timestamp")
-        return timeOfJsonText(std::string(trimmed(textSetting(cell))), column.timeLayout);
-    const double millis = numberOfJsonCell(cell, false).value_or(NAN) * (column.type == "timestamp_epoch_s" ? 1'000 : 1);
+        return formats.time(std::string(trimmed(textSetting(cell))), column.timeLayout);
+    const double number = cell.isNumber() ? cell.number() : CellFormats().number(cell.string()).value_or(NAN);
+    const double millis = number * (column.type == "timestamp_epoch_s" ? 1'000 : 1);
     return std::abs(millis) < 8.64e15 ? std::optional<std::int64_t>(std::llround(millis)) : std::nullopt;
+}
+
+/// A layout that does not fit, such as one in the plugin's other notation, still gives the order of day and month.
+void settleDates(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells, CellFormats &formats)
+{
+    const std::string &layout = column.timeLayout;
+    if (formats.dateOrder == CellFormats::DateOrder::Unknown && !layout.empty() && layout != "auto") {
+        const bool isMonthFirst = layout.starts_with('M') || layout.starts_with("01") || layout.starts_with('1');
+        formats.dateOrder = isMonthFirst ? CellFormats::DateOrder::MonthFirst : CellFormats::DateOrder::DayFirst;
+    }
+    if (const JsonValue ambiguous = formats.settleDateOrder(cells); ambiguous.exists())
+        frame.meta.notices.push_back(
+            {"info", userText("infinity.dateOrder", u"Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy."_s,
+                              column.name, shownValue(column.name, ambiguous))});
+}
+
+UserText unreadableCellText(const JsonColumn &column, const JsonValue &cell)
+{
+    const UserText text = userText("infinity.unreadable", u"Column %1: values such as %2 are not of type %3, and were left empty."_s,
+                                   column.name, shownValue(column.name, cell), column.type);
+    if (column.type != "number" || cell.string().find_first_of(".,") == std::string_view::npos)
+        return text;
+    return text + u' ' + userText("infinity.decimalMark", u"If the decimal mark is unclear, set decimalMark."_s);
 }
 
 FieldType fieldTypeOfJson(std::string_view type, const std::vector<JsonValue> &cells)
@@ -82,9 +72,13 @@ PlainPath readPlainPath(ModelReader &reader, std::string_view name, const JsonVa
     return path.value_or(PlainPath());
 }
 
-void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells)
+void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells, CellFormats formats)
 {
     Column values(fieldTypeOfJson(column.type, cells));
+    if (column.type == "number")
+        formats.settleDecimalMark(cells);
+    else if (column.type == "timestamp")
+        settleDates(frame, column, cells, formats);
     const auto append = [&values](const auto &value) { value ? values.append(*value) : values.appendNull(); };
     JsonValue unreadable;
     for (const JsonValue &cell : cells) {
@@ -93,22 +87,27 @@ void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<Jso
         else if (values.type() == FieldType::String)
             values.append(textSetting(cell));
         else if (values.type() == FieldType::Number)
-            append(numberOfJsonCell(cell, column.isLenient));
+            append(cell.isNumber() ? cell.number() : formats.number(cell.string()));
         else if (values.type() == FieldType::Time)
-            append(timeOfJsonCell(cell, column));
+            append(timeOfJsonCell(cell, column, formats));
         else
             append(cell.isNumber() ? cell.number() > 0 : asBoolean(cell));
         if (!unreadable.exists() && values.isNull(values.size() - 1) && !trimmed(textSetting(cell)).empty())
             unreadable = cell;
     }
     if (unreadable.exists())
-        frame.meta.notices.push_back(
-            {"warning", userText("infinity.unreadable", u"Column %1: values such as %2 are not of type %3, and were left empty."_s,
-                                 column.name, shownValue(column.name, unreadable), column.type)});
+        frame.meta.notices.push_back({"warning", unreadableCellText(column, unreadable)});
     if (!cells.empty() && std::ranges::none_of(cells, &JsonValue::exists))
         frame.meta.notices.push_back(
             {"warning", userText("infinity.noMatch", u"The selector \"%1\" matches nothing in the response."_s, column.selector)});
     frame.fields.push_back(plainField(column.name, std::move(values)));
+}
+
+void markIncompleteForRule(Frame &frame, const DataQuery &query)
+{
+    const auto warning = std::ranges::find(frame.meta.notices, "warning", &Notice::severity);
+    if (needsCompleteResponse(query) && warning != frame.meta.notices.end())
+        warning->text = missingDataNotice(warning->text);
 }
 
 Result<JsonDocument> jsonOfText(const std::string &text)

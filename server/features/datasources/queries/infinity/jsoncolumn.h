@@ -1,6 +1,8 @@
 #pragma once
 
 #include "base/json.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/infinity/cellformats.h"
 #include "features/datasources/queries/infinity/plainpath.h"
 #include "features/datasources/queries/modelreader.h"
 #include "frames/frame.h"
@@ -13,7 +15,6 @@ struct JsonColumn
     PlainPath path;
     std::string_view type; // string, number, boolean, timestamp, timestamp_epoch or timestamp_epoch_s; empty: that of the values
     std::string timeLayout{}; // Go's
-    bool isLenient = false; // reads "1,200 kB" as 1200, as the plugins do in the browser
     bool isJsonata = false; // the path enters lists, and a list that it finds is its elements
 };
 
@@ -21,7 +22,9 @@ struct JsonColumn
 [[nodiscard]] PlainPath readPlainPath(ModelReader &reader, std::string_view name, const JsonValue &value);
 
 /// Adds a field for @p cells to @p frame. Values that do not fit the type become null, with a warning.
-void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells);
+void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells, CellFormats formats);
+/// For a rule, turns the first warning of @p frame into that of an incomplete result.
+void markIncompleteForRule(Frame &frame, const DataQuery &query);
 
 [[nodiscard]] Result<JsonDocument> jsonOfText(const std::string &text);
 

@@ -32,7 +32,8 @@ Pagination::Pagination(const JsonValue &model, ModelReader &reader)
         ++m_maxPages;
         m_size = parameter("size", "limit");
         m_pageSize = number("param_size_value", 1'000);
-        m_first = number("param_" + m_mode + "_value", m_mode == "page" ? 1 : 0);
+        m_first =
+            number("param_" + m_mode + "_value", m_mode == "page" && textSetting(model["pagination_param_page_value"]) != "0" ? 1 : 0);
     }
 }
 
@@ -49,6 +50,13 @@ ChosenRequest Pagination::applyTo(ChosenRequest request) const
         set(m_position, m_mode == "list" ? m_list.value(m_pagesRead).trimmed().toStdString() : m_cursor);
     }
     return request;
+}
+
+/// Some servers refuse a page after the last as invalid.
+bool Pagination::isPastTheEnd(int status) const
+{
+    const bool mayHaveEnded = m_hadShortPage || m_pagesRead + 1 == m_maxPages;
+    return isNumbered() && m_pagesRead > 0 && (status == 404 || (mayHaveEnded && (status == 400 || status == 416 || status == 422)));
 }
 
 bool Pagination::advance(const JsonValue &page, std::size_t rows)

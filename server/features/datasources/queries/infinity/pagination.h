@@ -19,6 +19,8 @@ public:
     [[nodiscard]] bool isAtLimit() const { return m_pagesRead >= m_maxPages; }
     /// Such pages do not say whether they are the last, so the page at the limit is read only to find that out.
     [[nodiscard]] bool isNumbered() const { return m_pageSize > 0; }
+    /// Whether the status of the current page says that there is none.
+    [[nodiscard]] bool isPastTheEnd(int status) const;
     /// The server's pages are smaller than the steps between the offsets.
     [[nodiscard]] bool hasGaps() const { return m_hasGaps; }
 

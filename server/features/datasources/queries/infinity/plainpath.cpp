@@ -11,7 +11,8 @@ namespace mdash {
 
 namespace {
 
-void addPathMatches(std::vector<JsonValue> &matches, const JsonValue &value, const std::optional<std::string> &step, bool entersLists)
+void addPathMatches(std::vector<JsonValue> &matches, const JsonValue &value, const std::optional<std::string> &step, bool entersLists,
+                    bool keepsMissing)
 {
     std::size_t index = 0;
     if (!step) {
@@ -23,9 +24,11 @@ void addPathMatches(std::vector<JsonValue> &matches, const JsonValue &value, con
                std::from_chars(step->data(), end, index) == std::from_chars_result{end, {}}) {
         if (const std::vector<JsonValue> elements = value.elements(); index < elements.size())
             matches.push_back(elements[index]);
-    } else if (entersLists) {
+    } else if (entersLists && value.isArray()) {
         for (const JsonValue &element : value.elements())
-            addPathMatches(matches, element, step, entersLists);
+            addPathMatches(matches, element, step, entersLists, keepsMissing);
+    } else if (keepsMissing) {
+        matches.emplace_back();
     }
 }
 
@@ -61,12 +64,12 @@ bool PlainPath::hasWildcard() const
     return !std::ranges::all_of(m_steps, [](const auto &step) { return step.has_value(); });
 }
 
-std::vector<JsonValue> PlainPath::select(const JsonValue &root, bool entersLists) const
+std::vector<JsonValue> PlainPath::select(const JsonValue &root, bool entersLists, bool keepsMissing) const
 {
     std::vector<JsonValue> matches{root};
     for (const auto &step : m_steps) {
         for (const JsonValue &value : std::exchange(matches, {}))
-            addPathMatches(matches, value, step, entersLists);
+            addPathMatches(matches, value, step, entersLists, keepsMissing);
     }
     return matches;
 }

@@ -15,7 +15,8 @@ public:
     [[nodiscard]] static PlainPath ofName(std::string_view name);
 
     /// All matches. With @p entersLists, a name applies to each element of a list, as in JSONata.
-    [[nodiscard]] std::vector<JsonValue> select(const JsonValue &root, bool entersLists = false) const;
+    /// With @p keepsMissing, an object that lacks a name gives a value that does not exist.
+    [[nodiscard]] std::vector<JsonValue> select(const JsonValue &root, bool entersLists = false, bool keepsMissing = false) const;
     /// Whether a name matches nothing for another reason than an empty list before it.
     [[nodiscard]] bool isMissingIn(const JsonValue &root, bool entersLists) const;
     [[nodiscard]] std::string lastName() const { return m_steps.empty() ? "$" : m_steps.back().value_or("*"); }

@@ -82,7 +82,7 @@ export class TimeSeriesChart {
     environment.hover.value = null
     environment.tips.value = []
     if (this.annotates) environment.annotate?.(this.#host.key, from, to)
-    else environment.select(from, to)
+    else environment.select(from, to, this.#host.key)
   }
 
   /** The pointer is over this chart and has moved. */

@@ -121,13 +121,10 @@ Result<QueryStep> jaegerSearch(const SourceQuery &asked, ModelReader &reader)
     v3.form.addIfSet("query.attributes", tagsJson).add("query.num_traces", std::to_string(limit));
     v3.form.add("query.start_time_min", formatIsoTime(query.range.from)).add("query.start_time_max", formatIsoTime(query.range.to));
     return askJaeger(source, older, v3,
-                     [tags, limit, uid = source.uid, memory = query.memory](const JsonValue &root, bool isV3) -> Result<Frames> {
-                         SpanRecords spans = TRY(jaegerSpans(root, isV3, memory));
+                     [limit, uid = source.uid, memory = query.memory](const JsonValue &root, bool isV3) -> Result<Frames> {
+                         const SpanRecords spans = TRY(jaegerSpans(root, isV3, memory));
                          Frame table = jaegerSearchTable(spans, uid);
-                         const std::size_t found = table.rows();
-                         if (isV3 && !tags.empty() && dropTracesWithoutTags(spans, tags)) // before Jaeger 2.19, version 3 ignores them
-                             table = jaegerSearchTable(spans, uid);
-                         noteLimitReached(table, found, "limit", limit);
+                         noteLimitReached(table, table.rows(), "limit", limit);
                          return Frames{std::move(table)};
                      });
 }

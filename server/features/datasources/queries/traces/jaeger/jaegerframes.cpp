@@ -41,22 +41,6 @@ void readJaegerSpan(SpanRecord &record, const JsonValue &span)
     }
 }
 
-bool spanHasTags(const SpanRecord &span, const Labels &wanted)
-{
-    std::set<std::pair<std::string, std::string>> tags{{"span.kind", span.kind},
-                                                       {"error", span.statusCode == 2 ? "true" : "false"},
-                                                       {"otel.status_code", span.statusCode == 2 ? "ERROR" : "OK"}};
-    const JsonDocument own = jsonOrEmpty('[' + span.tags + ',' + span.serviceTags + ']'), logs = jsonOrEmpty(span.logs);
-    std::vector<JsonValue> lists = own.root().elements();
-    for (const JsonValue &log : logs.root().elements())
-        lists.push_back(log["fields"]);
-    for (const JsonValue &list : lists) {
-        for (const JsonValue &tag : list.elements())
-            tags.emplace(tag["key"].string(), textSetting(tag["value"]));
-    }
-    return std::ranges::all_of(wanted, [&tags](const auto &tag) { return tags.contains(tag); });
-}
-
 } // namespace
 
 Result<SpanRecords> readJaegerSpans(const JsonValue &traces, const MemoryCharge &memory)
@@ -72,16 +56,6 @@ Result<SpanRecords> readJaegerSpans(const JsonValue &traces, const MemoryCharge 
         }
     }
     return spans;
-}
-
-bool dropTracesWithoutTags(SpanRecords &spans, const Labels &tags)
-{
-    std::set<std::string> matching;
-    for (const SpanRecord &span : spans) {
-        if (!matching.contains(span.traceId) && spanHasTags(span, tags))
-            matching.insert(span.traceId);
-    }
-    return std::erase_if(spans, [&matching](const SpanRecord &span) { return !matching.contains(span.traceId); }) > 0;
 }
 
 Frame jaegerSearchTable(const SpanRecords &spans, const std::string &sourceUid)

@@ -52,6 +52,7 @@ const NEW_MODELS = {
   httpcolumns: { fields: [{ jsonPath: '' }] },
   traceql: { queryType: 'traceql', query: '' },
   awsmetrics: { metricEditorMode: 0, region: 'default', statistic: 'Average' },
+  staticframe: { frame: { fields: [{ name: 'Value', type: 'number', values: [1] }] } },
   matchers: {},
   spansearch: {},
   lucene: { ...COUNT_OVER_TIME, intervalMs: 60_000 },

@@ -1,0 +1,119 @@
+#include "features/datasources/queries/infinity/cellformats.h"
+
+#include "api/bodyreader.h"
+#include "base/gotimelayout.h"
+#include "base/try.h"
+#include "base/utf8.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/queryzone.h"
+#include "features/datasources/queries/sql/sqlrows.h"
+#include "frames/numbertext.h"
+
+#include <QRegularExpression>
+
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+std::optional<std::int64_t> timeInKnownLayout(const std::string &text, CellFormats::DateOrder order)
+{
+    const bool isDayFirst = order == CellFormats::DateOrder::DayFirst;
+    const std::string withSlashes = isDayFirst ? "2/1/" : "1/2/", withDots = order == CellFormats::DateOrder::MonthFirst ? "1.2." : "2.1.";
+    for (const std::string &date : std::initializer_list<std::string>{
+             "2006-1-2", "2006/1/2", withSlashes + "2006", withDots + "2006", "Mon, 2 Jan 2006", "2006-01", "2006/01", "2006", "2006.1.2",
+             isDayFirst ? "2-1-2006" : "1-2-2006", withSlashes + "06", withDots + "06", "2 Jan 2006", "2 January 2006", "2-Jan-2006",
+             "2-Jan-06", "Jan 2, 2006", "January 2, 2006"}) {
+        for (const char *clock : {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC",
+                                  " 15:04:05 GMT", " 3:04:05 PM", " 3:04 PM"}) {
+            if (const auto time = tmpl::parseTime(text, date + clock))
+                return time->millis;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<CellFormats> CellFormats::of(const JsonValue &model, bool isLenient, ModelReader &reader)
+{
+    const std::string_view mark = reader.choice("decimalMark", model["decimalMark"], {".", ","});
+    const std::string_view order = reader.choice("dateOrder", model["dateOrder"], {"dmy", "mdy"});
+    QTimeZone zone = TRY(zoneOfQuery(model, isLenient));
+    return CellFormats{mark.empty()  ? DecimalMark::Unknown
+                       : mark == "." ? DecimalMark::Point
+                                     : DecimalMark::Comma,
+                       order.empty()    ? DateOrder::Unknown
+                       : order == "dmy" ? DateOrder::DayFirst
+                                        : DateOrder::MonthFirst,
+                       std::move(zone), isLenient};
+}
+
+/// A mark is the decimal one unless three digits follow it. It separates thousands if it occurs twice, or before the other one.
+void CellFormats::settleDecimalMark(const std::vector<JsonValue> &cells)
+{
+    static const QRegularExpression showsComma(uR"(^\s*[-+]?(0,\d|\d{4,},\d|[\d.\h\x27]*\d,(?!\d{3}(\D|$))\d|\d+\.\d{3}[.,]\d))"_s),
+        showsPoint(uR"(^\s*[-+]?(0\.\d|\d{4,}\.\d|[\d,\h\x27]*\d\.(?!\d{3}(\D|$))\d|\d+,\d{3}[.,]\d))"_s);
+    const auto hasAny = [&](const QRegularExpression &pattern) {
+        return std::ranges::any_of(cells, [&](const JsonValue &cell) {
+            return cell.string().find_first_of(".,") != std::string::npos && cell.text().contains(pattern);
+        });
+    };
+    if (decimalMark != DecimalMark::Unknown)
+        return;
+    const bool hasComma = std::ranges::any_of(cells, [](const JsonValue &cell) { return cell.string().find(',') != std::string::npos; });
+    if (hasAny(showsPoint))
+        decimalMark = DecimalMark::Point;
+    else if (hasAny(showsComma) || (hasSemicolons && hasComma))
+        decimalMark = DecimalMark::Comma;
+    else if (isLenient)
+        decimalMark = DecimalMark::Point;
+}
+
+std::optional<double> CellFormats::number(std::string_view text) const
+{
+    static const QRegularExpression withPoint(
+        uR"(^([-+]?(?:\d{1,3}(?:[,\h\x27\x{2019}]\d{3})+|\d*))(?:\.(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
+        withComma(uR"(^([-+]?(?:\d{1,3}(?:[.\h\x27\x{2019}]\d{3})+|\d*))(?:,(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s), grouping(uR"([^-\d])"_s),
+        changesNumber(uR"(^([.,\h\x27]?\d|[kKMGT]$))"_s);
+    text = trimmed(text);
+    if (const auto plain = decimalMark == DecimalMark::Comma ? std::nullopt : numberInText(trimmed(text, "+")))
+        return plain;
+    const QRegularExpressionMatch parts = (decimalMark == DecimalMark::Comma ? withComma : withPoint).match(fromUtf8(text));
+    const QString whole = parts.captured(1).remove(grouping), rest = parts.captured(4);
+    const bool isAmbiguous = decimalMark == DecimalMark::Unknown && parts.captured(1).contains(u',');
+    if (isAmbiguous || (isLenient ? rest.contains(changesNumber) : !rest.isEmpty()))
+        return std::nullopt;
+    return numberInText(QString(whole + (parts.hasCaptured(2) ? u'.' + parts.captured(2) : QString()) + parts.captured(3)).toStdString());
+}
+
+JsonValue CellFormats::settleDateOrder(const std::vector<JsonValue> &cells)
+{
+    static const QRegularExpression date(uR"(^\s*(\d\d?)[/-](\d\d?)[/-]\d\d)"_s);
+    JsonValue ambiguous;
+    for (const JsonValue &cell : cells) {
+        if (dateOrder != DateOrder::Unknown)
+            return {};
+        const QRegularExpressionMatch parts = date.match(cell.text());
+        const int first = parts.captured(1).toInt(), second = parts.captured(2).toInt();
+        if (first > 12 || second > 12)
+            dateOrder = first > 12 ? DateOrder::DayFirst : DateOrder::MonthFirst;
+        else if (first != second && !ambiguous.exists())
+            ambiguous = cell;
+    }
+    return dateOrder == DateOrder::Unknown ? ambiguous : JsonValue();
+}
+
+std::optional<std::int64_t> CellFormats::time(const std::string &text, const std::string &layout) const
+{
+    static const QRegularExpression offset(uR"(:\d\d[\d.,]*\s*([zZ]|UTC|GMT|[-+]\d\d))"_s);
+    const auto inLayout = layout.empty() ? std::nullopt : tmpl::parseTime(text, layout);
+    auto millis = inLayout ? inLayout->millis : text.size() >= 8 && text[4] == '-' ? parseSqlTime(text) : std::nullopt;
+    if (!millis)
+        millis = timeInKnownLayout(text, dateOrder);
+    return millis && zone != QTimeZone::utc() && !fromUtf8(text).contains(offset) ? fromWallClock(*millis, zone) : millis;
+}
+
+} // namespace mdash

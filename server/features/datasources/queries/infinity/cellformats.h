@@ -1,0 +1,32 @@
+#pragma once
+
+#include "features/datasources/queries/modelreader.h"
+
+#include <QTimeZone>
+
+namespace mdash {
+
+/// How a document writes numbers and dates. What the query leaves open follows from the values of each column.
+struct CellFormats
+{
+    enum class DecimalMark { Unknown, Point, Comma };
+    enum class DateOrder { Unknown, DayFirst, MonthFirst };
+
+    DecimalMark decimalMark = DecimalMark::Unknown;
+    DateOrder dateOrder = DateOrder::Unknown;
+    QTimeZone zone = QTimeZone::utc(); // of times without an offset
+    bool isLenient = false; // reads "1,200 kB" as 1200, as the plugins do in the browser
+    bool hasSemicolons = false; // as separators, which spreadsheets write where the comma is the decimal mark
+
+    /// The options `decimalMark`, `dateOrder` and `timeZone` of a query. A parser that is lenient also follows the viewer's zone.
+    [[nodiscard]] static Result<CellFormats> of(const JsonValue &model, bool isLenient, ModelReader &reader);
+
+    void settleDecimalMark(const std::vector<JsonValue> &cells);
+    /// Returns a cell whose day and month could be swapped, if the column does not tell. They are then read with the month first.
+    JsonValue settleDateOrder(const std::vector<JsonValue> &cells);
+    [[nodiscard]] std::optional<double> number(std::string_view text) const;
+    /// @p layout is Go's, and may be empty.
+    [[nodiscard]] std::optional<std::int64_t> time(const std::string &text, const std::string &layout) const;
+};
+
+} // namespace mdash

@@ -1,0 +1,53 @@
+#include "features/datasources/queries/staticdata/staticdata.h"
+
+#include "api/framejson.h"
+#include "base/try.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/querymodel.h"
+
+namespace mdash {
+
+namespace {
+
+/// The plugin keeps the values in their fields, and does not check their types.
+std::string withSeparateValues(const JsonValue &frame)
+{
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject().rawMember("schema", frame.json()).key("data").beginObject().key("values").beginArray();
+    for (const JsonValue &field : frame["fields"].elements()) {
+        const bool isText = field["type"].string() == "string";
+        json.beginArray();
+        for (const JsonValue &value : field["values"].elements()) {
+            if (isText && (value.isNumber() || value.isBool()))
+                json.value(value.json());
+            else
+                json.raw(!isText && value.isString() && value.string().empty() ? "null" : value.json());
+        }
+        json.endArray();
+    }
+    json.endArray().endObject().endObject();
+    return text;
+}
+
+Result<QueryStep> staticQuery(const SourceQuery &asked)
+{
+    const JsonValue frame = asked.model["frame"], custom = frame["meta"]["custom"];
+    ModelReader reader(asked.query.refId);
+    if (isSettingOn(asked.settings["codeEditorEnabled"]) && custom["valuesEditor"].string() == "custom")
+        reader.refuseIfSet(custom, {"customCode"});
+    TRY(reader.done());
+    if (frame["fields"].elements().empty())
+        return Frames();
+    const JsonDocument document = TRY(JsonDocument::parse(withSeparateValues(frame)));
+    return readFrame(document.root()).map([](Frame read) { return QueryStep(Frames{std::move(read)}); });
+}
+
+} // namespace
+
+SourceProtocol staticDataProtocol()
+{
+    return {staticQuery, staticQuery, staticQuery};
+}
+
+} // namespace mdash

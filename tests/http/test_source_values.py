@@ -1,0 +1,105 @@
+"""Data sources give the values that their documents mean, in the forms in which people serve them."""
+import json
+
+import pytest
+from scriptedprometheus import ScriptedPrometheus
+
+pytestmark = pytest.mark.only_on("sqlite")
+
+INFINITY = {"type": "yesoreyeram-infinity-datasource", "uid": "inline"}
+COLUMNS = [{"selector": "day", "type": "timestamp"}, {"selector": "host", "type": "string"}, {"selector": "kwh", "type": "number"}]
+MARCH_14, DAY = 1773446400000, 86_400_000
+CLEAN = {"day": [MARCH_14, MARCH_14 + DAY], "host": ["a", "b"], "kwh": [1234.5, 7]}
+FORMS = {
+    "clean": "day,host,kwh\n2026-03-14,a,1234.5\n2026-03-15,b,7\n",
+    "tabs": "day\thost\tkwh\n2026-03-14\ta\t1234.5\n2026-03-15\tb\t7\n",
+    "German": "sep=;\nday;host;kwh\n14.03.2026;a;1.234,5\n15.03.2026;b;7\n;;\n",
+    "French": "day;host;kwh\n14/03/2026;a;1\u202f234,5\n15/03/2026;b;7\n",
+    "American": 'day,host,kwh\n3/14/2026,a,"1,234.5"\n3/15/2026,b,7\n',
+    "typed": "Day, HOST, kwh \n14 Mar 2026, a, 1234.5\n   \n15 Mar 2026, b, 7\n",
+    "with notes": "Meter readings,,\nExported on Monday\n\nday,host,kwh\n2026-03-14,a,1234.5\n2026-03-15,b,7\n,,\n",
+}
+
+
+@pytest.fixture(scope="module")
+def api(node):
+    node.api()("POST", "/api/datasources", json={"name": "inline", "access": "proxy", **INFINITY}).raise_for_status()
+    return node.api()
+
+
+def model(text, **more):
+    return {"refId": "A", "datasource": INFINITY, "type": "csv", "source": "inline", "parser": "backend", "data": text,
+            "columns": COLUMNS, **more}
+
+
+def read(api, text, **more):
+    result = api("POST", "/api/ds/query", json={"from": "now-1h", "to": "now", "queries": [model(text, **more)]}).json()["results"]["A"]
+    [frame] = result["frames"]
+    columns = dict(zip((field["name"] for field in frame["schema"]["fields"]), frame["data"]["values"], strict=True))
+    return columns, " ".join(notice["text"] for notice in frame["schema"].get("meta", {}).get("notices", []))
+
+
+def preview(api, dashboard, **more):
+    body = {"from": "now-1h", "to": "now", "dashboard": {"title": "t", "schemaVersion": 39, **dashboard}, **more}
+    return api("POST", "/api/panels/preview", json=body).text
+
+
+@pytest.mark.parametrize("parser", ["backend", "simple"])
+@pytest.mark.parametrize("form", FORMS)
+def test_each_form_of_a_table_gives_the_clean_result(api, form, parser):
+    assert read(api, FORMS[form], parser=parser) == (CLEAN, "")
+
+
+def test_an_ambiguous_value_names_the_option_that_settles_it(api):
+    text = 'day,host,kwh\n03/04/2026,a,"1,234"\n'
+    columns, notices = read(api, text)
+    assert columns["kwh"] == [None] and "dateOrder" in notices and "decimalMark" in notices
+    assert read(api, text, dateOrder="dmy", decimalMark=",") == ({"day": [MARCH_14 + 20 * DAY], "host": ["a"], "kwh": [1.234]}, "")
+    assert read(api, text, dateOrder="mdy", decimalMark=".") == ({"day": [MARCH_14 - 10 * DAY], "host": ["a"], "kwh": [1234]}, "")
+
+
+def test_a_time_without_an_offset_is_in_the_viewers_zone_but_not_in_what_is_exported(api):
+    text = "day,host,kwh\n2026-05-01 10:00:00,a,1\n2026-05-01T10:00:00Z,b,1\n"
+
+    def view(zone, **more):
+        panel = {"id": 1, "type": "table", "datasource": INFINITY, "targets": [model(text, parser="simple")]}
+        return preview(api, {"timezone": zone, "panels": [panel]}, **more)
+
+    assert all(time in view("Europe/Berlin") for time in ("2026-05-01 10:00:00", "2026-05-01 12:00:00"))
+    assert all(time in view("America/New_York") for time in ("2026-05-01 10:00:00", "2026-05-01 06:00:00"))
+    exported = view("Europe/Berlin", exportTo="explore")
+    assert json.dumps("exported") in exported and "viewerZone" not in exported
+    first, second = read(api, text, parser="simple", timeZone="Europe/Berlin")[0]["day"]
+    assert (second - first, len(set(read(api, text, parser="simple")[0]["day"]))) == (7_200_000, 1)
+
+
+def test_a_static_query_shows_its_table_with_variables_and_refuses_code(api):
+    source = {"type": "marcusolsson-static-datasource", "uid": "static"}
+    api("POST", "/api/datasources", json={"name": "static", "access": "proxy", "jsonData": {"codeEditorEnabled": True}, **source})
+    fields = [{"name": "site", "type": "string", "values": ["in $site", 12]}, {"name": "load", "type": "number", "values": [77.5, None]}]
+    variable = {"name": "site", "type": "custom", "query": "a,b", "multi": True, "current": {"value": ["a", "b"]}}
+
+    def view(**frame):
+        panel = {"id": 1, "type": "table", "datasource": source, "targets": [{"refId": "A", "frame": frame}], "timeShift": "1d"}
+        return preview(api, {"templating": {"list": [variable]}, "panels": [panel]})
+
+    assert all(text in view(fields=fields) for text in ('"in a,b"', '"12"', "77.5", f'"timeShiftMs":{DAY}'))
+    assert "customCode" in view(fields=fields, meta={"custom": {"valuesEditor": "custom", "customCode": "return frame"}})
+    assert api("GET", "/api/datasources/uid/static/health").json()["status"] == "OK"
+
+
+def test_the_slashes_of_a_resource_can_be_encoded(api):
+    with ScriptedPrometheus() as prometheus:
+        source = {"name": "aws", "uid": "aws", "type": "grafana-amazonprometheus-datasource", "access": "proxy", "url": prometheus.url}
+        api("POST", "/api/datasources", json=source)
+        prometheus.set(load=1)
+        path = "/api/datasources/uid/aws/resources/api%2Fv1%2F"
+        assert api("POST", f"{path}query", data={"query": "load"}).json()["status"] == "success"
+        assert api("POST", f"{path}admin%2Ftsdb%2Fclean_tombstones").status_code == 403
+        assert api("GET", f"{path}..%2F..%2F-%2Freload").status_code == 400
+
+
+def test_a_minimum_refresh_interval_that_is_too_short_is_raised(make_node):
+    node = make_node(**{"dashboards.min_refresh_interval": "100ms"}).start()
+    assert node.api()("GET", "/api/frontend/settings").json()["minRefreshInterval"] == "1s"
+    assert "the minimum applies instead" in node.process.text()
