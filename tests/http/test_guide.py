@@ -108,7 +108,7 @@ def database_machine(root, server, hosts):
     machine.services["postgresql"] = lambda verb: (verb == "start" or server.stop(), verb == "stop" or server.start())
     # The copy must belong to the server's account, and has the primary's settings, because here they are in the data directory.
     as_owner = f"setpriv --reuid={databases.account_of(databases.Postgres)} " if databases.account_of(databases.Postgres) else ""
-    machine.profile += f'pg_basebackup() {{ (cd {home}; {as_owner}env pg_basebackup "$@"); }}\n'
+    machine.profile += f'pg_basebackup() {{ (cd {home}; {as_owner}env PGSSLCERT={home}/none pg_basebackup "$@"); }}\n'
     shutil.copy(home / "server.pem", machine.home / "db.pem")
     shutil.copy(home / "server.key", machine.home / "db.key")
     return machine
@@ -256,6 +256,11 @@ def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tm
     key, password = ((first.settings / name).read_text() for name in ("secret-key", "database-password"))
     first.run(init)
     assert (first.settings / "secret-key").read_text() == key
+    assert "is kept" in first.run(f"! {init.strip().replace('postgres://', 'postgres://metrics_dashboard:mistyped@')} 2>&1\n")
+    assert (first.settings / "database-password").read_text() == password
+    (first.home / "haproxy.cfg").write_text("mine")
+    first.run(init)
+    assert [file.read_text() for file in first.home.glob("haproxy.cfg.*")] == ["mine"]
     copy(first, other, "cluster.join", "database-ca.pem")
     assert "cluster join" in refusal(init.replace("postgres://", f"postgres://metrics_dashboard:{password}@"))
     assert "another node is named" in refusal(f"MD_DEFAULT_INSTANCE_NAME=node-2 {join}")
