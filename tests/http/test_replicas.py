@@ -118,15 +118,20 @@ def test_an_incomplete_result_of_one_replica_resolves_nothing(scenario, pair):
 
 
 def test_an_error_of_the_only_replica_with_the_series_resolves_nothing(scenario, pair):
-    pair.servers[0].set(heap=9)
-    scenario.put_rules([threshold_rule("heap", pair.uid, noDataState="OK")])
-    scenario.notified("heap", 1)
-    pair.servers[0].envelope = {"status": "error", "errorType": "execution", "error": "too many samples"}
-    path = "/api/prometheus/grafana/api/v1/rules?rule_uid=heap"
-    wait_until(lambda: "One replica has no data" in scenario.api("GET", path).text, 60, "the error", 0.3)
-    assert len(scenario.notified("heap")) == 1
-    pair.servers[0].envelope = {}
-    scenario.call("DELETE", "/api/v1/provisioning/alert-rules/heap")
+    def rules():
+        return [rule for group in scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid=names)["data"]["groups"]
+                for rule in group["rules"]]
+
+    names, first = ["refused", "overloaded"], pair.servers[0]
+    first.set(refused=9, overloaded=9)
+    scenario.put_rules([threshold_rule(name, pair.uid, noDataState="NoData") for name in names])
+    for name in names:
+        scenario.notified(name, 1)
+    first.refusals["refused"], first.refusals["overloaded"] = 422, 503
+    wait_until(lambda: all("One replica has no data" in rule.get("lastError", "") for rule in rules()), 60, "the notices", 0.3)
+    assert [(rule["state"], [alert["state"] for alert in rule["alerts"]]) for rule in rules()] == [("firing", ["Alerting"])] * 2
+    for name in names:
+        scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{name}")
 
 
 def test_a_frozen_replica_of_a_target_does_not_delay_the_writes_to_the_other(scenario, pair):

@@ -37,6 +37,7 @@ class ScriptedPrometheus:
         self.asked = []  # the parameters of each query
         self.envelope = {}  # more members of each response
         self.warnings = {}  # by expression
+        self.refusals = {}  # HTTP status by expression
         source = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -47,7 +48,9 @@ class ScriptedPrometheus:
                 is_broken = form["query"].startswith("broken") or form["query"] in source.failing
                 envelope = {"warnings": source.warnings[form["query"]]} if form["query"] in source.warnings else source.envelope
                 body = b"" if is_broken else json.dumps({"status": "success", "data": source.respond(form), **envelope}).encode()
-                self.send_response(500 if is_broken else 422 if "error" in envelope else 200)
+                if status := source.refusals.get(form["query"]):
+                    body = b'{"status": "error", "errorType": "execution", "error": "refused"}'
+                self.send_response(status or (500 if is_broken else 200))
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)

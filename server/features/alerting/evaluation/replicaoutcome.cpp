@@ -106,10 +106,9 @@ AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const Que
     AlertOutcome outcome = std::move(joined).value_or(AlertOutcome());
     outcome.keepsAlerts |= std::ranges::any_of(data, [](const auto &each) { return each.second.isIncompleteElsewhere; });
     if (outcome.keepsAlerts && outcome.error && !outcome.error->isError && !rule.settings.recording) {
-        outcome.error = {.isError = true,
-                         .text = userText("evaluation.emptyBesideFailure",
-                                          u"One replica has no data, and another has returned an error or only a part of its data"_s),
-                         .isIncomplete = true};
+        outcome.error.reset(); // no data needs all of them empty
+        outcome.notices = userText("evaluation.emptyBesideFailure",
+                                   u"One replica has no data, and another has returned an error or only a part of its data"_s);
     }
     if (recordsEach)
         outcome.ofReplicas = std::make_shared<const decltype(ofReplicas)>(std::move(ofReplicas));

@@ -7,6 +7,9 @@
 
 namespace mdash {
 
+/// The id of the error for a replica that is not known to be down, but has outlasted the patience.
+inline constexpr QLatin1StringView slowReplicaId{"query.slowReplica"};
+
 /// Sends one request to the replicas of a data source: to all at once, or to one after the other until one serves it. It does not wait for
 /// a replica that turns out to be down, nor beyond its patience once another one has responded.
 template<class Value>
@@ -79,7 +82,7 @@ private:
         lock.unlock();
         const UserText text = userText("queries.replicaTooSlow", QStringLiteral("The server did not respond in time"));
         for (const std::size_t index : abandoned) {
-            end(index, m_steps.ofError({ErrorCode::Timeout, text, {}, {}}));
+            end(index, m_steps.ofError({ErrorCode::Timeout, text, isLate ? QString(slowReplicaId) : QString(), {}}));
             *m_attempts[index].isUnwanted = true;
         }
         checkLater();

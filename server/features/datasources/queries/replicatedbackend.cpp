@@ -18,6 +18,12 @@ bool isFailureOfReplica(const std::optional<Error> &error)
     return error && isConnectivityError(*error) && error->messageId != "query.cancelled"_L1;
 }
 
+/// Whether the server is running, so that it may have alerts which its failure hides.
+bool isErrorOfRunningReplica(const Error &error)
+{
+    return !isFailureOfReplica(error) || isIncomplete(error) || error.messageId == "query.upstream"_L1 || error.messageId == slowReplicaId;
+}
+
 UserText replicaFailure(std::size_t position, const Error &error)
 {
     return userText("queries.replicaFailed", u"Server %1 of the data source has failed: %2"_s, position + 1, error.detail);
@@ -67,11 +73,11 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::string &refId
     });
     QueryResult first = std::move(all.front());
     for (QueryResult &other : std::span(all).subspan(1)) {
-        first.isIncompleteElsewhere |= other.error && (isIncomplete(*other.error) || !isFailureOfReplica(other.error));
+        first.isIncompleteElsewhere |= other.error && isErrorOfRunningReplica(*other.error);
         first.lacksReplica |= other.error.has_value();
         if (!other.error)
             first.ofOtherReplicas.push_back(std::move(other));
-        else if (!first.error && !isFailureOfReplica(other.error))
+        else if (!first.error && isErrorOfRunningReplica(*other.error))
             addWarning(first.frames, replicaFailure(other.replica.value_or(0), *other.error));
     }
     return first;
