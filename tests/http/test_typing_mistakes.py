@@ -68,7 +68,7 @@ def test_a_mistake_in_a_provisioning_file_is_named_and_deletes_nothing(make_node
                                   ("  - name: Second", "---\n  - name: Second", "only the first of its 2 YAML documents"),
                                   ("'main'", "!Xy7abc", "line 7: a value that begins with ! must be in quotes"),
                                   ("'main'", "!important text", "line 7: a value that begins with ! must be in quotes"),
-                                  ("'main'", "&Xy7abc", "line 7: a value that begins with & must be in quotes"),
+                                  ("database: 'main'", "password: &Xy7abc", "line 7: a value that begins with & must be in quotes"),
                                   ("apiVersion", ",apiVersion", "line 1: unknown token"),
                                   ("apiVersion", " apiVersion", "line 2: the document ends before this line")]:
         write(node, "datasources/a.yaml", SOURCES.replace(right, wrong))
@@ -79,7 +79,8 @@ def test_a_mistake_in_a_provisioning_file_is_named_and_deletes_nothing(make_node
 
 @pytest.mark.parametrize("text", ['a: "one\n  two"\n', "a: 'it''s\n  so'  # a \"comment\n", 'a: ["x\n  y", "\\""]\n', "a: |\n  \"open\n",
                                   "a: [1]\na: [1]\n", "a: 5\" disk\n...\n# the end\n", '\ufeffa: "b"', "a: !unsafe '{{ b }}'\n",
-                                  "a: &none\nb: *none\n", "a:\n- b =~\n  c\n", yaml.safe_dump({"a": ["long text - " * 30 + "end"]})])
+                                  "a: &none\n", "a:\n- b\n  =~ c\n",
+                                  "a:\n- b =~\n  c\n", yaml.safe_dump({"a": ["long text - " * 30 + "end"]})])
 def test_what_only_looks_like_a_mistake_is_read(scenario, text):
     assert imported(scenario, text.replace("...", RULES + "...") if "..." in text else text + "\n" + RULES)["rules"] == 1
 
@@ -92,6 +93,7 @@ def test_what_only_looks_like_a_mistake_is_read(scenario, text):
     (ROUTES, "30s", "1h30M", "write 1h30m for minutes, or use d for days (line 6)"),
     (ROUTES, "group_wait: 30s", "matchers:\n      - a = b\n        c = d", "line 8: this line would continue the item above it"),
     (ROUTES, "group_wait: 30s", "group_by:\n      - a\n        - b", "line 8: this line would continue the item above it"),
+    (ROUTES, "group_wait: 30s", f"matchers:\n      - a =~ {'b' * 80}\n        c = d", "line 8: this line would continue"),
     (ROUTES, "30s", "#soon", "a value that begins with # must be in quotes (line 6)"),
     (ROUTES, "- receiver: team", "  receiver: team", "line 7: the key receiver is written twice, first in line 5"),
     (json.dumps(yaml.safe_load(RULES)), "{", '{"groups": [], ', "written twice")])

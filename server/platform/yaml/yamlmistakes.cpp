@@ -2,6 +2,8 @@
 
 #include "base/utf8.h"
 
+#include <QRegularExpression>
+
 #include <bit>
 
 using namespace Qt::Literals::StringLiterals;
@@ -93,9 +95,14 @@ void requireSeparateYamlItem(std::string_view text, std::size_t position, const 
     constexpr std::size_t usualWidth = 80;
     const std::string_view start = text.substr(std::min(position, text.size()), value.size());
     const std::string_view first = trimmed(start.substr(0, start.find('\n')));
-    if (start.find('\n') == start.npos || first.empty() || !value.starts_with(first) || first.find_last_of(",=~") == first.size() - 1)
+    if (start.find('\n') == start.npos || first.empty() || !value.starts_with(first) || first.size() + 1 >= value.size())
         return;
-    if (static_cast<std::size_t>(column) + std::min(value.find(' ', first.size() + 1), value.size()) < usualWidth)
+    const std::string_view rest = std::string_view(value).substr(first.size() + 1);
+    if (first.find_last_of(",=~") == first.size() - 1 || rest.find_first_of("=!") == 0) // within one matcher, or a list of them
+        return;
+    static const QRegularExpression matcher(uR"(\A(- +)?"?[\w.]+"? *(=|!=|!~))"_s);
+    const bool areMatchers = fromUtf8(first).contains(matcher) && fromUtf8(rest.substr(0, 200)).contains(matcher);
+    if (areMatchers || static_cast<std::size_t>(column) + std::min(value.find(' ', first.size() + 1), value.size()) < usualWidth)
         throw YamlSyntaxError(
             line + 1,
             userText(

@@ -5,6 +5,8 @@
 #include "platform/yaml/yamlmistakes.h"
 #include "platform/yaml/yamlvalue.h"
 
+#include <QRegularExpression>
+
 #include <istream>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
@@ -125,7 +127,7 @@ private:
     {
         if (mark.pos == m_blockKeyAt) // yaml-cpp takes the last line of a file for a key, also without a colon
             throw YamlSyntaxError(m_firstLine + mark.line, yamlColonMissing());
-        if (anchor != YAML::NullAnchor)
+        if (anchor != YAML::NullAnchor && isValueOfSecret())
             m_unusedEmptyAnchors[anchor] = m_firstLine + mark.line;
         if (m_blockKeyAt >= 0 && m_open.back()->children.size() % 2 == 1 && m_tree.warnings.size() < YamlTree::maxWarnings &&
             hasYamlCommentForValue(m_text, static_cast<std::size_t>(m_blockKeyAt))) {
@@ -170,6 +172,15 @@ private:
         m_open.pop_back();
     }
 
+    [[nodiscard]] bool isValueOfSecret() const
+    {
+        static const QRegularExpression secret(QStringLiteral("password|secret|token|key|credentials"),
+                                               QRegularExpression::CaseInsensitiveOption);
+        const YamlNode &open = *m_open.back();
+        return open.kind == YamlNode::Kind::Mapping && open.children.size() % 2 == 1 &&
+               fromUtf8(open.children.back()->text).contains(secret);
+    }
+
     void requireFirstDocument(const YAML::Mark &mark) const
     {
         if (m_open.size() == 1 && !m_document.children.empty())
@@ -203,7 +214,7 @@ private:
     YamlNode m_document;
     std::vector<YamlNode *> m_open{&m_document};
     std::map<YAML::anchor_t, const YamlNode *> m_anchors;
-    std::map<YAML::anchor_t, int> m_unusedEmptyAnchors; // with their lines
+    std::map<YAML::anchor_t, int> m_unusedEmptyAnchors; // of secrets, with their lines
 };
 
 Result<const YamlNode *> YamlTree::parse(std::string_view text, int firstLine)
