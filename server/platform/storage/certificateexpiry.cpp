@@ -4,11 +4,13 @@
 #include "platform/storage/drivers/serverhandle.h"
 
 #include <QDateTime>
+#include <QFile>
 #include <QScopeGuard>
 #include <QSqlQuery>
 #include <QUuid>
 
 #include <libpq-fe.h>
+#include <openssl/err.h>
 #include <openssl/ssl.h>
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,15 +18,32 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+qint64 expiryOfCertificate(const X509 *certificate)
+{
+    std::tm time{};
+    return ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &time) == 1 ? timegm(&time) * 1'000 : std::numeric_limits<qint64>::max();
+}
+
+/// Of the certificate that lasts longest, because it is unknown which of several is the issuer. 0 if there is none.
+qint64 expiryOfAuthorityFile(const QString &path)
+{
+    const std::unique_ptr<BIO, decltype(&BIO_free)> file(BIO_new_file(QFile::encodeName(path).constData(), "r"), BIO_free);
+    qint64 latest = 0;
+    while (X509 *certificate = file ? PEM_read_bio_X509(file.get(), nullptr, nullptr, nullptr) : nullptr) {
+        latest = std::max(latest, expiryOfCertificate(certificate));
+        X509_free(certificate);
+    }
+    ERR_clear_error(); // the end of the file would be reported for this thread's next connection
+    return latest;
+}
+
 qint64 postgresCertificateExpiry(PGconn *connection)
 {
     const auto *tls = static_cast<const SSL *>(PQsslStruct(connection, "OpenSSL"));
     const auto *chain = tls ? SSL_get0_verified_chain(tls) : nullptr;
     qint64 earliest = 0;
-    for (int i = 0; chain && i < sk_X509_num(chain); ++i) {
-        if (std::tm time{}; ASN1_TIME_to_tm(X509_get0_notAfter(sk_X509_value(chain, i)), &time) == 1)
-            earliest = std::min<qint64>(earliest == 0 ? std::numeric_limits<qint64>::max() : earliest, timegm(&time) * 1'000);
-    }
+    for (int i = 0; chain && i < sk_X509_num(chain); ++i)
+        earliest = std::min(i == 0 ? std::numeric_limits<qint64>::max() : earliest, expiryOfCertificate(sk_X509_value(chain, i)));
     return earliest;
 }
 
@@ -53,8 +72,10 @@ Result<qint64> readCertificateExpiry(const DatabaseOptions &options)
     if (!connection)
         return fail(ErrorCode::Unavailable, connection.error().sentence);
     connection->rollback(); // so that a pooler can reuse its connection to the server
-    PGconn *postgres = postgresHandleOf(*connection);
-    return postgres ? postgresCertificateExpiry(postgres) : mysqlCertificateExpiry(*connection);
+    if (PGconn *postgres = postgresHandleOf(*connection))
+        return postgresCertificateExpiry(postgres);
+    const qint64 own = mysqlCertificateExpiry(*connection), ofAuthority = expiryOfAuthorityFile(options.caCertPath);
+    return ofAuthority > 0 ? std::min(own, ofAuthority) : own;
 }
 
 } // namespace mdash

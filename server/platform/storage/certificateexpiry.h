@@ -8,7 +8,7 @@ namespace mdash {
 /// Whether an expired certificate of the server would make connections fail. PostgreSQL's client verifies it whenever it has a CA.
 [[nodiscard]] bool verifiesServerCertificate(const DatabaseOptions &options);
 
-/// When the certificate of the first host that responds expires, in epoch ms, or 0 without TLS. On PostgreSQL, the earliest of its chain.
+/// When the certificate of the first host that responds expires, in epoch ms, or 0 without TLS. Its CA counts too.
 /// Opens a connection, because an existing one keeps the certificate that it began with. Blocks.
 [[nodiscard]] Result<qint64> readCertificateExpiry(const DatabaseOptions &options);
 

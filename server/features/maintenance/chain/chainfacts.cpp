@@ -61,7 +61,8 @@ Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, OrgId 
 Result<SourceRuleCounts::ByUid> SourceRuleCounts::of(Database &database, OrgId orgId)
 {
     AlertRulesStore store(database);
-    Counted counted{.change = TRY(store.lastChange())};
+    Counted counted;
+    counted.change = TRY(store.lastChange());
     const auto begin = std::chrono::steady_clock::now();
     std::unique_lock lock(m_mutex);
     if (const auto known = m_counted.find(orgId);
@@ -93,7 +94,8 @@ Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString 
 
 Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller)
 {
-    ChainFacts facts{TRY(SurvivalStore(database).facts())};
+    SurvivalFacts survival = TRY(SurvivalStore(database).facts());
+    ChainFacts facts{std::move(survival)};
     if (!facts.isShared) {
         facts.cluster = TRY(NodesStore(database).state());
         std::erase_if(facts.cluster.nodes, std::not_fn(&ClusterNode::isLive));

@@ -127,7 +127,7 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
 
 void NetworkProbe::probeHosts(const QString &clusterId, NetworkReport &report)
 {
-    report.hosts = probeDatabaseHosts(m_database, clusterId);
+    report.hosts = probeDatabaseHosts(m_database, clusterId, report.hosts);
     report.verifiesDatabase = verifiesServerCertificate(m_database);
     const bool hasPrimary = std::ranges::count(report.hosts, DatabaseHost::Role::Primary, &DatabaseHost::role) > 0;
     report.databaseHosts = static_cast<int>(m_database.hosts.size());

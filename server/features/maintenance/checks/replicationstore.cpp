@@ -7,6 +7,7 @@
 #include "platform/storage/dialect.h"
 #include "platform/storage/foreigndatabase.h"
 
+#include <QDateTime>
 #include <QMap>
 #include <QRegularExpression>
 
@@ -163,7 +164,8 @@ Result<Replication> readReplication(Database &database)
     return database.dialect().kind() == DatabaseKind::Postgres ? readPostgresReplication(database) : readMysqlReplication(database);
 }
 
-std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId)
+std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId,
+                                             const std::vector<DatabaseHost> &before)
 {
     QStringList addresses = options.hosts;
     addresses.removeDuplicates();
@@ -175,6 +177,13 @@ std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, con
     for (DatabaseHost &host : hosts) {
         if (host.role != DatabaseHost::Role::Unusable && verifiesServerCertificate(options))
             host.certificateExpiresAt = readCertificateExpiry(optionsOfHost(options, host.address)).value_or(0);
+        const auto earlier = std::ranges::find(before, host.address, &DatabaseHost::address);
+        if (host.certificateExpiresAt > 0 || earlier == before.end() || earlier->certificateExpiresAt == 0)
+            continue;
+        host.certificateExpiresAt = earlier->certificateExpiresAt;
+        if (earlier->role == DatabaseHost::Role::Primary && host.certificateExpiresAt < QDateTime::currentMSecsSinceEpoch() &&
+            std::ranges::count(hosts, DatabaseHost::Role::Primary, &DatabaseHost::role) == 0)
+            host.role = earlier->role;
     }
     return hosts;
 }
