@@ -36642,6 +36642,10 @@ Browser: %3</translation>
         <source>Rename folder %1</source>
         <translation>Ordner %1 umbenennen</translation>
     </message>
+    <message>
+        <source>If it holds alert rules, their firing alerts resolve and fire again, and policies and silences that match the old name in grafana_folder no longer apply.</source>
+        <translation>Wenn er Alarmregeln enthält, enden deren ausgelöste Alarme und lösen erneut aus. Richtlinien und Stummschaltungen, die den alten Namen in grafana_folder verwenden, gelten dann nicht mehr.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::GrantsPane</name>

@@ -36581,6 +36581,10 @@ IP 地址：%2
         <source>Rename folder %1</source>
         <translation>重命名文件夹 %1</translation>
     </message>
+    <message>
+        <source>If it holds alert rules, their firing alerts resolve and fire again, and policies and silences that match the old name in grafana_folder no longer apply.</source>
+        <translation>如果其中包含告警规则，其触发中的告警会先恢复再重新触发，且在 grafana_folder 中匹配旧名称的策略和静默将不再生效。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::GrantsPane</name>

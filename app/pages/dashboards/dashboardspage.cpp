@@ -44,12 +44,10 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
     m_view->setIndentation(14);
     m_splitter->setSizes({1'000, 2'100}); // proportions, scaled to the actual width
     m_splitter->setChildrenCollapsible(false);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_drafts})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_drafts, m_naming, m_move, m_deletion})
         body().addWidget(part);
     for (QWidget *part : std::initializer_list<QWidget *>{m_splitter, m_import, m_trash})
         body().addWidget(part, 1);
-    for (QWidget *question : std::initializer_list<QWidget *>{m_naming, m_move, m_deletion})
-        body().addWidget(question);
     m_import->hide();
     m_trash->hide();
     m_drafts->shareLine(Banner::Subject::LastAction);

@@ -51,6 +51,9 @@ void FolderBar::promptForNew(const QString &parentUid, const std::vector<Content
 void FolderBar::promptForRename(const ContentHit &folder)
 {
     prompt(folder, tr("Rename %1 to").arg(folder.title.left(40)), tr("Rename"));
+    m_problem->showMessage(State::Info, {},
+                           tr("If it holds alert rules, their firing alerts resolve and fire again, and policies and silences that match "
+                              "the old name in grafana_folder no longer apply."));
 }
 
 void FolderBar::prompt(const ContentHit &folder, const QString &promptText, const QString &actionText)

@@ -2,6 +2,7 @@
 
 #include "api/alertrules.h"
 #include "client/clusterclient.h"
+#include "client/requestscope.h"
 #include "widgets/panelcard.h"
 
 #include <QDeadlineTimer>
