@@ -81,7 +81,9 @@ QString addressOf(const mdash::ServerOptions &server, quint16 port)
 {
     if (server.socket)
         return u"unix:"_s + server.socket->path;
-    const QString host = server.address.isEmpty() ? u"localhost"_s : server.address;
+    const QString host = server.address.isEmpty()        ? u"localhost"_s
+                         : server.address.contains(u':') ? u"[%1]"_s.arg(server.address)
+                                                         : server.address;
     return u"%1://%2:%3%4/"_s.arg(server.isHttps ? u"https"_s : u"http"_s, host).arg(port).arg(server.subPath);
 }
 

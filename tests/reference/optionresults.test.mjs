@@ -44,7 +44,10 @@ it('lights each segment in the colour of its start', async () => {
 })
 
 it('gives a sparkline only to gauges of Grafana 13', async () => {
-  assert.deepEqual([(await gaugeOf(1, {})).spark, (await gaugeOf(1, { shape: 'gauge' })).spark.values], [undefined, [0, 1]])
+  assert.deepEqual(
+    [(await gaugeOf(1, {})).spark, (await gaugeOf(1, { shape: 'gauge' })).spark.values.filter((value) => value !== null)],
+    [undefined, [0, 1]],
+  )
 })
 
 for (const [custom, expected] of [

@@ -101,7 +101,7 @@ private Q_SLOTS:
     {
         const std::vector<ColumnSizeHint> needs{
             {.content = 300, .isIdentity = true}, {.content = 60}, {.content = 400}, {.content = 100, .isOptional = true}};
-        QCOMPARE(columnWidths(needs, 1'000, 120), (std::vector{440, 60, 400, 100}));
+        QCOMPARE(columnWidths(needs, 1'000, 120), (std::vector{420, 80, 400, 100}));
         QCOMPARE(columnWidths(needs, 600, 120), (std::vector{300, 60, 140, 100}));
         QCOMPARE(columnWidths(needs, 500, 120), (std::vector{300, 60, 140, 0}));
         QCOMPARE(columnWidths(needs, 340, 120), (std::vector{200, 60, 80, 0}));

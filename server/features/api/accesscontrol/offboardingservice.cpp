@@ -103,8 +103,10 @@ Result<DependantsReport> OffboardingService::dependantsOf(UserId userId, OrgId o
         return DependantsReport();
     const auto orgs = TRY(organisations(orgId));
     std::vector<Leaver> memberships;
-    for (const Organisation &org : orgs)
-        memberships.push_back(TRY(leaverOf(*user, org.id)));
+    for (const Organisation &org : orgs) {
+        Leaver leaver = TRY(leaverOf(*user, org.id));
+        memberships.push_back(std::move(leaver));
+    }
     DependantsReport report = TRY(m_references.dependantsOfUser(memberships));
     // The only Admin cannot be removed from an organisation, but their account can be deleted.
     if (const auto only = std::ranges::find(report.uses, u"onlyAdmin"_s, &Dependants::kind); only != report.uses.end())
@@ -136,8 +138,8 @@ Result<void> OffboardingService::change(const Principal &caller, UserId userId, 
         return tl::unexpected(accessDenied(userText("access.serverAdmin", u"server administrator"_s)));
     const User user = TRY(userOf(userId));
 
-    OffboardingChange change{
-        .caller = caller, .leaver = TRY(leaverOf(user, orgId)), .id = request.id, .mayWidenAccess = request.confirmWiderAccess};
+    const Leaver leaver = TRY(leaverOf(user, orgId));
+    OffboardingChange change{.caller = caller, .leaver = leaver, .id = request.id, .mayWidenAccess = request.confirmWiderAccess};
     change.caller.orgId = orgId;
     change.caller.role = OrgRole::Admin; // a server administrator need not be a member
     if (action == Action::Transfer)

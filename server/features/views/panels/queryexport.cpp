@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "base/epochtime.h"
+#include "base/utf8.h"
 #include "features/datasources/queries/queryzone.h"
 #include "panels/queries/metricmath.h"
 #include "panels/upgrade/jsontree.h"

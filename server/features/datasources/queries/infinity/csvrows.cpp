@@ -122,8 +122,8 @@ CsvHeader takeCsvHeader(std::string_view &text, const JsonValue &options, char s
 
 } // namespace
 
-Result<CsvTable> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames,
-                              const MemoryCharge &memory)
+Result<CsvDocument> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames,
+                                 const MemoryCharge &memory)
 {
     separator = takeCsvSeparator(text, options, separator);
     int line = 0;
@@ -148,7 +148,9 @@ Result<CsvTable> readCsvTable(std::string_view text, const JsonValue &options, c
         TRY(memory.add(3 * (out.size() - before))); // with its parsed form
     }
     json.endArray();
-    return JsonDocument::parse(out, {.bytes = out.size()}).map([separator](const JsonDocument &rows) { return CsvTable{rows, separator}; });
+    return JsonDocument::parse(out, {.bytes = out.size()}).map([separator](const JsonDocument &rows) {
+        return CsvDocument{rows, separator};
+    });
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-struct CsvTable
+struct CsvDocument
 {
     JsonDocument rows; // a list of objects
     char separator = ',';
@@ -13,7 +13,7 @@ struct CsvTable
 
 /// Reads CSV by a query's `csv_options`. Without a delimiter there, it tries @p separator first. A header that differs from one of
 /// @p wantedNames only in spaces or letter case gets that name.
-[[nodiscard]] Result<CsvTable> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames,
-                                            const MemoryCharge &memory);
+[[nodiscard]] Result<CsvDocument> readCsvTable(std::string_view text, const JsonValue &options, char separator,
+                                               const QStringList &wantedNames, const MemoryCharge &memory);
 
 } // namespace mdash

@@ -125,7 +125,7 @@ Result<JsonDocument> infinityDocument(InfinityRun &run, const std::string &text)
     QStringList selectors;
     for (const JsonColumn &column : run.shape.columns)
         selectors.append(fromUtf8(column.selector));
-    const CsvTable table = TRY(readCsvTable(text, run.model.root()["csv_options"], run.separator, selectors, run.query.memory));
+    const CsvDocument table = TRY(readCsvTable(text, run.model.root()["csv_options"], run.separator, selectors, run.query.memory));
     run.shape.formats.hasSemicolons = table.separator == ';';
     return table.rows;
 }
