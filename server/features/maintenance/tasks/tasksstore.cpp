@@ -69,7 +69,7 @@ Result<void> TasksStore::recordBackup(const QString &login, const QString &sha25
 {
     const TaskDetail detail{.message = userText("tasks.byCommand", u"Made with the backup command."_s),
                             .sha256 = sha256,
-                            .isConfirmed = isSaved ? std::nullopt : std::optional(false)};
+                            .isConfirmed = isSaved};
     return insert(ClusterTask::backup, ClusterTask::done, login, detail).map([](qint64) {});
 }
 
