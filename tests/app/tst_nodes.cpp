@@ -135,7 +135,9 @@ private Q_SLOTS:
 
         const QSignalSpy wanted(&page, &Page::pageRequested);
         auto &map = part<ClusterMap>(page, [](const ClusterMap &) { return true; });
-        QTest::mouseDClick(&map, Qt::LeftButton, {}, map.placeOf(u"<b>two"_s).center().toPoint());
+        const QPoint centre = map.placeOf(u"<b>two"_s).center().toPoint();
+        QTest::mouseClick(&map, Qt::LeftButton, {}, centre);
+        QTest::mouseDClick(&map, Qt::LeftButton, {}, centre); // only the second half of a double click
         QCOMPARE(wanted.value(0), (QVariantList{u"nodes"_s, u"<b>two"_s}));
         console.cluster->window().go(u"overview"_s);
         press(page, u"Sessions"_s);

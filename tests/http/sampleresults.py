@@ -274,6 +274,16 @@ def json_api(node, kind, _):
         yield Sample("empty", source, orders | {"urlPath": "/none"}, EMPTY)
 
 
+@samples_of("marcusolsson-static-datasource")
+def static(node, kind, _):
+    source = SourceClient(node, kind, "")
+    shops, numbers = {"name": "shop", "type": "string", "values": ["a", "b"]}, {"name": "n", "type": "number", "values": [3, 7]}
+    yield Sample("table", source, {"frame": {"fields": [shops, numbers]}}, "[3, 7]", is_for_rules=True)
+    yield Sample("series", source, {"frame": {"fields": [{"name": "at", "type": "time", "values": [BEGIN, BEGIN + MINUTE]}, numbers]}},
+                 "[3, 7]", is_for_rules=True)
+    yield Sample("empty", source, {"frame": {"fields": []}}, EMPTY)
+
+
 @samples_of("camptocamp-prometheus-alertmanager-datasource")
 def alertmanager(node, _kind, fixture):
     source = source_with_alerts(node, fixture("origin"))

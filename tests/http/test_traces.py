@@ -88,8 +88,10 @@ def test_jaeger_searches(sources, name):
     assert source.columns(**search) == {"traceID": [FAST, SLOW], "traceName": ["shop: step 9", "shop: step 1"],
                                         "startTime": [BEGIN + 500, BEGIN + 10], "duration": [2000, 100_000]}
     for more, found in [({"minDuration": "50ms"}, [SLOW]), ({"operation": "step 9"}, [FAST]), ({"service": "none"}, []),
-                        ({"service": "pay/bank", "tags": 'code="502"'}, [SLOW]), ({"tags": "code=200"}, [])]:
+                        ({"service": "pay/bank", "tags": 'code="502"'}, [SLOW])]:
         assert source.columns(**search | more)["traceID"] == found, more
+    # The node lists what the server finds. The recorded one ignores tags in version 3, but would be asked through its older API.
+    assert source.columns(**search, tags="code=200")["traceID"] == ([FAST, SLOW] if name == "jaeger v3" else [])
     assert pane_of(source.view(search)["table"]["rows"][0][0]["l"][0])["queries"][0]["query"] == FAST
     assert (list(source.options("services()")), list(source.options("operations(pay/bank)"))) == (["pay/bank", "shop"], ["step 3"])
     assert "tags" in source.query(**search, tags="error")["error"] and "trace ID" in source.query(query="../x")["error"]
