@@ -67,9 +67,8 @@ Result<ClusterTask> TasksStore::begin(const QString &kind, const QString &login,
 
 Result<void> TasksStore::recordBackup(const QString &login, const QString &sha256, bool isSaved)
 {
-    const TaskDetail detail{.message = userText("tasks.byCommand", u"Made with the backup command."_s),
-                            .sha256 = sha256,
-                            .isConfirmed = isSaved};
+    const TaskDetail detail{
+        .message = userText("tasks.byCommand", u"Made with the backup command."_s), .sha256 = sha256, .isConfirmed = isSaved};
     return insert(ClusterTask::backup, ClusterTask::done, login, detail).map([](qint64) {});
 }
 
