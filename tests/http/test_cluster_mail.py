@@ -6,6 +6,7 @@ import pytest
 from mailbox import Mailbox, html_of, text_of
 from node import PASSWORD
 from person import Person
+from ports import wait_until
 
 pytestmark = pytest.mark.once_on("postgres")
 
@@ -46,7 +47,7 @@ def test_one_mail_says_what_happened_and_what_to_do(make_cluster, mailbox):
     assert message["subject"] == "Your session was revoked" and message.receivers == ["admin@localhost"]
     for part in ("127.0.0.1", "Firefox 133.0 on Linux", " UTC", cluster.url + "/profile/password", cluster.url + "/profile/sessions"):
         assert part in text_of(message) and part in html_of(message)
-    assert cluster.sql("SELECT COUNT(*) FROM session_notice") == [["0"]]
+    wait_until(lambda: cluster.sql("SELECT COUNT(*) FROM session_notice") == [["0"]], 30, "the node records the mail as sent")
     assert len(mailbox.messages) == 1
 
 
