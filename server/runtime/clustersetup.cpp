@@ -52,7 +52,7 @@ Result<void> writeSetupFile(const QString &path, const QByteArray &content, std:
 Result<void> keepCopy(const QString &path, const QByteArray &next)
 {
     const QByteArray before = contentOfFile(path);
-    if (before.isEmpty() || before == next)
+    if (before.isEmpty() || before.trimmed() == next.trimmed())
         return {};
     return writeSetupFile(path + QDateTime::currentDateTimeUtc().toString(u".yyyyMMdd-HHmmss"_s), before);
 }
@@ -109,7 +109,7 @@ public:
         return checkConfiguration(options, false).map([&](const ConfigReport &) { return options; });
     }
 
-    /// Keeps a copy of an ini file that somebody has changed, and of another password.
+    /// Keeps a copy of an ini file that somebody has changed, and of each secret or CA that it replaces.
     [[nodiscard]] Result<void> install(const ClusterFiles &cluster, bool mayReplace, const AskOperator &ask) const
     {
         if (hasOwnSettings() && contentOfFile(iniPath()) != iniText(cluster, m_ini)) {
@@ -118,7 +118,8 @@ public:
                 return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces it, and keeps a copy"_s.arg(iniPath()));
             TRY(keepCopy(iniPath(), {}));
         }
-        TRY(keepCopy(m_ini.dir().filePath(ClusterFiles::databasePassword), cluster.files.value(ClusterFiles::databasePassword)));
+        for (auto file = cluster.files.begin(); file != cluster.files.end(); ++file)
+            TRY(keepCopy(m_ini.dir().filePath(file.key()), file.value()));
         return write(cluster, m_ini);
     }
 

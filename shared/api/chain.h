@@ -28,7 +28,7 @@ inline constexpr auto members<LossOutcome> =
 
 struct ChainPart
 {
-    enum class Kind { Balancer, Node, Database, Source, Replica, Receiver };
+    enum class Kind { LoadBalancer, Node, Database, Source, Replica, Receiver };
     enum class State { Up, Unknown, Degraded, Down };
 
     QString id; // the value for the parameter `lost`
@@ -42,10 +42,12 @@ struct ChainPart
     friend bool operator==(const ChainPart &, const ChainPart &) = default;
 };
 template<>
-inline constexpr auto names<ChainPart::Kind> =
-    std::array{named(ChainPart::Kind::Balancer, "load-balancer"), named(ChainPart::Kind::Node, "node"),
-               named(ChainPart::Kind::Database, "database"),      named(ChainPart::Kind::Source, "data-source"),
-               named(ChainPart::Kind::Replica, "replica"),        named(ChainPart::Kind::Receiver, "contact-point")};
+inline constexpr auto names<ChainPart::Kind> = std::array{named(ChainPart::Kind::LoadBalancer, "load-balancer"),
+                                                          named(ChainPart::Kind::Node, "node"),
+                                                          named(ChainPart::Kind::Database, "database"),
+                                                          named(ChainPart::Kind::Source, "data-source"),
+                                                          named(ChainPart::Kind::Replica, "replica"),
+                                                          named(ChainPart::Kind::Receiver, "contact-point")};
 template<>
 inline constexpr auto names<ChainPart::State> =
     std::array{named(ChainPart::State::Up, "up"), named(ChainPart::State::Unknown, "unknown"),

@@ -259,7 +259,10 @@ def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tm
     assert "is kept" in first.run(f"! {init.strip().replace('postgres://', 'postgres://metrics_dashboard:mistyped@')} 2>&1\n")
     assert (first.settings / "database-password").read_text() == password
     (first.home / "haproxy.cfg").write_text("mine")
+    [authority] = first.settings.glob("*ca.pem")
+    authority.write_text(former := authority.read_text() + "# an older bundle")
     first.run(init)
+    assert [file.read_text() for file in first.settings.glob("*ca.pem.*")] == [former]
     assert [file.read_text() for file in first.home.glob("haproxy.cfg.*")] == ["mine"]
     copy(first, other, "cluster.join", "database-ca.pem")
     assert "cluster join" in refusal(init.replace("postgres://", f"postgres://metrics_dashboard:{password}@"))

@@ -121,7 +121,7 @@ void AvailabilityView::showOutcome()
 void AvailabilityView::open(const ChainBox &box)
 {
     static const std::map<ChainPart::Kind, QString> pages{
-        {ChainPart::Kind::Balancer, u"nodes"_s},       {ChainPart::Kind::Node, u"nodes"_s},
+        {ChainPart::Kind::LoadBalancer, u"nodes"_s},   {ChainPart::Kind::Node, u"nodes"_s},
         {ChainPart::Kind::Database, u"database"_s},    {ChainPart::Kind::Source, u"data-sources"_s},
         {ChainPart::Kind::Replica, u"data-sources"_s}, {ChainPart::Kind::Receiver, u"alerting/contact-points"_s}};
     Q_EMIT pageRequested(pages.at(box.kind), box.object);

@@ -33,9 +33,9 @@ ChainBox boxWithId(const ChainReport &chain, const QString &id, PartKind kind, b
 
 ChainBox balancerBoxOf(const Cell &seen, const ChainReport &chain, bool isCurrent)
 {
-    ChainBox box = boxWithId(chain, u"load-balancer"_s, PartKind::Balancer, isCurrent);
+    ChainBox box = boxWithId(chain, u"load-balancer"_s, PartKind::LoadBalancer, isCurrent);
     const Cell byNodes = std::exchange(box.state, seen);
-    box.title = chainKindText(PartKind::Balancer);
+    box.title = chainKindText(PartKind::LoadBalancer);
     if (box.ifLost)
         box.state.tip = byNodes.text + u'\n' + seen.tip;
     if (seen.state == State::Ok && byNodes.state == State::Warning)
@@ -104,7 +104,7 @@ std::vector<ChainBox> chainBoxesOf(const ClusterStatusFeed &statusFeed, const Ch
 QString chainKindText(PartKind kind)
 {
     switch (kind) {
-    case PartKind::Balancer: return ChainTexts::tr("Load balancer");
+    case PartKind::LoadBalancer: return ChainTexts::tr("Load balancer");
     case PartKind::Node: return ChainTexts::tr("Node");
     case PartKind::Database: return ChainTexts::tr("Database");
     case PartKind::Source: return ChainTexts::tr("Data source");

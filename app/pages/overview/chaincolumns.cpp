@@ -23,7 +23,7 @@ int urgencyOf(State state)
 QString headingOfColumn(ChainPart::Kind kind, std::size_t count)
 {
     switch (kind) {
-    case ChainPart::Kind::Balancer: return ChainColumnTexts::tr("Users");
+    case ChainPart::Kind::LoadBalancer: return ChainColumnTexts::tr("Users");
     case ChainPart::Kind::Node: return ChainColumnTexts::tr("Nodes (%1)").arg(count);
     case ChainPart::Kind::Source: return ChainColumnTexts::tr("Data sources (%1)").arg(count);
     case ChainPart::Kind::Receiver: return ChainColumnTexts::tr("Contact points (%1)").arg(count);

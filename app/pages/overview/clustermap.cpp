@@ -216,14 +216,14 @@ bool ClusterMap::event(QEvent *event)
 void ClusterMap::drawLines(QPainter &painter, const std::vector<Placed> &all) const
 {
     const qreal bottom = height() - mapMargin, rail = columnGap / 2 - 3;
-    const Placed *balancer = all.front().box->kind == ChainPart::Kind::Balancer ? &all.front() : nullptr;
+    const Placed *balancer = all.front().box->kind == ChainPart::Kind::LoadBalancer ? &all.front() : nullptr;
     const QPen shared(colour(palette(), u"borderControl"_s), 1.5);
     qreal trunk = 0;
     painter.setBrush(Qt::NoBrush);
     for (const auto &[box, place, column] : all) {
         const State state = shownState(*this, box->state.state);
         const qreal y = place.center().y();
-        if (box->kind == ChainPart::Kind::Balancer || state == State::None)
+        if (box->kind == ChainPart::Kind::LoadBalancer || state == State::None)
             continue;
         if (box->kind == ChainPart::Kind::Node && balancer) {
             const State ofBalancer = shownState(*this, balancer->box->state.state);

@@ -20,7 +20,7 @@ void addBalancerPart(std::vector<ChainPart> &parts, const ChainFacts &facts)
     const PartState state = verdict.state == CheckState::Good  ? PartState::Up
                             : verdict.state == CheckState::Bad ? PartState::Degraded
                                                                : PartState::Unknown;
-    parts.push_back({balancerPartId, ChainPart::Kind::Balancer, probing->publicUrl, {}, state, verdict.evidence});
+    parts.push_back({balancerPartId, ChainPart::Kind::LoadBalancer, probing->publicUrl, {}, state, verdict.evidence});
 }
 
 ChainPart nodePartOf(const ClusterNode &node, const LossPrediction &present)
