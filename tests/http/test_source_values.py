@@ -76,7 +76,7 @@ def test_a_time_without_an_offset_is_in_the_viewers_zone_but_not_in_what_is_expo
 def test_a_static_query_shows_its_table_with_variables_and_refuses_code(api):
     source = {"type": "marcusolsson-static-datasource", "uid": "static"}
     api("POST", "/api/datasources", json={"name": "static", "access": "proxy", "jsonData": {"codeEditorEnabled": True}, **source})
-    fields = [{"name": "site", "type": "string", "values": ["in $site", 12]}, {"name": "load", "type": "number", "values": [77.5, None]}]
+    fields = [{"name": "site", "type": "string", "values": ["in $site", 12]}, {"name": "load", "type": "number", "values": ["77.50", ""]}]
     variable = {"name": "site", "type": "custom", "query": "a,b", "multi": True, "current": {"value": ["a", "b"]}}
 
     def view(**frame):
@@ -84,6 +84,7 @@ def test_a_static_query_shows_its_table_with_variables_and_refuses_code(api):
         return preview(api, {"templating": {"list": [variable]}, "panels": [panel]})
 
     assert all(text in view(fields=fields) for text in ('"in a,b"', '"12"', "77.5", f'"timeShiftMs":{DAY}'))
+    assert "expected a number" in view(fields=[{"name": "load", "type": "number", "values": ["many"]}])
     assert "customCode" in view(fields=fields, meta={"custom": {"valuesEditor": "custom", "customCode": "return frame"}})
     assert api("GET", "/api/datasources/uid/static/health").json()["status"] == "OK"
 

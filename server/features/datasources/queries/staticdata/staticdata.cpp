@@ -21,6 +21,8 @@ std::string withSeparateValues(const JsonValue &frame)
         for (const JsonValue &value : field["values"].elements()) {
             if (isText && (value.isNumber() || value.isBool()))
                 json.value(value.json());
+            else if (const auto number = !isText && value.isString() ? numberInText(value.string()) : std::nullopt)
+                json.value(*number);
             else
                 json.raw(!isText && value.isString() && value.string().empty() ? "null" : value.json());
         }
