@@ -22,10 +22,11 @@ add_custom_command(OUTPUT ${described} COMMAND mdash_write_types ${described} DE
 set_source_files_properties(${described} PROPERTIES QT_RESOURCE_ALIAS described.ts)
 qt_add_resources(mdash_routes mdash_openapi_files PREFIX /openapi BASE features/api/openapi FILES features/api/openapi/api.txt ${described})
 add_subdirectory(runtime)
+add_subdirectory(commands)
 add_subdirectory(issuer)
 
-add_library(mdash_main OBJECT main.cpp commandline.cpp) # tests/support/nextrelease links it too
-target_link_libraries(mdash_main PUBLIC mdash_runtime mdash_allocation)
+add_library(mdash_main OBJECT main.cpp) # tests/support/nextrelease links it too
+target_link_libraries(mdash_main PUBLIC mdash_commands mdash_allocation)
 target_link_options(mdash_main INTERFACE -Wl,--compress-debug-sections=zlib)
 target_precompile_headers(mdash_main REUSE_FROM mdash_base)
 add_executable(metrics-dashboard-server)

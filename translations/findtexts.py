@@ -13,7 +13,7 @@ from pathlib import Path
 
 HERE = Path(__file__).absolute().parent
 ROOT = HERE.parent
-FOLDERS = ("server/features", "server/platform", "server/renderer", "server/runtime", "shared")
+FOLDERS = ("server/commands", "server/features", "server/platform", "server/renderer", "server/runtime", "shared")
 DEFINITION = ROOT / "shared/base/usertext.h"
 
 LITERAL = r'R"(?P<delimiter>\w*)\((?P<raw>.*?)\)(?P=delimiter)"|"(?P<escaped>(?:[^"\\\n]|\\.)*)"'

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "commands/checkconfig.h"
 #include "features/maintenance/restart/restartcheck.h"
-#include "runtime/checkconfig.h"
 
 namespace mdash {
 

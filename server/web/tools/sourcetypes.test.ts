@@ -9,7 +9,7 @@ import { can, languageName } from '../src/queries/sourcetypes'
 
 const ROOT = new URL('../../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8')
-const FILES = ['app', 'shared', 'server/features', 'server/renderer', 'server/runtime', 'server/web/src'].flatMap((folder) =>
+const FILES = ['app', 'shared', 'server/commands', 'server/features', 'server/renderer', 'server/runtime', 'server/web/src'].flatMap((folder) =>
   readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) => `${folder}/${String(path)}`),
 )
 const BACKEND_TABLE = 'server/features/datasources/queries/queriesfeature.cpp'

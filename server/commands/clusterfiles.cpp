@@ -1,4 +1,4 @@
-#include "runtime/clusterfiles.h"
+#include "commands/clusterfiles.h"
 
 #include "base/json.h"
 #include "base/try.h"

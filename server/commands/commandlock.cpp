@@ -1,4 +1,4 @@
-#include "runtime/commandlock.h"
+#include "commands/commandlock.h"
 
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"

@@ -1,4 +1,4 @@
-#include "runtime/commandnode.h"
+#include "commands/commandnode.h"
 
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"

@@ -1,8 +1,8 @@
-#include "runtime/importalerts.h"
+#include "commands/importalerts.h"
 
 #include "base/try.h"
+#include "commands/commandnode.h"
 #include "platform/storage/affectedobjects.h"
-#include "runtime/commandnode.h"
 
 #include <QDirIterator>
 

@@ -1,6 +1,8 @@
-#include "runtime/importdatabase.h"
+#include "commands/importdatabase.h"
 
 #include "base/try.h"
+#include "commands/commandlock.h"
+#include "commands/commandnode.h"
 #include "features/api/grafanaimport/grafanaimport.h"
 #include "features/api/grafanaimport/grafanaimportstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
@@ -8,8 +10,6 @@
 #include "platform/storage/databaseurl.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/administration.h"
-#include "runtime/commandlock.h"
-#include "runtime/commandnode.h"
 #include "runtime/secretkey.h"
 
 #include <QFile>

@@ -1,4 +1,4 @@
-#include "commandline.h"
+#include "commands/commandline.h"
 
 #include "base/try.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/error.h"
+#include "commands/clusterfiles.h"
 #include "platform/config/settings.h"
-#include "runtime/clusterfiles.h"
 
 namespace mdash {
 

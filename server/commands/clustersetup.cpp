@@ -1,7 +1,8 @@
-#include "runtime/clustersetup.h"
+#include "commands/clustersetup.h"
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "commands/checkconfig.h"
 #include "features/maintenance/checks/survivalstore.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/cluster/nodesstore.h"
@@ -9,7 +10,6 @@
 #include "platform/net/egress.h"
 #include "platform/storage/schemastore.h"
 #include "platform/work/executor.h"
-#include "runtime/checkconfig.h"
 #include "runtime/secretkey.h"
 
 #include <QDateTime>

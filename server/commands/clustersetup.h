@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/clusterfiles.h"
+#include "commands/clusterfiles.h"
 #include "runtime/nodeoptions.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "runtime/checkconfig.h"
+#include "commands/checkconfig.h"
 
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportfeature.h"
