@@ -6,6 +6,7 @@
 #include "commands/commandline.h"
 #include "commands/importalerts.h"
 #include "commands/importdatabase.h"
+#include "commands/migrations.h"
 #include "features/alerting/import/alertimportservice.h"
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"

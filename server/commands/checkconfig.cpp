@@ -1,5 +1,6 @@
 #include "commands/checkconfig.h"
 
+#include "api/describedjson.h"
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/identity/people/organisationsstore.h"
@@ -20,8 +21,10 @@
 #include "runtime/datafolder.h"
 #include "runtime/httpoptionsof.h"
 #include "runtime/migrateddatabase.h"
+#include "runtime/restarthost.h"
 #include "runtime/secretkey.h"
 #include "runtime/sharedsecretkey.h"
+#include <QCoreApplication>
 #include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
@@ -206,6 +209,17 @@ Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connect
             checkUsableMethod(report, method, connects);
     }
     return report;
+}
+
+Result<QString> configReportJson(const NodeOptions &options, const ConfigReport &report)
+{
+    StartDescription start = TRY(describeStart(options, QCoreApplication::applicationFilePath()));
+    start.heartbeatAt = report.heartbeatAt;
+    for (const ConfigNotice &notice : report.notices) {
+        if (notice.level != ConfigNotice::Level::Note)
+            start.findings.append(notice.line());
+    }
+    return QString::fromStdString(jsonOf(start));
 }
 
 } // namespace mdash

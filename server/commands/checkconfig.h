@@ -18,5 +18,7 @@ struct ConfigReport
 
 /// Fails with the error that a start would give. Uses the network only if @p connects, and changes no data.
 [[nodiscard]] Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connects);
+/// The output of `check-config --json`.
+[[nodiscard]] Result<QString> configReportJson(const NodeOptions &options, const ConfigReport &report);
 
 } // namespace mdash

@@ -4,42 +4,14 @@
 #include "features/operations/dbmigration/dbmigration.h"
 #include "features/operations/dbmigration/restore.h"
 #include "platform/storage/foreigndatabase.h"
-#include "runtime/administration.h"
 #include "runtime/secretkey.h"
 
 #include <QFile>
-#include <QLoggingCategory>
-#include <QTextStream>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-Result<void> printDbMigrationProgress(const DbMigrationReport &report)
-{
-    const QString rows = u"%1 of about %2 rows"_s.arg(report.rowsDone).arg(report.rows);
-    QTextStream(stdout) << (report.step == "prepare"_L1   ? u"preparing both databases"_s
-                            : report.step == "copy"_L1    ? u"copying: "_s + rows
-                            : report.step == "compare"_L1 ? u"comparing checksums: "_s + rows
-                                                          : u"copying recent changes: %1 rows"_s.arg(report.changedRows))
-                        << '\n';
-    return {};
-}
-
-void printMigrated(const DbMigrationReport &report, const NodeOptions &options)
-{
-    QTextStream out(stdout);
-    for (const MigratedTable &table : report.tables) {
-        if (table.rows > 0)
-            out << u"  %1 %2 rows  %3\n"_s.arg(table.name, -24).arg(table.rows, 10).arg(table.checksum);
-    }
-    out << u"migrated to %1: the checksums of %2 tables match, and the old database was locked for %3 ms\n"_s.arg(
-               report.to, QString::number(report.tables.size()), QString::number(report.pauseMs))
-        << u"nodes switch over automatically; set [database] url on each node before you remove %1\n"_s.arg(report.from);
-    if (options.security.secretKey.isEmpty())
-        out << u"additional nodes need the content of %1/secret_key as [security] secret_key\n"_s.arg(options.dataPath);
-}
 
 Result<void> refuseGrafanaTables(const std::function<bool(const char *)> &has)
 {
@@ -125,23 +97,6 @@ Finding outdatedDatabaseSetting()
             u"The configuration still refers to the old database. If that is removed, the node will not find the new database at its next start."_s),
         userText("dbMigration.settingsOutdatedAdvice", u"Set [database] url to the new database, and restart the node."_s),
         0};
-}
-
-Result<void> migrateDatabase(const NodeOptions &options, const Secret &url, const QString &by, bool isDryRun)
-{
-    QLoggingCategory::setFilterRules(u"mdash.migration.info=false\nmdash.storage=false"_s); // a failure is reported once, below
-    const auto source = TRY(openServedDatabase(options));
-    const Secret key = TRY(secretKeyOf(options.security.secretKey, options.dataPath));
-    const DbMigrationRequest request{options.database, url, key, by};
-    if (isDryRun) {
-        return checkDbMigration(*source, request).map([](const DbMigrationReport &report) {
-            QTextStream(stdout) << u"%1 rows can be migrated from %2 to %3\n"_s.arg(QString::number(report.rows), report.from, report.to);
-        });
-    }
-    const StoredDbMigration migration = TRY(beginDbMigration(*source, request));
-    return runDbMigration(request, migration, printDbMigrationProgress).map([&](const DbMigrationReport &report) {
-        printMigrated(report, options);
-    });
 }
 
 } // namespace mdash

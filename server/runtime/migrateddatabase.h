@@ -24,7 +24,4 @@ inline const QString databaseMigratedAway = QStringLiteral("database.left");
 /// The cluster warning for a node that has followed a migration.
 [[nodiscard]] Finding outdatedDatabaseSetting();
 
-/// Implements the database migration command. Prints its progress and result.
-[[nodiscard]] Result<void> migrateDatabase(const NodeOptions &options, const Secret &url, const QString &by, bool isDryRun);
-
 } // namespace mdash

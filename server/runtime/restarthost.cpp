@@ -33,25 +33,6 @@ bool hasPublicCertificate(const ServerOptions &server)
     return certificate && certificate->namesHost && certificate->hasBegun && certificate->expiresAt > QDateTime::currentMSecsSinceEpoch();
 }
 
-Result<StartDescription> describeStart(const NodeOptions &options, const QString &programPath)
-{
-    const ServerOptions &server = options.server;
-    const Secret key = TRY(existingSecretKey(options.security.secretKey, options.dataPath));
-    StartDescription start;
-    start.program = {programPath, QString::fromUtf8(productVersion), QString::fromUtf8(productCommit)};
-    start.settings = TRY(readResponse<std::vector<StartSetting>>(publishedSettings(options, Fingerprints(key)).toStdString()));
-    for (StartSetting &setting : start.settings) {
-        if (key.isEmpty()) // anyone could test guesses against it
-            setting.print.clear();
-    }
-    start.listener = server.socket ? StartListener{{}, 0, server.socket->path} : StartListener{server.address, server.port, {}};
-    start.workerThreads = server.workerThreads;
-    start.hasPublicCertificate = hasPublicCertificate(server);
-    start.refusesPublicHost = server.enforceDomain && server.rootUrl.host() != QUrl("//"_L1 + server.domain).host();
-    start.nodeId = TRY(existingNodeId(options.dataPath));
-    return start;
-}
-
 Result<std::optional<StartDescription>> describeInstalledStart()
 {
     const auto output = checkInstalledProgram({u"--json"_s});
@@ -74,15 +55,23 @@ Result<void> tryOtherListener(const ServerOptions &running, const StartListener 
 
 } // namespace
 
-Result<QString> configReportJson(const NodeOptions &options, const ConfigReport &report)
+Result<StartDescription> describeStart(const NodeOptions &options, const QString &programPath)
 {
-    StartDescription start = TRY(describeStart(options, QCoreApplication::applicationFilePath()));
-    start.heartbeatAt = report.heartbeatAt;
-    for (const ConfigNotice &notice : report.notices) {
-        if (notice.level != ConfigNotice::Level::Note)
-            start.findings.append(notice.line());
+    const ServerOptions &server = options.server;
+    const Secret key = TRY(existingSecretKey(options.security.secretKey, options.dataPath));
+    StartDescription start;
+    start.program = {programPath, QString::fromUtf8(productVersion), QString::fromUtf8(productCommit)};
+    start.settings = TRY(readResponse<std::vector<StartSetting>>(publishedSettings(options, Fingerprints(key)).toStdString()));
+    for (StartSetting &setting : start.settings) {
+        if (key.isEmpty()) // anyone could test guesses against it
+            setting.print.clear();
     }
-    return QString::fromStdString(jsonOf(start));
+    start.listener = server.socket ? StartListener{{}, 0, server.socket->path} : StartListener{server.address, server.port, {}};
+    start.workerThreads = server.workerThreads;
+    start.hasPublicCertificate = hasPublicCertificate(server);
+    start.refusesPublicHost = server.enforceDomain && server.rootUrl.host() != QUrl("//"_L1 + server.domain).host();
+    start.nodeId = TRY(existingNodeId(options.dataPath));
+    return start;
 }
 
 RestartHost restartHostOf(const NodeOptions &options)
