@@ -1,8 +1,8 @@
 #include "searchproviders.h"
 
 #include "api/accesslists.h"
-#include "api/alertmanagerresponses.h"
-#include "api/alertrules.h"
+#include "api/alerting/alertmanagerresponses.h"
+#include "api/alerting/alertrules.h"
 #include "api/content.h"
 #include "api/people.h"
 #include "pages/alerting/common/alertingpaths.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/outage.h"
 #include "client/clusteraddresses.h"
 #include "client/nodefinder.h"

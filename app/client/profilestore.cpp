@@ -1,6 +1,6 @@
 #include "client/profilestore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "client/fileio.h"
 #include "client/trustedcertificates.h"

@@ -1,6 +1,6 @@
 #include "client/readiness.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/json.h"
 #include "client/nodeerror.h"
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "api/alerthistory.h"
-#include "api/alertingshards.h"
+#include "api/alerting/alerthistory.h"
+#include "api/alerting/alertingshards.h"
+#include "api/alerting/deliverystatus.h"
 #include "api/cluster.h"
-#include "api/deliverystatus.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {

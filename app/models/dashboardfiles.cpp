@@ -1,6 +1,6 @@
 #include "models/dashboardfiles.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "languages/servertexts.h"

@@ -1,6 +1,6 @@
 #include "models/panelpreview.h"
 
-#include "api/dashboardcontent.h"
+#include "api/views/dashboardcontent.h"
 #include "languages/servertexts.h"
 #include "models/offthread.h"
 

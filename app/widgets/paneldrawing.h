@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/viewstream.h"
+#include "api/views/viewstream.h"
 
 #include <QAbstractScrollArea>
 

@@ -1,6 +1,6 @@
 #include "commands/checkconfig.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/api/grafanaimport/grafanaimportfeature.h"
 #include "features/identity/people/organisationsstore.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertimport.h"
+#include "api/alerting/alertimport.h"
 #include "runtime/nodeoptions.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/views/rendering/framedsocket.h"
 #include "renderer/files.h"
 

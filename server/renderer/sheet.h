@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/dashboardcontent.h"
+#include "api/views/dashboardcontent.h"
 #include "drawing/canvas.h"
 #include "features/views/rendering/renderrequest.h"
 

@@ -1,6 +1,6 @@
 #include "runtime/restarthost.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/maintenance/checks/certificatefacts.h"
 #include "features/maintenance/restart/rollingrestart.h"

@@ -1,9 +1,9 @@
 # JSON codecs of the HTTP API that both ends use.
 mdash_add_library(mdash_api HOT
-    SOURCES bodyreader.cpp describedjson.cpp framejson.cpp panelviewjson.cpp plotnumbers.cpp typescript.cpp
+    SOURCES codec/bodyreader.cpp codec/describedjson.cpp codec/typescript.cpp framejson.cpp plotnumbers.cpp views/panelviewjson.cpp
     LINKS mdash_frames mdash_model)
 
-add_executable(mdash_write_types writetypes.cpp)
+add_executable(mdash_write_types codec/writetypes.cpp)
 target_link_libraries(mdash_write_types PRIVATE mdash_api)
 target_compile_options(mdash_write_types PRIVATE -O0 -U_FORTIFY_SOURCE) # it runs once, for a few milliseconds
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/described.h"
+#include "api/codec/described.h"
 
 #include <QString>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alerthistory.h"
+#include "api/alerting/alerthistory.h"
 
 // Statistics of live connections for administrators, and the messages of channels that Grafana does not have.
 

@@ -1,6 +1,6 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Gui)
 # The server writes views but never reads them, so the reader is not part of mdash_api.
-mdash_add_library(mdash_viewreader SOURCES ../api/dashboardcontent.cpp LINKS mdash_api)
+mdash_add_library(mdash_viewreader SOURCES ../api/views/dashboardcontent.cpp LINKS mdash_api)
 mdash_add_library(mdash_drawing
     SOURCES baraxes.cpp bars.cpp canvas.cpp diagrams.cpp legend.cpp marks.cpp panel.cpp pie.cpp plot.cpp seriesparts.cpp stacking.cpp
             dial.cpp stats.cpp

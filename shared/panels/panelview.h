@@ -5,7 +5,7 @@
 #include "panels/bodies/values.h"
 
 /// What a panel has to draw: finished names, colours, texts and numbers. The wire form is described
-/// in shared/api/panelviewtypes.h; shared/api/panelviewjson.h writes it.
+/// in shared/api/views/panelviewtypes.h; shared/api/views/panelviewjson.h writes it.
 namespace mdash::view {
 
 enum class PanelState { Done, NoData, Error, Unsupported };

@@ -1,6 +1,6 @@
 #include "simulator/simulatednode.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/outage/copy/wholecluster.h"
 #include "features/outage/journal/deliveryentry.h"

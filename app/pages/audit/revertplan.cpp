@@ -1,6 +1,6 @@
 #include "pages/audit/revertplan.h"
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "base/try.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/dashboardcontent.h"
+#include "api/views/dashboardcontent.h"
 #include "client/clusterclient.h"
 #include "client/requestscope.h"
 

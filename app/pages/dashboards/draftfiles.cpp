@@ -1,6 +1,6 @@
 #include "pages/dashboards/draftfiles.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "client/fileio.h"
 
 #include <QDir>

@@ -1,6 +1,6 @@
 #include "pages/live/liverows.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertoutage.h"
+#include "api/alerting/alertoutage.h"
 #include "client/clusterstatusfeed.h"
 #include "models/alertingrows.h"
 

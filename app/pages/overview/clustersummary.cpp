@@ -1,8 +1,8 @@
 #include "pages/overview/clustersummary.h"
 
 #include "api/access.h"
-#include "api/alertrules.h"
-#include "api/deliverystatus.h"
+#include "api/alerting/alertrules.h"
+#include "api/alerting/deliverystatus.h"
 #include "models/alertingrows.h"
 #include "models/licencetexts.h"
 #include "models/texts.h"

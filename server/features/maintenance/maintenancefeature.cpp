@@ -1,6 +1,6 @@
 #include "features/maintenance/maintenancefeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/maintenance/restart/restartplan.h"
 #include "features/maintenance/tasks/backupdownload.h"

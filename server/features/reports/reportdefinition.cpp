@@ -1,6 +1,6 @@
 #include "features/reports/reportdefinition.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/timerange.h"
 #include "base/try.h"

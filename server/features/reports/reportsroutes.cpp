@@ -1,6 +1,6 @@
 #include "features/reports/reportsroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/reports/reportdefinition.h"
 #include "features/reports/reportsender.h"

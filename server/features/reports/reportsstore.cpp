@@ -1,6 +1,6 @@
 #include "features/reports/reportsstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"

@@ -1,4 +1,4 @@
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
-#include "api/describedjson.h"
-#include "api/typescript.h"
+#include "api/codec/describedjson.h"
+#include "api/codec/typescript.h"
 
 #include <QTest>
 

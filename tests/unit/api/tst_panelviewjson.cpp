@@ -1,6 +1,6 @@
-#include "api/describedjson.h"
-#include "api/panelviewjson.h"
-#include "api/panelviewtypes.h"
+#include "api/codec/describedjson.h"
+#include "api/views/panelviewjson.h"
+#include "api/views/panelviewtypes.h"
 
 #include <QTest>
 

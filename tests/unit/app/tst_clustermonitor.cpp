@@ -1,6 +1,6 @@
 #include "client/clustermonitor.h"
 
-#include "api/deliverystatus.h"
+#include "api/alerting/deliverystatus.h"
 #include "support/fakeupstream.h"
 #include "support/timelimits.h"
 

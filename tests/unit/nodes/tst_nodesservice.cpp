@@ -1,6 +1,6 @@
 #include "features/operations/nodes/nodesjson.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/json.h"
 #include "platform/cluster/clusterwatch.h"
 #include "platform/cluster/jobs.h"

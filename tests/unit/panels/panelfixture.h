@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/panelviewjson.h"
+#include "api/views/panelviewjson.h"
 #include "base/json.h"
 #include "panels/dashboardmodel.h"
 #include "panels/views/view.h"

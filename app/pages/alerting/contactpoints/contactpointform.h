@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifiers.h"
+#include "api/alerting/alertnotifiers.h"
 #include "pages/alerting/routing/routingform.h"
 
 namespace mdash::console {

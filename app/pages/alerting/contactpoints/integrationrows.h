@@ -1,8 +1,8 @@
 #pragma once
 
-#include "api/alertmanagerresponses.h"
-#include "api/alertnotifiers.h"
-#include "api/deliverystatus.h"
+#include "api/alerting/alertmanagerresponses.h"
+#include "api/alerting/alertnotifiers.h"
+#include "api/alerting/deliverystatus.h"
 #include "widgets/factlist.h"
 
 namespace mdash::console {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/deliverystatus.h"
+#include "api/alerting/deliverystatus.h"
 #include "client/clusterclient.h"
 #include "widgets/page.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertmanagerresponses.h"
+#include "api/alerting/alertmanagerresponses.h"
 #include "client/clusterstatusfeed.h"
 #include "models/alertingrows.h"
 #include "models/jobs.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifications.h"
+#include "api/alerting/alertnotifications.h"
 #include "models/writerequests.h"
 
 namespace mdash::console {

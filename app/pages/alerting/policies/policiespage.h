@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertbacktest.h"
+#include "api/alerting/alertbacktest.h"
 #include "pages/alerting/routing/routingactions.h"
 #include "widgets/page.h"
 

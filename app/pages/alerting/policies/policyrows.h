@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/alertbacktest.h"
-#include "api/alertmanagerresponses.h"
+#include "api/alerting/alertbacktest.h"
+#include "api/alerting/alertmanagerresponses.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {

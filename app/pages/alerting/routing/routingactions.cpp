@@ -1,6 +1,6 @@
 #include "pages/alerting/routing/routingactions.h"
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "pages/alerting/common/alertingnotice.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingtexts.h"

@@ -1,6 +1,6 @@
 #include "pages/alerting/routing/routingparts.h"
 
-#include "api/policytreelabel.h"
+#include "api/alerting/policytreelabel.h"
 #include "base/duration.h"
 #include "base/utf8.h"
 

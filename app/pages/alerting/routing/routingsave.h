@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertmanagerresponses.h"
+#include "api/alerting/alertmanagerresponses.h"
 #include "client/clusterclient.h"
 #include "models/jobs.h"
 #include "pages/alerting/routing/routingparts.h"

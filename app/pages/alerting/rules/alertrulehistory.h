@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alerthistory.h"
+#include "api/alerting/alerthistory.h"
 #include "models/keyedmodel.h"
 
 #include <QSplitter>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "api/alerthistory.h"
-#include "api/alertingshards.h"
-#include "api/alertmanagerresponses.h"
-#include "api/alertrules.h"
+#include "api/alerting/alerthistory.h"
+#include "api/alerting/alertingshards.h"
+#include "api/alerting/alertmanagerresponses.h"
+#include "api/alerting/alertrules.h"
 #include "widgets/factlist.h"
 
 namespace mdash::console {

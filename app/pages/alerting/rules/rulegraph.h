@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "client/clusterclient.h"
 #include "client/requestscope.h"
 #include "widgets/panelcard.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertmanagerresponses.h"
+#include "api/alerting/alertmanagerresponses.h"
 #include "models/writerequests.h"
 #include "widgets/page.h"
 

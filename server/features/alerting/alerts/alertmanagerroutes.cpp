@@ -1,6 +1,6 @@
 #include "features/alerting/alerts/alertmanagerroutes.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/duration.h"
 #include "base/regexbudget.h"
 #include "base/timestamp.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/alerts/rulestatesjson.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/asciitext.h"
 #include "base/timestamp.h"
 #include "features/alerting/routing/provenance.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/alerts/silencesroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "api/warnings.h"
 #include "base/regexbudget.h"
 #include "base/try.h"

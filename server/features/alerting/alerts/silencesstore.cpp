@@ -1,6 +1,6 @@
 #include "features/alerting/alerts/silencesstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "frames/alertvalues.h"
 #include "platform/storage/affectedobjects.h"

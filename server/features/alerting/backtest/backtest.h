@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertbacktest.h"
+#include "api/alerting/alertbacktest.h"
 #include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/history/alerthistorystore.h"
 #include "features/datasources/queries/queryservice.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/backtest/backtestfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/backtest/historicalresults.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/json.h"
 #include "base/queryinterval.h"
 #include "base/try.h"

@@ -1,7 +1,7 @@
 #include "features/alerting/backtest/previewroutes.h"
 
-#include "api/alertbacktest.h"
-#include "api/describedjson.h"
+#include "api/alerting/alertbacktest.h"
+#include "api/codec/describedjson.h"
 #include "api/framejson.h"
 #include "base/regexbudget.h"
 #include "base/timestamp.h"

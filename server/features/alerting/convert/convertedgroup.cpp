@@ -1,6 +1,6 @@
 #include "features/alerting/convert/convertedgroup.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/prometheusduration.h"
 #include "base/try.h"
 #include "features/alerting/import/importfiles.h"

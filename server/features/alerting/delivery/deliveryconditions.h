@@ -2,7 +2,7 @@
 
 #include <QString>
 
-// The terms of api/deliverystatus.h as SQL conditions on `alert_outbox o`. Shared by totals, lists, actions and clean-up.
+// The terms of api/alerting/deliverystatus.h as SQL conditions on `alert_outbox o`. Shared by totals, lists, actions and clean-up.
 
 namespace mdash::outboxsql {
 

@@ -1,6 +1,6 @@
 #include "features/alerting/delivery/deliverymetrics.h"
 
-#include "api/deliverystatus.h"
+#include "api/alerting/deliverystatus.h"
 
 namespace mdash {
 namespace {

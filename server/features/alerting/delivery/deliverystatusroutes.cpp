@@ -1,6 +1,6 @@
 #include "features/alerting/delivery/deliverystatusroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/deliverystatus.h"
+#include "api/alerting/deliverystatus.h"
 #include "api/survival.h"
 #include "features/alerting/delivery/currentintegrations.h"
 

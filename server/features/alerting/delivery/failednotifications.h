@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifications.h"
+#include "api/alerting/alertnotifications.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifications.h"
+#include "api/alerting/alertnotifications.h"
 #include "base/clock.h"
 #include "base/id.h"
 #include "platform/storage/database.h"
@@ -18,7 +18,7 @@ public:
     struct Filter
     {
         QString rule, group, integration; // empty: any
-        QString state; // also "pending", "overdue", "failed" (see api/deliverystatus.h), or "problem" for either of the last two
+        QString state; // also "pending", "overdue", "failed" (see api/alerting/deliverystatus.h), or "problem" for either of the last two
         TimePoint from{}, to{}; // bounds of the creation time; zero: any
         /// Cursor: the last notification of the previous page.
         TimePoint beforeTime{};

@@ -1,7 +1,7 @@
 #include "features/alerting/delivery/notificationhistoryroutes.h"
 
-#include "api/deliverystatus.h"
-#include "api/describedjson.h"
+#include "api/alerting/deliverystatus.h"
+#include "api/codec/describedjson.h"
 #include "base/timerange.h"
 #include "base/try.h"
 #include "features/alerting/alerts/alertstatesservice.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/editing/ruleeditorroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"

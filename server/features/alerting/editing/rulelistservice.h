@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "features/alerting/editing/rulecatalogue.h"
 #include "features/alerting/editing/rulecountsstore.h"
 #include "features/alerting/routing/notificationconfig.h"

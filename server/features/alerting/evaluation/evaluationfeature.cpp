@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/alerting/evaluation/evaluators.h"
 #include "features/alerting/evaluation/ownprogress.h"
 #include "features/alerting/integrations/integrationsfeature.h"

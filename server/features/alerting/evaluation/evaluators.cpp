@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/evaluators.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "platform/cluster/lossprediction.h"
 #include "platform/cluster/nodemembership.h"

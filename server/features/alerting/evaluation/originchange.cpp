@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/originchange.h"
 
-#include "api/policytreelabel.h"
+#include "api/alerting/policytreelabel.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
 

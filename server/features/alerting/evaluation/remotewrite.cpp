@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/remotewrite.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertingshards.h"
+#include "api/alerting/alertingshards.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #include "features/alerting/evaluation/shardsroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 
 namespace mdash {
 

@@ -1,6 +1,6 @@
 #include "features/alerting/events/alerteventsfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/livereports.h"
 #include "features/operations/live/liveclient.h"
 

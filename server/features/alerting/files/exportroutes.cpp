@@ -1,6 +1,6 @@
 #include "features/alerting/files/exportroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/prometheusduration.h"
 #include "base/try.h"

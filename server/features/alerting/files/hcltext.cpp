@@ -1,7 +1,7 @@
 #include "features/alerting/files/hcltext.h"
 
-#include "api/describedjson.h"
-#include "api/policytreelabel.h"
+#include "api/alerting/policytreelabel.h"
+#include "api/codec/describedjson.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"

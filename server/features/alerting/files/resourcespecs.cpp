@@ -1,7 +1,7 @@
 #include "features/alerting/files/resourcespecs.h"
 
-#include "api/describedjson.h"
-#include "api/jsonmembers.h"
+#include "api/codec/describedjson.h"
+#include "api/codec/jsonmembers.h"
 #include "base/commontexts.h"
 #include "base/prometheusduration.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alerthistory.h"
+#include "api/alerting/alerthistory.h"
 #include "features/alerting/history/alerthistorystore.h"
 #include "features/alerting/routing/policyroutes.h"
 

@@ -1,5 +1,5 @@
-#include "api/alerthistory.h"
-#include "api/describedjson.h"
+#include "api/alerting/alerthistory.h"
+#include "api/codec/describedjson.h"
 #include "base/timerange.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,4 +1,4 @@
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/timestamp.h"
 #include "base/try.h"

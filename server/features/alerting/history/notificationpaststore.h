@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifications.h"
+#include "api/alerting/alertnotifications.h"
 #include "features/alerting/history/alerthistorystore.h"
 #include "features/alerting/history/pastoutages.h"
 #include "features/alerting/history/pendingpast.h"

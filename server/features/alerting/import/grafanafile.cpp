@@ -1,6 +1,6 @@
 #include "features/alerting/import/grafanafile.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/alerting/files/resourcespecs.h"
 #include "features/alerting/import/alertmanagerfile.h"
 #include "features/alerting/routing/policytrees.h"

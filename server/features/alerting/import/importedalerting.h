@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertimport.h"
+#include "api/alerting/alertimport.h"
 #include "base/memorybudget.h"
 #include "features/alerting/files/alertingyaml.h"
 

@@ -1,6 +1,6 @@
 #include "features/alerting/import/inhibitionmerge.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/inhibitrules.h"

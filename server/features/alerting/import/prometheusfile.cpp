@@ -1,6 +1,6 @@
 #include "features/alerting/import/prometheusfile.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/json.h"
 #include "base/utf8.h"

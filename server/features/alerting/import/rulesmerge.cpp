@@ -1,6 +1,6 @@
 #include "features/alerting/import/rulesmerge.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/try.h"

@@ -1,7 +1,7 @@
 #include "features/alerting/integrations/attachments.h"
 
-#include "api/bodyreader.h"
-#include "api/jsonmembers.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/jsonmembers.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,7 +1,7 @@
 #include "features/alerting/integrations/forwardingroutes.h"
 
-#include "api/bodyreader.h"
-#include "api/jsonmembers.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/jsonmembers.h"
 #include "base/try.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"

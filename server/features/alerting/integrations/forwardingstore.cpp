@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/forwardingstore.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/json.h"
 #include "base/try.h"
 #include "features/alerting/outbox/flush.h"

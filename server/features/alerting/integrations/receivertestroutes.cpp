@@ -1,7 +1,7 @@
 #include "features/alerting/integrations/receivertestroutes.h"
 
-#include "api/describedjson.h"
-#include "api/jsonmembers.h"
+#include "api/codec/describedjson.h"
+#include "api/codec/jsonmembers.h"
 #include "api/warnings.h"
 #include "base/timestamp.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/alerting/integrations/notificationpayload.h"
 #include "platform/feature/nodebase.h"
 

@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/templatetestroutes.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/usertextjson.h"

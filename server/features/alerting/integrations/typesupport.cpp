@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/typesupport.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/asciitext.h"
 #include "base/percentencoding.h"
 

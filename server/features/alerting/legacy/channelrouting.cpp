@@ -1,6 +1,6 @@
 #include "features/alerting/legacy/channelrouting.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/alerting/routing/policyroutes.h"
 
 #include <set>

@@ -1,7 +1,7 @@
 #include "features/alerting/legacy/legacyalertsroutes.h"
 
-#include "api/alertrules.h"
-#include "api/describedjson.h"
+#include "api/alerting/alertrules.h"
+#include "api/codec/describedjson.h"
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/rules/rulerows.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/legacy/panelalert.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/metriccheck/metriccheckfeature.h"
 
-#include "api/policytreelabel.h"
+#include "api/alerting/policytreelabel.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/rules/metriccheck.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "api/warnings.h"
 #include "base/try.h"
 #include "base/utf8.h"

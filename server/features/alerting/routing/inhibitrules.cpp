@@ -1,6 +1,6 @@
 #include "features/alerting/routing/inhibitrules.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/policyjson.h"
 #include "platform/crypto/digest.h"

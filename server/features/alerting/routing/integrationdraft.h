@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 
 #include <set>

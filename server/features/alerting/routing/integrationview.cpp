@@ -1,6 +1,6 @@
 #include "features/alerting/routing/integrationview.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/urlcredentials.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/routing/labelmatcher.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matcherpattern.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/routing/notificationdocument.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/timeinterval.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/routing/notificationsroutes.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "api/warnings.h"
 #include "base/commontexts.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/policytreelabel.h"
+#include "api/alerting/policytreelabel.h"
 #include "features/alerting/routing/notificationdocument.h"
 
 namespace mdash {

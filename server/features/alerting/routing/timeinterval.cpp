@@ -1,7 +1,7 @@
 #include "features/alerting/routing/timeinterval.h"
 
-#include "api/bodyreader.h"
-#include "api/jsonmembers.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/jsonmembers.h"
 #include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/timezone.h"

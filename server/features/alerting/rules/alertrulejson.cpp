@@ -1,6 +1,6 @@
 #include "features/alerting/rules/alertrulejson.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/prometheusduration.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/json.h"
 #include "features/alerting/rules/alertrule.h"
 

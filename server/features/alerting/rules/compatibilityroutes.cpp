@@ -1,6 +1,6 @@
 #include "features/alerting/rules/compatibilityroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/routing/alertchange.h"

@@ -1,6 +1,6 @@
 #include "features/alerting/rules/metriccheck.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/timestamp.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/rules/metricuse.h"

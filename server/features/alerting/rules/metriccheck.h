@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "features/alerting/rules/alertrule.h"
 #include "features/datasources/queries/queryservice.h"
 

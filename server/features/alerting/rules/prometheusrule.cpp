@@ -1,7 +1,7 @@
 #include "features/alerting/rules/prometheusrule.h"
 
-#include "api/bodyreader.h"
-#include "api/describedjson.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/describedjson.h"
 #include "frames/alertvalues.h"
 
 #include <algorithm>

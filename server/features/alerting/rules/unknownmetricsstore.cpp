@@ -1,6 +1,6 @@
 #include "features/alerting/rules/unknownmetricsstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/alerting/rules/metriccheck.h"
 #include "platform/storage/batchwrite.h"
 

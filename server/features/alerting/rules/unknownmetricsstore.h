@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertrules.h"
+#include "api/alerting/alertrules.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,7 +1,7 @@
 #include "features/alerting/shadow/alertshadowroutes.h"
 
-#include "api/alertimport.h"
-#include "api/describedjson.h"
+#include "api/alerting/alertimport.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/import/alertimportroutes.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertimport.h"
+#include "api/alerting/alertimport.h"
 #include "base/epochtime.h"
 #include "base/json.h"
 #include "features/alerting/routing/notificationconfig.h"

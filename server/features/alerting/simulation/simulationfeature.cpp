@@ -1,6 +1,6 @@
 #include "features/alerting/simulation/simulationfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/simulation/outagesimulation.h"
 

@@ -1,6 +1,6 @@
 #include "features/api/accesscontrol/accesscontrolroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/api/accesscontrol/accesscontroljson.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
 #include "features/dashboards/folders/foldersservice.h"

@@ -1,7 +1,7 @@
 #include "features/api/accesscontrol/dependantsroutes.h"
 
 #include "api/administration.h"
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
 #include "features/dashboards/folders/foldersservice.h"

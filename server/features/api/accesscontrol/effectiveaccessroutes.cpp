@@ -1,7 +1,7 @@
 #include "features/api/accesscontrol/effectiveaccessroutes.h"
 
 #include "api/access.h"
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/api/accesscontrol/audiencebuilder.h"

@@ -1,6 +1,6 @@
 #include "features/api/accesscontrol/offboardingroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #include "features/api/frontend/frontendsessionroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/identity/preferences/datesettings.h"
 

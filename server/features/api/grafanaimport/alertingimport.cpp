@@ -1,5 +1,5 @@
 // Converts rows of alert_configuration and alert_rule to input files for the alert import.
-#include "api/alertimport.h"
+#include "api/alerting/alertimport.h"
 #include "base/duration.h"
 #include "base/try.h"
 #include "base/utf8.h"

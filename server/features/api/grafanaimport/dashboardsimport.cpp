@@ -1,4 +1,4 @@
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/rules/alertrulesstore.h"

@@ -1,6 +1,6 @@
 #include "features/api/grafanaimport/grafanaimportreport.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/utf8.h"
 
 #include <QRegularExpression>

@@ -1,4 +1,4 @@
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/files/resourcespecs.h"

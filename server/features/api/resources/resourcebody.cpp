@@ -1,6 +1,6 @@
 #include "features/api/resources/resourcebody.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/dashboards/dashboards/requestbody.h"

@@ -1,6 +1,6 @@
 #include "features/api/resources/resourcejson.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
 #include "panels/upgrade/dashboardforms.h"

@@ -1,6 +1,6 @@
 #include "features/api/resources/resourcesroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/api/resources/jsonpatch.h"

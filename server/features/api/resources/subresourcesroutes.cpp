@@ -1,6 +1,6 @@
 #include "features/api/resources/subresourcesroutes.h"
 
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "base/try.h"
 #include "features/api/resources/resourcejson.h"
 #include "features/dashboards/dashboards/dashboardjson.h"

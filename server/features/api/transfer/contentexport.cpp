@@ -1,6 +1,6 @@
 #include "features/api/transfer/contentexport.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/dashboards/library/libraryreferences.h"
 #include "panels/queries/sourcereferences.h"

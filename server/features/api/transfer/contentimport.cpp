@@ -1,6 +1,6 @@
 #include "features/api/transfer/contentimport.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/api/transfer/grantmapping.h"

@@ -1,6 +1,6 @@
 #include "features/api/transfer/transferroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/api/transfer/contentexport.h"
 #include "features/dashboards/folders/folderrules.h"

@@ -1,6 +1,6 @@
 #include "features/dashboards/annotations/annotationsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "features/identity/people/avatar.h"
 

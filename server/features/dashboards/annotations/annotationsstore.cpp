@@ -1,6 +1,6 @@
 #include "features/dashboards/annotations/annotationsstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"

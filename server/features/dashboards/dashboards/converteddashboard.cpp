@@ -1,7 +1,7 @@
 #include "features/dashboards/dashboards/converteddashboard.h"
 
+#include "api/codec/describedjson.h"
 #include "api/dashboardconversion.h"
-#include "api/describedjson.h"
 #include "base/badrequest.h"
 #include "base/commontexts.h"
 #include "base/try.h"

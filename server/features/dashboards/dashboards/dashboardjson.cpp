@@ -1,7 +1,7 @@
 #include "features/dashboards/dashboards/dashboardjson.h"
 
+#include "api/codec/describedjson.h"
 #include "api/content.h"
-#include "api/describedjson.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
 #include "features/dashboards/content/slug.h"

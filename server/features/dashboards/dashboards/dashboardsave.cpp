@@ -2,7 +2,7 @@
 #include "features/dashboards/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/duration.h"
 #include "base/failpoint.h"
 #include "features/dashboards/content/slug.h"

@@ -1,6 +1,6 @@
 #include "features/dashboards/dashboards/dashboardsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/timestamp.h"
 #include "features/dashboards/content/slug.h"

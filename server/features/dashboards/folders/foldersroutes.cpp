@@ -1,6 +1,6 @@
 #include "features/dashboards/folders/foldersroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/timestamp.h"
 #include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"

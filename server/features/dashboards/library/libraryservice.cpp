@@ -1,6 +1,6 @@
 #include "features/dashboards/library/libraryservice.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/dashboards/content/slug.h"

@@ -1,6 +1,6 @@
 #include "features/dashboards/playlists/playlistsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"

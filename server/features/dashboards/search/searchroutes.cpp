@@ -1,7 +1,7 @@
 #include "features/dashboards/search/searchroutes.h"
 
+#include "api/codec/describedjson.h"
 #include "api/content.h"
-#include "api/describedjson.h"
 #include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 #include "platform/work/workers.h"

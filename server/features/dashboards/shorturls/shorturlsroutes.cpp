@@ -1,6 +1,6 @@
 #include "features/dashboards/shorturls/shorturlsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "platform/crypto/random.h"
 
 #include <QUrl>

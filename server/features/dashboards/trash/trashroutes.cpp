@@ -1,6 +1,6 @@
 #include "features/dashboards/trash/trashroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "base/usertextjson.h"
 

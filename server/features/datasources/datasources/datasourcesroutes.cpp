@@ -1,6 +1,6 @@
 #include "features/datasources/datasources/datasourcesroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "api/warnings.h"
 #include "features/datasources/datasources/datasourcereader.h"
 #include "features/datasources/datasources/datasourcetypes.h"

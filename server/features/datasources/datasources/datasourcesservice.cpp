@@ -1,6 +1,6 @@
 #include "features/datasources/datasources/datasourcesservice.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/badrequest.h"
 #include "base/commontexts.h"
 #include "base/try.h"

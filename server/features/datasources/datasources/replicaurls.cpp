@@ -1,6 +1,6 @@
 #include "features/datasources/datasources/replicaurls.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "panels/sourcetypes/sourcetype.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #include "features/datasources/datasources/settingwarnings.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "features/datasources/queries/modelreader.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
 

@@ -1,6 +1,6 @@
 #include "features/datasources/queries/queriesfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/datasources/queries/alertmanager/alertmanagerbackend.h"
 #include "features/datasources/queries/alertpanels/alertpanels.h"
 #include "features/datasources/queries/builtinbackend.h"

@@ -1,6 +1,6 @@
 #include "features/datasources/queryhistory/queryhistoryroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/timerange.h"
 #include "platform/crypto/random.h"
 #include "platform/http/paging.h"

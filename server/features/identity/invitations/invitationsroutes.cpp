@@ -1,6 +1,6 @@
 #include "features/identity/invitations/invitationsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "api/warnings.h"
 #include "base/timestamp.h"
 #include "features/identity/people/listrequest.h"

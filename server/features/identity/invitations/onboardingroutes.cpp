@@ -1,7 +1,7 @@
 #include "features/identity/invitations/onboardingroutes.h"
 
-#include "api/bodyreader.h"
-#include "api/describedjson.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #include "features/identity/organisations/membersroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "api/warnings.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/organisations/organisationsroutes.h"

@@ -1,8 +1,8 @@
 #include "features/identity/organisations/organisationsroutes.h"
 
 #include "api/administration.h"
-#include "api/bodyreader.h"
-#include "api/describedjson.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/describedjson.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/people/listrequest.h"
 #include "model/accessdenied.h"

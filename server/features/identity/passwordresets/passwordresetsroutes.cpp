@@ -1,6 +1,6 @@
 #include "features/identity/passwordresets/passwordresetsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,6 +1,6 @@
 #include "features/identity/preferences/preferencesroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/teams/teamsservice.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #include "features/identity/quotas/quotasroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 
 using namespace Qt::Literals::StringLiterals;
 

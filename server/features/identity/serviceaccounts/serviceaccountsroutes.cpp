@@ -1,6 +1,6 @@
 #include "features/identity/serviceaccounts/serviceaccountsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/serviceaccounts/serviceaccountsjson.h"
 #include "platform/http/paging.h"
 

@@ -1,6 +1,6 @@
 #include "features/identity/serviceaccounts/serviceaccounttokensroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/serviceaccounts/serviceaccountsjson.h"
 
 using namespace Qt::Literals::StringLiterals;

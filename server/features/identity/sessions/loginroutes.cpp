@@ -1,6 +1,6 @@
 #include "features/identity/sessions/loginroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/people/usersstore.h"
 #include "features/identity/sessions/sessionauthenticator.h"
 #include "platform/http/uri.h"

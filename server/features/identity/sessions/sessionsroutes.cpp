@@ -1,8 +1,8 @@
 #include "features/identity/sessions/sessionsroutes.h"
 
 #include "api/access.h"
-#include "api/bodyreader.h"
-#include "api/describedjson.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/describedjson.h"
 #include "base/timeformat.h"
 #include "features/identity/sessions/loginroutes.h"
 #include "features/identity/sessions/useragent.h"

@@ -1,6 +1,6 @@
 #include "features/identity/teams/teamgroupsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "platform/http/paging.h"
 

@@ -1,6 +1,6 @@
 #include "features/identity/teams/teammembersroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/people/listrequest.h"
 #include "features/identity/teams/teamsjson.h"
 

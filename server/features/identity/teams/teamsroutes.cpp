@@ -1,6 +1,6 @@
 #include "features/identity/teams/teamsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/teams/teamsjson.h"
 #include "platform/http/paging.h"
 

@@ -1,6 +1,6 @@
 #include "features/identity/users/adminusersroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #include "features/identity/users/signedinuserroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/users/usersjson.h"

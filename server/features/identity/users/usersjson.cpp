@@ -1,6 +1,6 @@
 #include "features/identity/users/usersjson.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/people.h"
 #include "base/timeformat.h"
 #include "features/identity/people/avatar.h"

@@ -1,6 +1,6 @@
 #include "features/identity/users/usersroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/identity/organisations/organisationsjson.h"
 #include "features/identity/people/listrequest.h"
 #include "features/identity/users/usersjson.h"

@@ -1,6 +1,6 @@
 #include "features/maintenance/checks/networkprobe.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "features/maintenance/checks/certificatefacts.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"

@@ -1,6 +1,6 @@
 #include "features/maintenance/checks/survivalstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/delivery/deliverytotals.h"
 #include "platform/cluster/nodeturnover.h"

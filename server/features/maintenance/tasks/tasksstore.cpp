@@ -1,6 +1,6 @@
 #include "features/maintenance/tasks/tasksstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/storage/columns.h"

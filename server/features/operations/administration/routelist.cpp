@@ -1,6 +1,6 @@
 #include "features/operations/administration/routelist.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/routereport.h"
 #include "platform/http/httpmetrics.h"
 

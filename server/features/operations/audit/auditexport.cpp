@@ -1,6 +1,6 @@
 #include "features/operations/audit/auditexport.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/csvtext.h"
 #include "base/timeformat.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #include "features/operations/audit/auditroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/badrequest.h"
 #include "base/commontexts.h"
 #include "base/try.h"

@@ -1,6 +1,6 @@
 #include "features/operations/audit/auditstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "base/urlcredentials.h"
 #include "features/operations/audit/affectedstore.h"

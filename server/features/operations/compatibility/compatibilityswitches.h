@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 
 namespace mdash {
 

@@ -1,7 +1,7 @@
 #include "features/operations/crashes/crashesfeature.h"
 
+#include "api/codec/describedjson.h"
 #include "api/crashes.h"
-#include "api/describedjson.h"
 #include "base/epochtime.h"
 #include "base/try.h"
 

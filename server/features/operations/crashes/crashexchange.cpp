@@ -1,6 +1,6 @@
 #include "features/operations/crashes/crashexchange.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "platform/work/knowncrashes.h"

@@ -1,6 +1,6 @@
 #include "features/operations/licence/licencenodestatus.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 

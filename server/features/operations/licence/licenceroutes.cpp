@@ -1,6 +1,6 @@
 #include "features/operations/licence/licenceroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/operations/licence/licencenodestatus.h"
 

@@ -1,6 +1,6 @@
 #include "features/operations/live/livepresence.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/utf8.h"
 #include "features/operations/live/dashboardnews.h"
 #include "features/operations/live/liveclient.h"

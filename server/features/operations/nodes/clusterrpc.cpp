@@ -1,6 +1,6 @@
 #include "features/operations/nodes/clusterrpc.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/utf8.h"
 #include "features/operations/live/livefeature.h"
 #include "platform/crypto/random.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/nodereports.h"
 #include "features/datasources/queries/sourceloads.h"
 #include "features/operations/nodes/clusterrpc.h"

@@ -1,6 +1,6 @@
 #include "features/operations/nodes/nodereportbuilder.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/urlcredentials.h"
 #include "features/datasources/queries/runningqueries.h"
 #include "features/operations/live/livefeature.h"

@@ -1,7 +1,7 @@
 #include "features/operations/nodes/nodesjson.h"
 
 #include "api/cluster.h"
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "platform/cluster/lossprediction.h"
 #include "platform/http/response.h"
 #include "platform/work/crash.h"

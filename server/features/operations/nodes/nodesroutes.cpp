@@ -1,6 +1,6 @@
 #include "features/operations/nodes/nodesroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "api/framejson.h"
 #include "base/duration.h"
 #include "features/operations/nodes/nodesjson.h"

@@ -1,6 +1,6 @@
 #include "features/operations/sourcereports/sourcereportsroutes.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/operations/sourcereports/sourceusage.h"
 

@@ -1,7 +1,7 @@
 #include "features/operations/sourcereports/sourceusage.h"
 
-#include "api/describedjson.h"
-#include "api/missingsourcetypes.h"
+#include "api/codec/describedjson.h"
+#include "api/views/missingsourcetypes.h"
 #include "base/try.h"
 #include "panels/upgrade/upgrade.h"
 

@@ -1,6 +1,6 @@
 #include "features/outage/copy/clusterfacts.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/storage/columns.h"

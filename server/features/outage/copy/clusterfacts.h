@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/described.h"
+#include "api/codec/described.h"
 #include "base/clock.h"
 #include "platform/storage/database.h"
 

@@ -1,6 +1,6 @@
 #include "features/outage/copy/copyfile.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/cluster/setaside.h"
 #include "platform/crypto/digest.h"

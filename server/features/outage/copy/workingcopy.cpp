@@ -1,6 +1,6 @@
 #include "features/outage/copy/workingcopy.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/tabledeclaration.h"

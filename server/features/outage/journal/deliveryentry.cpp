@@ -1,6 +1,6 @@
 #include "features/outage/journal/deliveryentry.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryjournal.h"
 

@@ -1,6 +1,6 @@
 #include "features/outage/journal/journalimport.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/delivery/trialdelivery.h"
 #include "features/identity/sessions/sessionsstore.h"

@@ -1,6 +1,6 @@
 #include "features/outage/peers/peerclient.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/crypto/random.h"

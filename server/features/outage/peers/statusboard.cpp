@@ -1,6 +1,6 @@
 #include "features/outage/peers/statusboard.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/http/uri.h"
 #include "platform/work/knowncrashes.h"

@@ -1,6 +1,6 @@
 #include "features/signin/accounts/accountsync.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/operations/audit/auditstore.h"
 #include "features/operations/audit/statediff.h"

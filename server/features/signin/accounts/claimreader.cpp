@@ -1,6 +1,6 @@
 #include "features/signin/accounts/claimreader.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "features/signin/headers/headersfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "base/utf8.h"

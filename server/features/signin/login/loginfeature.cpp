@@ -1,6 +1,6 @@
 #include "features/signin/login/loginfeature.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "base/utf8.h"
 

@@ -1,6 +1,6 @@
 #include "features/signin/oauth/grantsstore.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/epochtime.h"
 #include "base/json.h"
 #include "base/try.h"

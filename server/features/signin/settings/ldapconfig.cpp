@@ -1,6 +1,6 @@
 #include "features/signin/settings/ldapconfig.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,4 +1,4 @@
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/textfile.h"
 #include "base/try.h"

@@ -1,7 +1,7 @@
 #include "features/views/panels/featuresources.h"
 
-#include "api/describedjson.h"
-#include "api/missingsourcetypes.h"
+#include "api/codec/describedjson.h"
+#include "api/views/missingsourcetypes.h"
 #include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "features/datasources/datasources/builtinsources.h"

@@ -1,8 +1,8 @@
 #include "features/views/panels/panelsroutes.h"
 
-#include "api/describedjson.h"
-#include "api/missingsourcetypes.h"
-#include "api/panelviewtypes.h"
+#include "api/codec/describedjson.h"
+#include "api/views/missingsourcetypes.h"
+#include "api/views/panelviewtypes.h"
 #include "base/try.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/views/panels/viewresponses.h"

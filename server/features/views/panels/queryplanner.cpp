@@ -1,6 +1,6 @@
 #include "features/views/panels/queryplanner.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/duration.h"
 #include "base/epochtime.h"
 #include "base/queryinterval.h"

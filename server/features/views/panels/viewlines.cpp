@@ -1,8 +1,8 @@
 #include "features/views/panels/viewlines.h"
 
-#include "api/describedjson.h"
-#include "api/panelviewjson.h"
-#include "api/viewstream.h"
+#include "api/codec/describedjson.h"
+#include "api/views/panelviewjson.h"
+#include "api/views/viewstream.h"
 #include "features/views/panels/panelrun.h"
 #include "panels/views/viewhtml.h"
 

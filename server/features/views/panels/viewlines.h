@@ -56,7 +56,7 @@ struct EncodedPanel
 /// @p json before and after rangeMembersOf(@p range). All of it is in the first part if it has no such range.
 [[nodiscard]] std::pair<std::string_view, std::string_view> splitAtRange(std::string_view json, const TimeRange &range);
 
-// One line of the stream each, with its newline. shared/api/viewstream.h describes them.
+// One line of the stream each, with its newline. shared/api/views/viewstream.h describes them.
 
 /// @p titles: of the layout's instances, in the same order, variables replaced.
 [[nodiscard]] std::string dashboardLine(const DashboardModel &model, const DashboardHead &head, const Layout &layout, const std::vector<std::string> &titles);

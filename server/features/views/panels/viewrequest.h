@@ -34,7 +34,7 @@ struct WantedPanel
 
 enum class QueryDestination { Explore, Rule };
 
-/// What a page asks for: view::ViewRequest of shared/api/viewstream.h. A member that affects the result must be part
+/// What a page asks for: view::ViewRequest of shared/api/views/viewstream.h. A member that affects the result must be part
 /// of a key in viewcache.cpp.
 struct ViewRequest
 {

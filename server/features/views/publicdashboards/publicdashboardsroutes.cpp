@@ -1,6 +1,6 @@
 #include "features/views/publicdashboards/publicdashboardsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/dashboards/content/slug.h"

@@ -1,8 +1,8 @@
 #include "features/views/publicdashboards/visitorsroutes.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/describedjson.h"
 #include "api/content.h"
-#include "api/describedjson.h"
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "features/views/rendering/rendererprocess.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 #include "base/utf8.h"
 #include "features/views/rendering/framedsocket.h"
 #include "features/views/rendering/rendererprogram.h"

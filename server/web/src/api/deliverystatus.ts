@@ -1,4 +1,4 @@
-// Totals over all notifications of the organisation; shared/api/deliverystatus.h defines pending, overdue and failed.
+// Totals over all notifications of the organisation; shared/api/alerting/deliverystatus.h defines pending, overdue and failed.
 import type { DeliveryStatus, NotificationDismissal, ReceiverDeliveryStatus } from '../../generated/api'
 import { get, listOf, post, textOrEmpty } from './alertcalls'
 import { boolean, number, object, string, withDefault, type Decoded, type Reads } from './decode'

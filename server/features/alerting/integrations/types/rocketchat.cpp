@@ -1,5 +1,5 @@
-#include "api/bodyreader.h"
-#include "api/jsonmembers.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/jsonmembers.h"
 #include "features/alerting/integrations/attachments.h"
 #include "features/alerting/integrations/typesupport.h"
 

@@ -1,4 +1,4 @@
-#include "api/jsonmembers.h"
+#include "api/codec/jsonmembers.h"
 #include "features/alerting/integrations/typesupport.h"
 
 #include <QCryptographicHash>

@@ -1,6 +1,6 @@
 #include "features/datasources/queries/clickhouse/clickhouseclient.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/percentencoding.h"

@@ -1,6 +1,6 @@
 #include "features/datasources/queries/expressions/expressionfield.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/utf8.h"
 
 #include <algorithm>

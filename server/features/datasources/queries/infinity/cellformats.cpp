@@ -1,6 +1,6 @@
 #include "features/datasources/queries/infinity/cellformats.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/gotimelayout.h"
 #include "base/try.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "features/datasources/queries/infinity/jsoncolumn.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/gotimelayout.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/protocolbackend.h"

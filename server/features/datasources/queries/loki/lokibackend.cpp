@@ -1,6 +1,6 @@
 #include "features/datasources/queries/loki/lokibackend.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "features/datasources/queries/answeredqueries.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/loki/lokianswer.h"

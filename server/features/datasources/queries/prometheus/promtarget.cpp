@@ -1,6 +1,6 @@
 #include "features/datasources/queries/prometheus/promtarget.h"
 
-#include "api/bodyreader.h"
+#include "api/codec/bodyreader.h"
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/queryinterval.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/described.h"
-#include "api/tableviewtypes.h"
+#include "api/codec/described.h"
+#include "api/views/tableviewtypes.h"
 #include "panels/panelview.h"
 
 namespace mdash::view {

@@ -1,7 +1,7 @@
-#include "api/panelviewjson.h"
+#include "api/views/panelviewjson.h"
 
-#include "api/describedjson.h"
-#include "api/panelviewtypes.h"
+#include "api/codec/describedjson.h"
+#include "api/views/panelviewtypes.h"
 
 #include <array>
 #include <bit>

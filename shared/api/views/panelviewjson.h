@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Writes @p view as api/panelviewtypes.h describes it. Members that say nothing are left out.
+/// Writes @p view as api/views/panelviewtypes.h describes it. Members that say nothing are left out.
 void writePanelView(JsonWriter &writer, const PanelView &view);
 
 /// A short name for exactly these bytes, the same on every node: an answer with the same etag need not be sent again.

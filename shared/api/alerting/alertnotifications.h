@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/described.h"
+#include "api/codec/described.h"
 
 #include <QString>
 #include <QStringList>
@@ -36,7 +36,7 @@ struct NotificationEntry
     QString error; // error of the last attempt
     QString fallbackFor; // for a fallback: the contact point that failed
     QString integrationName{}; // "Email", or "Webhook 2" among several of one type; empty if no longer known
-    QString problem{}; // "overdue" or "failed", as defined in api/deliverystatus.h
+    QString problem{}; // "overdue" or "failed", as defined in api/alerting/deliverystatus.h
     QString dismissedBy{};
     std::vector<NotifiedRule> rules{}; // the first ten
     qint64 ruleCount = 0;

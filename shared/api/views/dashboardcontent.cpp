@@ -1,6 +1,6 @@
-#include "api/dashboardcontent.h"
+#include "api/views/dashboardcontent.h"
 
-#include "api/describedjson.h"
+#include "api/codec/describedjson.h"
 
 namespace mdash {
 namespace {

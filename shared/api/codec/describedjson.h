@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/bodyreader.h"
-#include "api/described.h"
+#include "api/codec/bodyreader.h"
+#include "api/codec/described.h"
 #include "api/plotnumbers.h"
 #include "base/usertextjson.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/memberlist.h"
+#include "api/codec/memberlist.h"
 #include "base/usertext.h"
 
 #include <array>
@@ -13,8 +13,8 @@
 
 namespace mdash {
 
-/// A type of the HTTP API is a plain struct and its description. Writer and reader (api/describedjson.h) and the browser's
-/// TypeScript (api/typescript.h) follow from it:
+/// A type of the HTTP API is a plain struct and its description. Writer and reader (api/codec/describedjson.h) and the browser's
+/// TypeScript (api/codec/typescript.h) follow from it:
 ///
 ///     struct Attempt { QString node; qint64 fence = 0; std::optional<QString> error; };
 ///     template<> inline constexpr auto members<Attempt> = MemberList{

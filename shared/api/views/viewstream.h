@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/missingsourcetypes.h"
-#include "api/panelviewtypes.h"
+#include "api/views/missingsourcetypes.h"
+#include "api/views/panelviewtypes.h"
 #include "base/dateformats.h"
 
 /// POST /api/dashboards/uid/:uid/view: the request, and the lines of the response. Times are epoch ms.

@@ -1,4 +1,4 @@
-#include "api/typescript.h"
+#include "api/codec/typescript.h"
 
 namespace mdash {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertnotifications.h"
+#include "api/alerting/alertnotifications.h"
 
 // Types of /api/alerting/history, explain, as-of and acknowledge. Times are epoch ms by the database clock.
 

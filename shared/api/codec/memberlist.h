@@ -17,7 +17,7 @@ template<std::size_t... Index, class... Each>
 struct IndexedMembers<std::index_sequence<Index...>, Each...> : IndexedMember<Index, Each>...
 {};
 
-/// The members of a described type, see api/described.h. An element can be another list, such as that of a base class.
+/// The members of a described type, see api/codec/described.h. An element can be another list, such as that of a base class.
 /// It is not a std::tuple, whose constructors add several seconds to the compilation of each file that includes the API types.
 template<class... Each>
 class MemberList
