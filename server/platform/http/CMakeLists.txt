@@ -4,11 +4,13 @@ find_package(OpenSSL REQUIRED)
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(ZLIB REQUIRED)
 
-set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp effect.cpp headerscanner.cpp httpmetrics.cpp
-    httpserver.cpp httpsession.cpp httpsessionserve.cpp httpsessionupgrade.cpp iothread.cpp listener.cpp originpolicy.cpp plaintransport.cpp
-    proxymismatch.cpp request.cpp requestparser.cpp resourcestatus.cpp response.cpp responsehead.cpp responsesender.cpp router.cpp servercontext.cpp
-    tlscontext.cpp tlstransport.cpp unixsocket.cpp upgradedstream.cpp uri.cpp websocket.cpp websocketconnection.cpp
-    download.cpp largebody.cpp startingpage.cpp writelimiter.cpp)
+set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp download.cpp effect.cpp httpmetrics.cpp httpserver.cpp
+    largebody.cpp originpolicy.cpp proxymismatch.cpp request.cpp resourcestatus.cpp response.cpp router.cpp servercontext.cpp
+    startingpage.cpp uri.cpp websocket.cpp writelimiter.cpp connections/headerscanner.cpp connections/httpsession.cpp
+    connections/httpsessionserve.cpp connections/httpsessionupgrade.cpp connections/iothread.cpp connections/listener.cpp
+    connections/plaintransport.cpp connections/requestparser.cpp connections/responsehead.cpp connections/responsesender.cpp
+    connections/tlscontext.cpp connections/tlstransport.cpp connections/unixsocket.cpp connections/upgradedstream.cpp
+    connections/websocketconnection.cpp)
 mdash_add_library(mdash_http HOT
     SOURCES ${sources}
     LINKS mdash_posix mdash_model mdash_work Qt6::Core prometheus-cpp::core

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "platform/http/requestparser.h"
+#include "platform/http/connections/requestparser.h"
 
 #include <functional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "platform/http/httpserver.h"
 
 #include "base/try.h"
-#include "platform/http/listener.h"
+#include "platform/http/connections/listener.h"
+#include "platform/http/connections/tlscontext.h"
+#include "platform/http/connections/unixsocket.h"
 #include "platform/http/servercontext.h"
-#include "platform/http/tlscontext.h"
-#include "platform/http/unixsocket.h"
 
 #include <QFile>
 

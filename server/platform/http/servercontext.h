@@ -3,12 +3,12 @@
 #include "base/clock.h"
 #include "platform/http/admission.h"
 #include "platform/http/clientaddress.h"
+#include "platform/http/connections/responsehead.h"
 #include "platform/http/copybackend.h"
 #include "platform/http/directroutes.h"
 #include "platform/http/dispatcher.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/httpoptions.h"
-#include "platform/http/responsehead.h"
 #include "platform/http/writelimiter.h"
 #include "platform/work/workers.h"
 

@@ -1,5 +1,5 @@
-#include "platform/http/headerscanner.h"
-#include "platform/http/requestparser.h"
+#include "platform/http/connections/headerscanner.h"
+#include "platform/http/connections/requestparser.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "platform/http/transport.h"
+#include "platform/http/connections/transport.h"
 
 #include <boost/asio/write.hpp>
 

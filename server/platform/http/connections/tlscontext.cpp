@@ -1,4 +1,4 @@
-#include "platform/http/tlscontext.h"
+#include "platform/http/connections/tlscontext.h"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "platform/http/transport.h"
+#include "platform/http/connections/transport.h"
 
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/error.hpp>

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "platform/http/headerscanner.h"
-#include "platform/http/iothread.h"
-#include "platform/http/readbuffer.h"
-#include "platform/http/requestparser.h"
-#include "platform/http/responsesender.h"
+#include "platform/http/connections/headerscanner.h"
+#include "platform/http/connections/iothread.h"
+#include "platform/http/connections/readbuffer.h"
+#include "platform/http/connections/requestparser.h"
+#include "platform/http/connections/responsesender.h"
+#include "platform/http/connections/websocketconnection.h"
 #include "platform/http/servercontext.h"
 #include "platform/http/uri.h"
-#include "platform/http/websocketconnection.h"
 
 #include <limits>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "platform/http/responsehead.h"
-#include "platform/http/transport.h"
+#include "platform/http/connections/responsehead.h"
+#include "platform/http/connections/transport.h"
 #include "platform/work/bodystream.h"
 
 #include <memory>

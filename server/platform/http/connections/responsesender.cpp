@@ -1,4 +1,4 @@
-#include "platform/http/responsesender.h"
+#include "platform/http/connections/responsesender.h"
 
 #include <array>
 #include <charconv>

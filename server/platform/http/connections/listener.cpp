@@ -1,6 +1,6 @@
-#include "platform/http/listener.h"
+#include "platform/http/connections/listener.h"
 
-#include "platform/http/httpsession.h"
+#include "platform/http/connections/httpsession.h"
 #include "platform/http/servercontext.h"
 
 #include <boost/asio/ip/v6_only.hpp>

@@ -1,4 +1,4 @@
-#include "platform/http/upgradedstream.h"
+#include "platform/http/connections/upgradedstream.h"
 
 namespace mdash {
 

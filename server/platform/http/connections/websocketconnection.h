@@ -1,7 +1,7 @@
 #pragma once
 
+#include "platform/http/connections/upgradedstream.h"
 #include "platform/http/httpoptions.h"
-#include "platform/http/upgradedstream.h"
 #include "platform/http/websocket.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "platform/http/unixsocket.h"
+#include "platform/http/connections/unixsocket.h"
 
 #include "base/try.h"
 

@@ -1,4 +1,4 @@
-#include "platform/http/responsehead.h"
+#include "platform/http/connections/responsehead.h"
 
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/status.hpp>

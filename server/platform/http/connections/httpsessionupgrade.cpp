@@ -1,4 +1,4 @@
-#include "platform/http/httpsession.h"
+#include "platform/http/connections/httpsession.h"
 
 #include <algorithm>
 #include <cstring>

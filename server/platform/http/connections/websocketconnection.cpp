@@ -1,4 +1,4 @@
-#include "platform/http/websocketconnection.h"
+#include "platform/http/connections/websocketconnection.h"
 
 #include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/core/flat_buffer.hpp>

@@ -1,7 +1,7 @@
-#include "platform/http/iothread.h"
+#include "platform/http/connections/iothread.h"
 
-#include "platform/http/httpsession.h"
-#include "platform/http/responsehead.h"
+#include "platform/http/connections/httpsession.h"
+#include "platform/http/connections/responsehead.h"
 #include "platform/http/servercontext.h"
 #include "platform/work/crashhandler.h"
 

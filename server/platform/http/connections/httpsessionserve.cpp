@@ -1,5 +1,5 @@
 #include "base/asciitext.h"
-#include "platform/http/httpsession.h"
+#include "platform/http/connections/httpsession.h"
 #include "platform/http/proxymismatch.h"
 #include "platform/http/resourcestatus.h"
 #include "platform/http/startingpage.h"

@@ -1,4 +1,4 @@
-#include "platform/http/requestparser.h"
+#include "platform/http/connections/requestparser.h"
 
 #include "platform/http/takeuntil.h"
 #include "platform/http/tokenlist.h"

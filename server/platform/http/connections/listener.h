@@ -1,8 +1,8 @@
 #pragma once
 
-#include "platform/http/iothread.h"
+#include "platform/http/connections/iothread.h"
 
-#include "platform/http/transport.h"
+#include "platform/http/connections/transport.h"
 
 #include <functional>
 #include <memory>

@@ -1,4 +1,4 @@
-#include "platform/http/headerscanner.h"
+#include "platform/http/connections/headerscanner.h"
 
 #include <cstring>
 
