@@ -2,7 +2,7 @@
 
 #include "api/codec/describedjson.h"
 #include "base/try.h"
-#include "features/api/grafanaimport/grafanaimportfeature.h"
+#include "features/grafanaimport/grafanaimportfeature.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/signin/ldap/ldapfeature.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/api/grafanaimport/grafanaimportreport.h"
+#include "features/grafanaimport/grafanaimportreport.h"
 #include "runtime/nodeoptions.h"
 
 namespace mdash {

@@ -8,5 +8,6 @@ foreach(domain IN ITEMS identity dashboards datasources views operations signin 
 endforeach()
 add_subdirectory(alerting)
 add_subdirectory(reports)
+add_subdirectory(grafanaimport)
 add_subdirectory(outage)
 add_subdirectory(maintenance)

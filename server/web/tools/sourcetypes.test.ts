@@ -30,7 +30,7 @@ const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
 /** A store cannot use descriptors, and this one selects the Alertmanagers in SQL. */
 const FORWARDING = 'server/features/alerting/integrations/forwardingstore.cpp: alertmanager'
 /** A name in Grafana's table kv_store, not a type. */
-const GRAFANA_NAMESPACE = 'server/features/api/grafanaimport/silencesimport.cpp: alertmanager'
+const GRAFANA_NAMESPACE = 'server/features/grafanaimport/silencesimport.cpp: alertmanager'
 
 const owners = FILES.filter((path) => path.endsWith('/sourcetypes.json')).flatMap((path) =>
   (JSON.parse(read(path)) as { types: { id: string; aliases?: string[] }[] }).types.flatMap(({ id, aliases = [] }) =>
