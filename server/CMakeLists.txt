@@ -14,7 +14,7 @@ pkg_check_modules(signin REQUIRED IMPORTED_TARGET cjose ldap lber tomlplusplus l
 find_package(Snappy REQUIRED)
 mdash_add_library(mdash_stores SOURCES ${stores} LINKS mdash_cluster mdash_storage mdash_crypto mdash_api $<LINK_ONLY:mdash_feature> $<LINK_ONLY:mdash_net>)
 mdash_add_library(mdash_services SOURCES ${services} LINKS mdash_stores mdash_licence mdash_feature mdash_http mdash_net mdash_api mdash_panels mdash_queries mdash_languages PRIVATE_LINKS PkgConfig::yaml PkgConfig::signin Snappy::snappy)
-mdash_add_library(mdash_routes SOURCES ${routes} LINKS mdash_services mdash_dbmigration mdash_webfiles)
+mdash_add_library(mdash_routes SOURCES ${routes} LINKS mdash_services mdash_backup mdash_webfiles)
 qt_add_resources(mdash_routes mdash_dashboard_files PREFIX /dashboards BASE ${PROJECT_SOURCE_DIR}/resources/dashboards
     FILES ${PROJECT_SOURCE_DIR}/resources/dashboards/home.json)
 set(described ${CMAKE_CURRENT_BINARY_DIR}/described.ts)

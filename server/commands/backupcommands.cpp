@@ -2,8 +2,8 @@
 
 #include "base/try.h"
 #include "commands/commandlock.h"
+#include "features/operations/backup/restore.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
-#include "features/operations/dbmigration/restore.h"
 #include "features/outage/copy/copyfile.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/cluster/newstart.h"

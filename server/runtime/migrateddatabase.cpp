@@ -1,8 +1,8 @@
 #include "runtime/migrateddatabase.h"
 
 #include "base/try.h"
+#include "features/operations/backup/restore.h"
 #include "features/operations/dbmigration/dbmigration.h"
-#include "features/operations/dbmigration/restore.h"
 #include "platform/storage/foreigndatabase.h"
 #include "runtime/secretkey.h"
 

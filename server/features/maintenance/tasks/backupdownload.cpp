@@ -2,7 +2,7 @@
 
 #include "base/try.h"
 #include "features/maintenance/tasks/tasksstore.h"
-#include "features/operations/dbmigration/backup.h"
+#include "features/operations/backup/backup.h"
 #include "features/operations/dbmigration/dbmigrationrequest.h"
 
 #include <QCryptographicHash>

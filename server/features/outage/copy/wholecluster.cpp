@@ -1,7 +1,7 @@
 #include "features/outage/copy/wholecluster.h"
 
 #include "base/try.h"
-#include "features/operations/dbmigration/restore.h"
+#include "features/operations/backup/restore.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 

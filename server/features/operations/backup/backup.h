@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/operations/dbmigration/backupfile.h"
+#include "features/operations/backup/backupfile.h"
 #include "features/operations/dbmigration/tablecopy.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/operations/dbmigration/backupfile.h"
+#include "features/operations/backup/backupfile.h"
 
 #include "base/try.h"
 #include "platform/crypto/digest.h"

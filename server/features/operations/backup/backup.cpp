@@ -1,4 +1,4 @@
-#include "features/operations/dbmigration/backup.h"
+#include "features/operations/backup/backup.h"
 
 #include "base/try.h"
 #include "platform/storage/migrator.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/operations/dbmigration/backup.h"
+#include "features/operations/backup/backup.h"
 
 namespace mdash {
 

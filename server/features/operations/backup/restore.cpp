@@ -1,4 +1,4 @@
-#include "features/operations/dbmigration/restore.h"
+#include "features/operations/backup/restore.h"
 
 #include "base/failpoint.h"
 #include "base/try.h"
