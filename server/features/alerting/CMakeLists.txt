@@ -1,4 +1,4 @@
-foreach(part IN ITEMS states templates routing rules alerts files outbox integrations evaluation images delivery
+foreach(part IN ITEMS states templates integrationtypes routing rules alerts files outbox integrations evaluation images delivery
                       editing history events backtest legacy import convert received metriccheck shadow simulation external)
     add_subdirectory(${part})
 endforeach()

@@ -2,7 +2,7 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/alertingfeature.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/identity/references/references.h"
 #include "platform/net/mailmessage.h"
 

@@ -7,7 +7,7 @@
 #include "features/alerting/backtest/notificationreplay.h"
 #include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/integrations/notificationpayload.h"
-#include "features/alerting/routing/integrationname.h"
+#include "features/alerting/integrationtypes/integrationname.h"
 #include "features/datasources/queries/resultmemory.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/work/continuation.h"

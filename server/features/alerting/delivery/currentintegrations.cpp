@@ -1,7 +1,7 @@
 #include "features/alerting/delivery/currentintegrations.h"
 
 #include "base/try.h"
-#include "features/alerting/routing/integrationname.h"
+#include "features/alerting/integrationtypes/integrationname.h"
 #include "features/alerting/routing/notificationdocument.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -3,9 +3,9 @@
 #include "features/alerting/delivery/notificationwork.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/integrations/notificationpayload.h"
+#include "features/alerting/integrationtypes/integrationname.h"
 #include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/outbox/queuesql.h"
-#include "features/alerting/routing/integrationname.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/batchwrite.h"
 

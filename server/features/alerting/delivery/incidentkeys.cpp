@@ -1,7 +1,7 @@
 #include "features/alerting/delivery/incidentkeys.h"
 
 #include "base/json.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/batchwrite.h"
 

@@ -3,7 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/journalrecord.h"
 #include "features/alerting/delivery/trialdelivery.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"

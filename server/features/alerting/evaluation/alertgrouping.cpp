@@ -1,9 +1,9 @@
 #include "features/alerting/evaluation/alertgrouping.h"
 
 #include "base/try.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/outbox/notificationlogstore.h"
-#include "features/alerting/routing/integrationtypes.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"

@@ -2,8 +2,8 @@
 
 #include "base/duration.h"
 #include "base/try.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
-#include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/waits.h"

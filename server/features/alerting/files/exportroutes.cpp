@@ -6,7 +6,7 @@
 #include "base/try.h"
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
-#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policytrees.h"

@@ -5,7 +5,7 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/files/alertingyaml.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"

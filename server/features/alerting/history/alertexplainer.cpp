@@ -2,7 +2,7 @@
 
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/alerting/routing/integrationname.h"
+#include "features/alerting/integrationtypes/integrationname.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 
 #include <QDateTime>

@@ -4,7 +4,7 @@
 #include "base/textfile.h"
 #include "base/try.h"
 #include "base/utf8.h"
-#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/operations/provisioning/yamlfields.h"
 #include "platform/config/spelling.h"
 

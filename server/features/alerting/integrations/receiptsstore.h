@@ -1,7 +1,7 @@
 #pragma once
 
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/outbox/claimednotification.h"
-#include "features/alerting/routing/integrationtypes.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 
 #include <string>
 #include <string_view>

@@ -2,8 +2,8 @@
 
 #include "base/duration.h"
 #include "base/timestamp.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/outbox/equalalerts.h"
-#include "features/alerting/routing/integrationtypes.h"
 
 #include <algorithm>
 #include <array>

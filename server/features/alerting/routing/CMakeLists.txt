@@ -1,7 +1,7 @@
 mdash_add_feature(
-    STORE alertchange.cpp alertoriginstore.cpp confighistorystore.cpp integrationsettings.cpp integrationtypes.cpp labelmatcher.cpp
+    STORE alertchange.cpp alertoriginstore.cpp confighistorystore.cpp integrationsettings.cpp labelmatcher.cpp
         affectedrouting.cpp matchertext.cpp plainsecretsstore.cpp
-        integrationcheck.cpp integrationtree.cpp integrationview.cpp matcherpattern.cpp routingproblems.cpp
+        integrationcheck.cpp integrationview.cpp matcherpattern.cpp routingproblems.cpp
         notificationconfig.cpp notificationconfigstore.cpp notificationdocument.cpp policyjson.cpp policyroutes.cpp
         notificationcheck.cpp originbranches.cpp policytrees.cpp suppression.cpp timeinterval.cpp waits.cpp
     SERVICE alertmanagerconfigjson.cpp integrationdraft.cpp notificationsservice.cpp

@@ -4,8 +4,8 @@
 #include "base/try.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/integrationcheck.h"
-#include "features/alerting/routing/integrationtree.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/dashboards/content/slug.h"
 

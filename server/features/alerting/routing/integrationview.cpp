@@ -5,9 +5,9 @@
 #include "base/commontexts.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationsettings.h"
-#include "features/alerting/routing/integrationtree.h"
 #include "model/principal.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 
 #include "base/try.h"
 #include "base/utf8.h"
-#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 
 using namespace Qt::Literals::StringLiterals;
 

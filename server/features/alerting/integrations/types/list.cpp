@@ -1,4 +1,4 @@
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 
 namespace mdash {
 

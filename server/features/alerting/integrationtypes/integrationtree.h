@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/json.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 
 #include <functional>
 #include <map>

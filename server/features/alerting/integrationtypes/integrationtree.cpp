@@ -1,4 +1,4 @@
-#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/integrationtypes/integrationtree.h"
 
 namespace mdash {
 namespace {
