@@ -10,7 +10,7 @@ COPY . .
 RUN . resources/install.sh && build_node && sh resources/image/collect-files.sh build/release/server /image
 
 FROM ${BASE}
-COPY resources/image/prepare-base.sh resources/packages.run resources/packages.image /setup/
+COPY resources/image/prepare-base.sh resources/packages/run resources/packages/image /setup/
 RUN sh /setup/prepare-base.sh
 COPY --from=build /image/ /
 

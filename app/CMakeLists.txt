@@ -22,7 +22,7 @@ mdash_add_console_library(mdash_console_models models LINKS mdash_console_client
 mdash_add_console_library(mdash_console_widgets widgets
     LINKS mdash_console_models mdash_drawing Qt6::Widgets
     PRIVATE_LINKS Qt6::Charts Qt6::Svg)
-qt_add_resources(mdash_console_widgets mdash_console_icons PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/icons FILES ${PROJECT_SOURCE_DIR}/resources/icons/icons.json)
+qt_add_resources(mdash_console_widgets mdash_console_icons PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/data/icons FILES ${PROJECT_SOURCE_DIR}/resources/data/icons/icons.json)
 qt_add_resources(mdash_console_widgets mdash_console_logo PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/packaging
     FILES ${PROJECT_SOURCE_DIR}/resources/packaging/metrics-dashboard-console.svg)
 mdash_add_console_library(mdash_console_shell shell LINKS mdash_console_widgets mdash_languages Qt6::DBus)

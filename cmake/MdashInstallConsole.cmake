@@ -12,7 +12,7 @@ install(FILES ${packaging}/org.metrics_dashboard.console.metainfo.xml DESTINATIO
 mdash_install_manual(share/doc/${console})
 install(FILES resources/NOTICE DESTINATION share/doc/${console})
 install(FILES LICENSE DESTINATION share/doc/${console} RENAME copyright)
-install(FILES resources/icons/NOTICE DESTINATION share/doc/${console} RENAME NOTICE.icons)
+install(FILES resources/data/icons/NOTICE DESTINATION share/doc/${console} RENAME NOTICE.icons)
 
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/CPackConsole.cmake @ONLY CONTENT [[
 include("@PROJECT_BINARY_DIR@/CPackConfig.cmake")

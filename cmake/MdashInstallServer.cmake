@@ -15,7 +15,7 @@ install(FILES ${packaging}/completion.zsh DESTINATION share/zsh/vendor-completio
 mdash_install_manual(${documents})
 install(FILES LICENSE DESTINATION ${documents} RENAME copyright)
 install(FILES resources/NOTICE DESTINATION ${documents})
-install(FILES resources/icons/NOTICE DESTINATION ${documents} RENAME NOTICE.icons)
+install(FILES resources/data/icons/NOTICE DESTINATION ${documents} RENAME NOTICE.icons)
 install(CODE "set(resources \"${PROJECT_SOURCE_DIR}/resources\")")
 install(SCRIPT cmake/InstallSettings.cmake)
 if(MDASH_TESTS)

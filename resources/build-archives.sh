@@ -80,7 +80,7 @@ add_licences() {
     echo 'Bundled Debian packages, each with the argument for "apt-get source" that downloads its source code:' >"$top/licences/PACKAGES"
     dpkg-query --show -f '${Package} ${source:Package}=${source:Version}\n' $packages >>"$top/licences/PACKAGES"
     cp resources/NOTICE "$top/licences/NOTICE"
-    cp resources/icons/NOTICE "$top/licences/NOTICE.icons"
+    cp resources/data/icons/NOTICE "$top/licences/NOTICE.icons"
 }
 
 collect_server() {

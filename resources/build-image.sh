@@ -49,7 +49,7 @@ check_programs() {
 build_base() {
     if [ "$(id -u)" -eq 0 ]; then set --; else set -- sudo; fi
     "$@" mmdebstrap --variant=apt --format=tar \
-        --customize-hook='install -D -t "$1/setup" resources/image/prepare-base.sh resources/packages.run resources/packages.image' \
+        --customize-hook='install -D -t "$1/setup" resources/image/prepare-base.sh resources/packages/run resources/packages/image' \
         --customize-hook='cp /etc/hosts "$1/etc/hosts"' \
         --customize-hook='env -u APT_CONFIG -u TMPDIR chroot "$1" sh /setup/prepare-base.sh' \
         --customize-hook='truncate -s 0 "$1/etc/hostname" "$1/etc/resolv.conf" && echo "127.0.0.1 localhost" >"$1/etc/hosts"' \

@@ -234,7 +234,7 @@ start_mail() {
     ! mail_pid >/dev/null || return 0
     must_be_free "$MAIL_PORT"
     install -d -m 700 "$DATA/mail"
-    setsid nohup $PYTHON resources/demomail.py --port "$MAIL_PORT" --directory "$DATA/mail/inbox" >>"$DATA/mail/log" 2>&1 </dev/null &
+    setsid nohup $PYTHON resources/demo/demomail.py --port "$MAIL_PORT" --directory "$DATA/mail/inbox" >>"$DATA/mail/log" 2>&1 </dev/null &
     echo $! >"$DATA/mail/pid"
     wait_for mail 20 is_in_use "$MAIL_PORT"
 }
@@ -268,7 +268,7 @@ start() {
     [ -n "$BUILT" ] || build_node
     step "3 of 3: start"
     # shellcheck disable=SC2046
-    install_packages $(packages_of resources/packages.demo)
+    install_packages $(packages_of resources/packages/demo)
     mkdir -p "$DATA" || die "the directory $DATA cannot be created. Choose another with --data."
     make_secrets
     make_licence
@@ -295,11 +295,11 @@ administer() {
     MD_PATHS_DATA=$DATA/node-1 "$PWD/$NODE" "$@" --config "$DATA/cluster.ini"
 }
 
-# alert NODE-NUMBER COMMAND …: resources/demoalert.py, signed in at that node.
+# alert NODE-NUMBER COMMAND …: resources/demo/demoalert.py, signed in at that node.
 alert() {
     number=$1
     shift
-    $PYTHON resources/demoalert.py --node "http://127.0.0.1:$(node_port "$number")" --code "$(administer admin sign-in-code)" "$@"
+    $PYTHON resources/demo/demoalert.py --node "http://127.0.0.1:$(node_port "$number")" --code "$(administer admin sign-in-code)" "$@"
 }
 
 start_alert() {
@@ -311,7 +311,7 @@ start_alert() {
         wait_for receiver 20 curl -sf -o /dev/null --noproxy '*' "http://127.0.0.1:$RECEIVER_PORT/"
     fi
     alert 1 set-up --receiver "http://127.0.0.1:$RECEIVER_PORT/" || die "the alert could not be set up."
-    [ -z "$FILL" ] || $PYTHON -B resources/demodata.py --node "http://127.0.0.1:$(node_port 1)" --code "$(administer admin sign-in-code)" \
+    [ -z "$FILL" ] || $PYTHON -B resources/demo/demodata.py --node "http://127.0.0.1:$(node_port 1)" --code "$(administer admin sign-in-code)" \
         --receiver "http://127.0.0.1:$RECEIVER_PORT/" || die "the demo data could not be added."
 }
 
@@ -449,7 +449,7 @@ stop_database() {
     start_alert
     trap start_database EXIT
     trap 'exit 130' INT TERM
-    $PYTHON -B resources/demooutage.py --node "http://127.0.0.1:$(node_port 1)" --code "$(administer admin sign-in-code)" --url "$URL" \
+    $PYTHON -B resources/demo/demooutage.py --node "http://127.0.0.1:$(node_port 1)" --code "$(administer admin sign-in-code)" --url "$URL" \
         --certificate "$DATA/balancer/certificate.pem" --receiver "http://127.0.0.1:$RECEIVER_PORT/" | while IFS= read -r said; do
         echo "$said"
         case $said in

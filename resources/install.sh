@@ -19,7 +19,7 @@ packages_of() {
 
 # console_packages: all that the console needs when it is built without the server.
 console_packages() {
-    grep '# also for the console' resources/packages.build | packages_of - resources/packages.console
+    grep '# also for the console' resources/packages.build | packages_of - resources/packages/console
 }
 
 is_installed() {
@@ -143,7 +143,7 @@ build_console() {
     mkdir -p "$LOGS" || die "$PWD is not writable. Use a copy of the source that you own."
     step "the desktop console: packages and build"
     # shellcheck disable=SC2046
-    install_packages $(packages_of resources/packages.build resources/packages.console)
+    install_packages $(packages_of resources/packages.build resources/packages/console)
     build_preset console metrics-dashboard-console
     touch "$STAMP" # the folder is the node's, too
 }

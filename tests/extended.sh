@@ -109,7 +109,7 @@ part_sanitizers() { sh tests/run.sh "$1"; }
 inputs_panels='tests/unit tests/vectors'
 # shellcheck disable=SC2046
 part_panels() {
-    install_packages $(packages_of resources/packages.build) $(packages_of resources/packages.test | grep libclang-rt)
+    install_packages $(packages_of resources/packages.build) $(packages_of resources/packages/test | grep libclang-rt)
     cmake --preset asan -B build/panels -DMDASH_TEST_FOLDERS=OFF -DMDASH_RENDERER=OFF -DMDASH_WEB=OFF >/dev/null &&
         cmake --build build/panels --target tst_generatedpanels || return 1
     # An abort makes the test name its seed. Stacks of allocations are slow to record: run that seed alone to get them.
@@ -148,7 +148,7 @@ part_arm64() { in_new_root trixie root 'sh tests/platforms/arm64.sh'; }
 
 # shellcheck disable=SC2046
 part_gcc() {
-    install_packages g++ make $(packages_of resources/packages.build resources/packages.console) $(npm_package) \
+    install_packages g++ make $(packages_of resources/packages.build resources/packages/console) $(npm_package) \
         python3-cryptography python3-pytest python3-requests python3-yaml
     CXX=g++ cmake -S . -B build/gcc -DMDASH_CONSOLE=ON && cmake --build build/gcc -j "$(nproc)" &&
         MDASH_SERVER=$PWD/build/gcc/server/metrics-dashboard-server xargs /usr/bin/python3 -B -m pytest -q -rf <tests/platforms/sample.txt

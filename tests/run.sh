@@ -50,6 +50,6 @@ esac
 mkdir -p "$LOGS" || die "$PWD is not writable."
 step "packages"
 # shellcheck disable=SC2046,SC2086
-install_build_packages console-tests $(packages_of resources/packages.console resources/packages.test) ${SYMBOLS:-}
+install_build_packages console-tests $(packages_of resources/packages/console resources/packages/test) ${SYMBOLS:-}
 step "builds and tests"
 exec $PYTHON tests/runner/main.py "$@"

@@ -90,7 +90,7 @@ def server_text_lines() -> list[str]:
 
 
 def unit_lines() -> list[str]:
-    units = json.loads((ROOT / "resources/units.json").read_text(encoding="utf-8"))["units"]
+    units = json.loads((ROOT / "resources/data/units.json").read_text(encoding="utf-8"))["units"]
     names = dict.fromkeys(unit[part] for unit in units for part in ("group", "name"))
     return [f'QT_TRANSLATE_NOOP("Unit", {quoted(name)}),' for name in names]
 

@@ -17,7 +17,7 @@ struct Cell
     State state = State::None;
     QString tip = {};
     int series = -1; // zero-based index of the matching chart series
-    QString icon = {}; // icon name in resources/icons; may be empty
+    QString icon = {}; // icon name in resources/data/icons; may be empty
     QStringList chips = {}; // drawn instead of the text, which is still used for filtering and copying
     friend bool operator==(const Cell &, const Cell &) = default;
 };

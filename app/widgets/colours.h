@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// The project's colours, from resources/tokens.json. Colours are always looked up by the palette in use, so changing the application
+/// The project's colours, from resources/data/tokens.json. Colours are always looked up by the palette in use, so changing the application
 /// palette updates everything at once.
 enum class ColourTheme { Light, Dark, Contrast };
 

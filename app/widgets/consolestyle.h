@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// The console's flat style, in the colours of resources/tokens.json. Fusion handles everything that is not drawn here.
+/// The console's flat style, in the colours of resources/data/tokens.json. Fusion handles everything that is not drawn here.
 class ConsoleStyle final : public QProxyStyle
 {
     Q_OBJECT

@@ -11,7 +11,7 @@ namespace mdash::console {
 /// QIcon::name() of the console's own icons, which have one colour and can be tinted.
 inline constexpr QLatin1StringView lineIconName{"mdash-line"};
 
-/// Returns an icon from resources/icons in the text colour. It follows palette changes.
+/// Returns an icon from resources/data/icons in the text colour. It follows palette changes.
 [[nodiscard]] QIcon icon(const QString &name);
 
 /// The application icon, with the symbol for @p state in a corner.

@@ -18,4 +18,4 @@ echo '; Mount your configuration here. "metrics-dashboard-server config defaults
 install -D -m 644 -t "$target/usr/share/metrics-dashboard/dashboards/ready" "$resources"/dashboards/ready/*.json
 install -D -m 644 "$resources/../LICENSE" "$documents/copyright"
 install -m 644 "$resources/NOTICE" "$documents/NOTICE"
-install -m 644 "$resources/icons/NOTICE" "$documents/NOTICE.icons"
+install -m 644 "$resources/data/icons/NOTICE" "$documents/NOTICE.icons"

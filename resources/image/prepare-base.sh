@@ -20,7 +20,7 @@ dpkg --install no-mesa.deb
 
 apt-get update -q
 apt-get upgrade -q -y
-sed 's/#.*//' packages.run packages.image | xargs apt-get install -q -y --no-install-recommends
+sed 's/#.*//' run image | xargs apt-get install -q -y --no-install-recommends
 
 # Fontconfig cannot update its cache on a read-only root. It compares times in nanoseconds, which image layers do not keep.
 find /usr/share/fonts /usr/local/share/fonts -type d -exec touch -d 2020-01-01 {} +

@@ -20,7 +20,7 @@ add_custom_command(OUTPUT ${packages}
     COMMENT "Installing the packages of the browser UI" VERBATIM)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.ts src/*.tsx src/*.js src/*.css tools/*.mjs *.html
-     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/*.json
+     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/data/*.json ${PROJECT_SOURCE_DIR}/resources/paneloptions.json
      ${PROJECT_SOURCE_DIR}/server/features/datasources/sourcetypes.json)
 list(FILTER sources EXCLUDE REGEX "\\.test\\.tsx?$")
 set(bytes ${CMAKE_CURRENT_BINARY_DIR}/webfiles.bin)

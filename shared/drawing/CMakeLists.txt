@@ -6,5 +6,5 @@ mdash_add_library(mdash_drawing
             dial.cpp stats.cpp
             table.cpp text.cpp theme.cpp ticks.cpp timegrids.cpp timeseries.cpp
     LINKS mdash_viewreader Qt6::Gui)
-set(resources ${PROJECT_SOURCE_DIR}/resources)
+set(resources ${PROJECT_SOURCE_DIR}/resources/data)
 qt_add_resources(mdash_drawing mdash_drawing_files PREFIX / BASE ${resources} FILES ${resources}/tokens.json ${resources}/world/outline.json)

@@ -34,7 +34,7 @@ QPointF mercator(double longitude, double latitude)
     return {longitude / 360, -std::asinh(std::tan(qDegreesToRadians(std::clamp(latitude, -85.0, 85.0)))) / (2 * M_PI)};
 }
 
-/// See resources/world/README.md.
+/// See resources/data/world/README.md.
 std::vector<QPolygonF> readCountries()
 {
     const JsonDocument outline = builtInJson(u":/world/outline.json"_s);

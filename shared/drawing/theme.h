@@ -8,7 +8,7 @@ namespace mdash::drawing {
 
 /// Reads a JSON file that is embedded in the program.
 [[nodiscard]] JsonDocument builtInJson(const QString &path);
-/// resources/tokens.json.
+/// resources/data/tokens.json.
 [[nodiscard]] JsonValue tokens();
 
 /// The colours of the theme `light`, `dark` or `contrast`.

@@ -1,9 +1,9 @@
-# resources/units.json and the places of resources/world become part of the program.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/units.json)
-file(READ ${PROJECT_SOURCE_DIR}/resources/units.json MDASH_UNITS_JSON)
+# resources/data/units.json and the places of resources/data/world become part of the program.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/data/units.json)
+file(READ ${PROJECT_SOURCE_DIR}/resources/data/units.json MDASH_UNITS_JSON)
 configure_file(unitsjson.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/frames/unitsjson.h @ONLY)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/world/places.json)
-file(READ ${PROJECT_SOURCE_DIR}/resources/world/places.json MDASH_PLACES_JSON)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/data/world/places.json)
+file(READ ${PROJECT_SOURCE_DIR}/resources/data/world/places.json MDASH_PLACES_JSON)
 configure_file(placesjson.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/frames/placesjson.h @ONLY)
 
 mdash_add_library(mdash_frames HOT

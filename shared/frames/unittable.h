@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// How to format a number, as it travels to a client. Kernels and their tables are those of resources/units.json.
+/// How to format a number, as it travels to a client. Kernels and their tables are those of resources/data/units.json.
 struct Unit
 {
     std::string id;

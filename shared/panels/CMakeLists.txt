@@ -8,9 +8,10 @@ foreach(descriptor IN LISTS descriptors)
 endforeach()
 configure_file(sourcetypes/sourcetypesjson.h.in generated/sourcetypesjson.h @ONLY)
 
-foreach(name colourschemes paneloptions)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/${name}.json)
-    file(READ ${PROJECT_SOURCE_DIR}/resources/${name}.json MDASH_JSON_${name})
+foreach(path data/colourschemes paneloptions)
+    cmake_path(GET path FILENAME name)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/${path}.json)
+    file(READ ${PROJECT_SOURCE_DIR}/resources/${path}.json MDASH_JSON_${name})
 endforeach()
 configure_file(views/viewjson.h.in generated/viewjson.h @ONLY)
 

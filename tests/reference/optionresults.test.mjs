@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { it } from 'node:test'
 import { rgb } from 'd3-color'
 import * as chromatic from 'd3-scale-chromatic'
-import schemes from '../../resources/colourschemes.json' with { type: 'json' }
+import schemes from '../../resources/data/colourschemes.json' with { type: 'json' }
 import { runnerImport } from '../../server/web/node_modules/vite/dist/node/index.js'
 import { data } from './grafana.mjs'
 import { queriesReturning, TO, useNode } from './kit.mjs'

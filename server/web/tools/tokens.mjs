@@ -1,4 +1,4 @@
-// resources/tokens.json as CSS custom properties: one block per theme and density. Components use these, never a literal.
+// resources/data/tokens.json as CSS custom properties: one block per theme and density. Components use these, never a literal.
 import { readFileSync } from 'node:fs'
 
 const kebab = (name) => name.replace(/(?<=[a-z])(?=[A-Z0-9])/g, '-').toLowerCase()

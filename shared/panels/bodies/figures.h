@@ -36,7 +36,7 @@ struct XyBody
     friend bool operator==(const XyBody &, const XyBody &) = default;
 };
 
-/// Marks on the outline of resources/world, in the Mercator projection.
+/// Marks on the outline of resources/data/world, in the Mercator projection.
 struct MapBody
 {
     std::vector<MarkLayer> layers;

@@ -11,7 +11,7 @@ namespace {
 
 using Named = std::pair<std::string_view, std::string_view>;
 
-/// Fills of the named colours, which all themes share: resources/tokens.json, held equal by tst_viewcolours.
+/// Fills of the named colours, which all themes share: resources/data/tokens.json, held equal by tst_viewcolours.
 constexpr std::array<Named, 30> palette{{{"dark-red", "#910F13"},
                                          {"dark-orange", "#793800"},
                                          {"dark-yellow", "#8C710A"},

@@ -16,7 +16,7 @@ struct DeclaredOptions
 /// Empty for an unknown type.
 [[nodiscard]] const DeclaredOptions &declaredOptionsOf(std::string_view panelType);
 
-/// resources/colourschemes.json
+/// resources/data/colourschemes.json
 [[nodiscard]] JsonValue heatmapSchemes();
 
 } // namespace mdash

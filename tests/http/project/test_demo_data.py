@@ -1,4 +1,4 @@
-"""resources/demodata.py fills a node, and can be run again. resources/demomail.py receives its e-mails."""
+"""resources/demo/demodata.py fills a node, and can be run again. resources/demo/demomail.py receives its e-mails."""
 import smtplib
 import subprocess
 import sys
@@ -21,7 +21,7 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
     (tmp_path / "broken.json").write_text("{")
     with HttpMock() as receiver:
         for _ in range(2):
-            run = subprocess.run([sys.executable, "-B", ROOT / "resources/demodata.py", "--node", node.url, "--password-file",
+            run = subprocess.run([sys.executable, "-B", ROOT / "resources/demo/demodata.py", "--node", node.url, "--password-file",
                                   tmp_path / "password",
                                   "--receiver", f"http://127.0.0.1:{receiver.server_port}/", "--users", "6", "--dashboards", tmp_path],
                                  capture_output=True, text=True, timeout=120)
@@ -32,7 +32,7 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
         policies = "/api/v1/provisioning/policies"
         assert node.api()("PUT", policies, json=node.api()("GET", policies).json()).ok  # makes the tree read-only
         code = node.api()("POST", "/api/login/code").json()["code"]
-        subprocess.run([sys.executable, "-B", ROOT / "resources/demoalert.py", "--node", node.url, "--code", code, "set-up",
+        subprocess.run([sys.executable, "-B", ROOT / "resources/demo/demoalert.py", "--node", node.url, "--code", code, "set-up",
                         "--receiver", f"http://127.0.0.1:{receiver.server_port}/"], check=True, timeout=60)
         tree = node.api()("GET", policies).json()
         assert tree.get("routes") and not tree.get("provenance"), "the demo alert must keep the routes, and make them editable"
@@ -41,7 +41,7 @@ def test_a_second_run_adds_nothing(make_node, tmp_path):
 
 def test_the_mail_server_saves_a_report_with_its_pdf(tmp_path, request):
     port, inbox = free_port(), tmp_path / "inbox"
-    command = [sys.executable, "-B", "resources/demomail.py", "--port", str(port), "--directory", str(inbox)]
+    command = [sys.executable, "-B", "resources/demo/demomail.py", "--port", str(port), "--directory", str(inbox)]
     request.addfinalizer(Process(command, tmp_path / "log", folder=ROOT).start().kill)
     wait_until(lambda: accepts(port), 30, "the mail server listens")
     message = EmailMessage()

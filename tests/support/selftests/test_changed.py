@@ -23,7 +23,7 @@ def test_no_change_selects_nothing():
 
 
 @pytest.mark.parametrize("path", ["something/new.txt", "shared/base/json.cpp", "server/platform/storage/database.cpp", "tests/run.sh",
-                                  "server/features/dashboards/stars/CMakeLists.txt", "resources/packages.test"])
+                                  "server/features/dashboards/stars/CMakeLists.txt", "resources/packages/test"])
 def test_an_unknown_or_shared_path_selects_everything(path):
     selection = changed.select(["README.md", path])
     assert selection.parts == set(changed.PARTS) and selection.needs_each_database

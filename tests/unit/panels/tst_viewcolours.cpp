@@ -13,7 +13,7 @@ class tst_ViewColours : public QObject
 private Q_SLOTS:
     void palette_isThatOfTheTokens()
     {
-        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/resources/tokens.json"));
+        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/resources/data/tokens.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto tokens = JsonDocument::parse(file.readAll().toStdString());
         QVERIFY(tokens);

@@ -7,7 +7,7 @@ type Definition = { id: string; kernel: string; prefix?: string; suffix?: string
 type Vector = [id: string, decimals: number | null, value: number | string, prefix: string, text: string, suffix: string]
 
 const read = (path: string): unknown => JSON.parse(readFileSync(join(import.meta.dirname, '../../../..', path), 'utf8'))
-const { units, ladders } = read('resources/units.json') as { units: Definition[]; ladders: { si: { base: number; names: string[] } } }
+const { units, ladders } = read('resources/data/units.json') as { units: Definition[]; ladders: { si: { base: number; names: string[] } } }
 const vectors = read('tests/vectors/units.json') as Vector[]
 
 /** What the engine sends for an id: the table's entry, a prefixed form, or the id behind the number. */

@@ -1,6 +1,6 @@
-// Numbers as text on axes and in tooltips, by the kernels of resources/units.json (C++ twin: shared/frames/valueformat).
+// Numbers as text on axes and in tooltips, by the kernels of resources/data/units.json (C++ twin: shared/frames/valueformat).
 import type { Unit as SentUnit } from '../api/panelview'
-import { ladders, rungs } from '../../../../resources/units.json'
+import { ladders, rungs } from '../../../../resources/data/units.json'
 import { dateTimeText } from '../dashboards/time/zone'
 import { clockText, durationColons, durationWords } from './durationtext'
 import { fixedText, groupedText, hexText, plainText, scientificText } from './numbertext'
@@ -13,7 +13,7 @@ type Rung = { ns: number; from?: number; one: string; many: string }
 const ladderOf: Record<string, Ladder | undefined> = ladders
 const rungOf: Record<string, Rung | undefined> = rungs
 
-/** Rungs of the time units that do not use all of them; a test holds them equal to resources/units.json. */
+/** Rungs of the time units that do not use all of them; a test holds them equal to resources/data/units.json. */
 export const timeRungs: Record<string, string[]> = {
   ns: ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day'], 'µs': ['µs', 'ms', 's'], us: ['µs', 'ms', 's', 'min', 'hour', 'day'], ms: ['ms', 's', 'min', 'hour', 'day', 'year'],
   m: ['m', 'hour', 'day', 'week', 'yearM'], h: ['h', 'day', 'week', 'year'], d: ['day', 'week', 'year'],

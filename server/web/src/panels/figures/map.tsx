@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import outline from '../../../../../resources/world/outline.json'
+import outline from '../../../../../resources/data/world/outline.json'
 import type { Legend, MapBody } from '../../api/panelview'
 import { t } from '../../ui/i18n'
 import { withAlpha } from '../palette'

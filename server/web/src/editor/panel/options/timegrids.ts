@@ -1,5 +1,5 @@
 // Options of the heatmap and the timelines.
-import schemes from '../../../../../../resources/colourschemes.json'
+import schemes from '../../../../../../resources/data/colourschemes.json'
 import { choice, colour, flag, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
 import { unsupported, type Declaration } from './declaration'

@@ -2,7 +2,7 @@
 """Fills a running node or cluster with demo data through the API: users, teams, dashboards, alert rules and their routing.
 
     python3 resources/receiver.py --port 8449 &
-    python3 resources/demodata.py --node http://127.0.0.1:3000 --password-file FILE --receiver http://127.0.0.1:8449/
+    python3 resources/demo/demodata.py --node http://127.0.0.1:3000 --password-file FILE --receiver http://127.0.0.1:8449/
 
 It can be run again: what exists is kept or overwritten, never duplicated. The root of the notification policy tree is kept, and its
 routes are replaced. Do not run it against a server that is in real use.
