@@ -18,7 +18,7 @@ const severities: Record<string, { state: State; word: () => string }> = {
   error: { state: 'down', word: () => t('notice.error') }, warning: { state: 'warning', word: () => t('notice.warning') }, info: { state: 'info', word: () => t('notice.info') },
 }
 
-const useSourcesNotice = later(() => import('./sourcesnotice'))
+const useSourcesNotice = later(() => import('./missingsources/sourcesnotice'))
 
 /** Until somebody has chosen. */
 export function MissingSources(): JSX.Element | null {

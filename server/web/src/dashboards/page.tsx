@@ -83,7 +83,7 @@ function useDialogs(model: DashboardModel): JSX.Element | null {
   useEffect(() => {
     setComponent(null)
     if (!wanted) return
-    const load = { annotate: () => import('../annotations/dialog'), inspect: () => import('./panelmenu/inspect'), share: () => import('./sharing/share'), sources: () => import('./sourcesdialog'), export: () => import('./sharing/exportdialog') }[wanted.which]()
+    const load = { annotate: () => import('../annotations/dialog'), inspect: () => import('./panelmenu/inspect'), share: () => import('./sharing/share'), sources: () => import('./missingsources/sourcesdialog'), export: () => import('./sharing/exportdialog') }[wanted.which]()
     void load.then((module) => setComponent(() => module.default))
   }, [wanted])
   useEffect(() => closeDialog, [])

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { MissingSource } from '../../api/panelview'
-import { nameOf } from '../../dashboards/sourcechoice'
+import { nameOf } from '../../dashboards/missingsources/sourcechoice'
 import { Card } from '../../ui/card'
 import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
-import type { MissingSource } from '../api/panelview'
-import { Banner } from '../ui/banner'
-import { Button } from '../ui/button'
-import { t } from '../ui/i18n'
+import type { MissingSource } from '../../api/panelview'
+import { Banner } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { t } from '../../ui/i18n'
 import { nameOf } from './sourcechoice'
 
 function messageFor(source: MissingSource): string {

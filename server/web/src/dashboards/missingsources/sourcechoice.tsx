@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import type { MissingSource } from '../api/panelview'
-import { SelectField } from '../ui/field'
-import { t } from '../ui/i18n'
+import type { MissingSource } from '../../api/panelview'
+import { SelectField } from '../../ui/field'
+import { t } from '../../ui/i18n'
 
 export const nameOf = (source: MissingSource): string => source.name || source.type || t('sources.unnamed')
 
