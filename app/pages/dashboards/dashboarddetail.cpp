@@ -151,5 +151,3 @@ void DashboardDetail::feedTab()
 } // namespace mdash::console
 
 #include "moc_dashboarddetail.cpp"
-#include "widgets/card.h"
-#include "widgets/freshness.h"

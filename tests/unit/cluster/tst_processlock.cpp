@@ -1,4 +1,5 @@
 #include "platform/cluster/processlock.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>
@@ -77,4 +78,3 @@ void TestProcessLock::acquire_namesAPathThatCannotBeWritten()
 QTEST_GUILESS_MAIN(TestProcessLock)
 #include "tst_processlock.moc"
 
-#include "support/timelimits.h"

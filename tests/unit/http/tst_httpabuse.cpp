@@ -1,4 +1,5 @@
 #include "httpfixture.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QRegularExpression>
@@ -363,4 +364,3 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(tst_httpabuse)
 #include "tst_httpabuse.moc"
 
-#include "support/timelimits.h"

@@ -1,4 +1,5 @@
 #include "httpfixture.h"
+#include "support/timelimits.h"
 
 #include <QTest>
 
@@ -545,4 +546,3 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(tst_httpserver)
 #include "tst_httpserver.moc"
 
-#include "support/timelimits.h"

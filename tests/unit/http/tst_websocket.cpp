@@ -1,5 +1,6 @@
 #include "httpfixture.h"
 #include "platform/http/websocket.h"
+#include "support/timelimits.h"
 #include "websocketclient.h"
 
 #include <QTest>
@@ -265,4 +266,3 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(tst_websocket)
 #include "tst_websocket.moc"
 
-#include "support/timelimits.h"

@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(shadeOf("green", 0), std::string("green"));
         QVERIFY(shadeOf("green", 1) != shadeOf("green", 2));
         QCOMPARE(shadeOf("text", 3), std::string("text"));
-        QCOMPARE(seriesColourByName("cpu"), seriesColourByName("cpu"));
+        QCOMPARE(seriesColourByName("cpu"), seriesColour(11)); // FNV-1a of the name, modulo 14
     }
 };
 

@@ -1,6 +1,7 @@
 #include "panelfixture.h"
 
 #include "panels/views/viewhtml.h"
+#include "support/timelimits.h"
 
 #include <QTest>
 
@@ -135,4 +136,3 @@ private Q_SLOTS:
 QTEST_APPLESS_MAIN(tst_ViewText)
 #include "tst_viewtext.moc"
 
-#include "support/timelimits.h"

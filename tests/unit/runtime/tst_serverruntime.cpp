@@ -1,6 +1,7 @@
 #include "runtime/serverruntime.h"
 
 #include "../http/rawclient.h"
+#include "support/timelimits.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -131,4 +132,3 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(tst_serverruntime)
 #include "tst_serverruntime.moc"
 
-#include "support/timelimits.h"

@@ -1,4 +1,5 @@
 #include "platform/storage/databasegate.h"
+#include "support/timelimits.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -198,4 +199,3 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(tst_databasegate)
 #include "tst_databasegate.moc"
 
-#include "support/timelimits.h"

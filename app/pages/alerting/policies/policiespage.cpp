@@ -8,6 +8,7 @@
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
+#include "widgets/freshness.h"
 
 #include <QLabel>
 #include <QTabWidget>
@@ -152,6 +153,3 @@ void PoliciesPage::showRoutes(const RoutePreview &taken)
 } // namespace mdash::console
 
 #include "moc_policiespage.cpp"
-#include "widgets/buttons.h"
-#include "widgets/card.h"
-#include "widgets/freshness.h"

@@ -186,4 +186,3 @@ void NewRuleForm::submit()
 } // namespace mdash::console
 
 #include "moc_newruleform.cpp"
-#include "widgets/formcheck.h"
