@@ -18,8 +18,10 @@ public:
         for (; m_now < m_schedule.duration - Schedule::quietEnd;
              m_now += m_dice.chance(55) ? m_dice.pick(1s, 45s) : m_dice.pick(140s, 300s))
             kinds.empty() ? addAny() : add(draw(m_dice.oneOf(kinds)));
-        if (kinds.empty())
+        if (kinds.empty()) {
             addFaultsForShortPhases();
+            addLostResponse();
+        }
         return m_schedule;
     }
 
@@ -187,6 +189,14 @@ private:
             fault.duration = std::min<Millis>(fault.duration, fault.kind == LateRows ? fault.duration : 70s);
             add(std::move(fault));
         }
+    }
+
+    /// The other faults seldom begin just when a notification is due, and only a repeated one has a key to compare.
+    void addLostResponse()
+    {
+        const Millis change = m_dice.oneOf(m_schedule.series.front().changes);
+        if (m_dice.chance(70))
+            add({.kind = FailingReceiver, .from = change, .duration = m_dice.pick(20s, 40s), .how = u"drops"_s});
     }
 
     Dice m_dice;
