@@ -84,7 +84,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::MapBody &body)
     static const std::vector<QPolygonF> countries = readCountries();
     Extent east, north;
     for (const view::MarkLayer &layer : body.layers) {
-        drawKey(canvas, area, {}, layer.key);
+        if (!layer.hidden.legend)
+            drawKey(canvas, area, {}, layer.key);
         east.add(layer.x);
         north.add(layer.y);
     }

@@ -79,6 +79,11 @@ void drawBody(const Canvas &canvas, QRectF area, const view::HeatmapBody &body)
     const Scale time = timeScale(canvas, {std::llround(body.x.front().from), std::llround(body.x.back().to)}, area.width());
     const Scale bands = rowScale(names, body.axis, body.axis.reversed), heat{body.scale.min, body.scale.max};
     const Plot plot{drawAxes(canvas, area, time, {bands}), time, bands};
+    const auto gapOf = [&](double side, std::size_t cells) {
+        const double cell = side / static_cast<double>(cells);
+        return cell > 5 ? std::min(body.cellGap.value_or(1), cell - 1) : 0;
+    };
+    const QMarginsF gaps(0, 0, gapOf(plot.box.width(), body.x.size()), gapOf(plot.box.height(), body.y.size()));
     for (std::size_t i = 0; i < body.cells.size(); ++i) {
         if (!std::isfinite(body.cells[i]))
             continue;
@@ -86,7 +91,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::HeatmapBody &body)
         const auto row = static_cast<double>(i % body.y.size());
         const double share = std::pow(std::clamp(heat.share(body.cells[i]), 0.0, 1.0), std::abs(body.scale.exponent.value_or(1)));
         canvas.painter.fillRect(
-            plot.between(column.from, row, column.to, row + 1).toAlignedRect(),
+            (QRectF(plot.between(column.from, row, column.to, row + 1).toAlignedRect()) - gaps).toRect(),
             colours[std::min(static_cast<std::size_t>(share * static_cast<double>(colours.size())), colours.size() - 1)]);
     }
     drawTimeMarks(canvas, {plot.box, time, Scale()}, {}, body.annotationStyle);

@@ -27,6 +27,8 @@ export type Setting = {
   otherValues?: string
   /** Values that work only in Grafana, separated by `|`. */
   unsupportedValues?: string
+  /** For a panel option: images, PDFs and the console ignore it, or ignore this one value. */
+  notInImages?: true | string
   /** For a choice: shows a searchable list in which each value names its group. */
   groups?: [heading: PlainId, values: string[]][]
   /** The topic passed to the form's `Suggest` function. */

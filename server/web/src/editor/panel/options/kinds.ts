@@ -17,12 +17,13 @@ import { textAt, valueAt, withValue, type JsonObject } from '../../json'
 import { CHARTS } from './charts'
 import { sectionsIn, unsupported, type Declaration, type Section } from './declaration'
 import { SCENES } from './scenes'
-import { ON, options, PANEL, PANEL_LINKS, REPEAT, section } from './standard'
+import { notInImages, ON, options, PANEL, PANEL_LINKS, REPEAT, section } from './standard'
 import { TABLE } from './table'
 import { TIME_GRIDS } from './timegrids'
 import { VALUE_PANELS } from './valuepanels'
 
 const display = (...settings: Setting[]): Declaration => [section(msg('option.display'), options(...settings))]
+const listDisplay = (...settings: Setting[]): Declaration => display(...notInImages(settings))
 const maxSetting = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000], help: msg('optionHelp.limit') })
 
 const STATES = multiSelect('stateFilter', msg('option.states'), {
@@ -48,7 +49,7 @@ const WITHOUT_QUERIES: Record<string, Declaration> = {
     ),
     code('content', msg('option.content'), { help: msg('optionHelp.content') }),
   ).concat(unsupported('', 'code.language=plaintext code.showLineNumbers=false code.showMiniMap=false renderMode=once')),
-  dashlist: display(
+  dashlist: listDisplay(
     flag('showStarred', msg('explore.starred'), { ...ON, help: msg('optionHelp.showStarred') }),
     flag('showRecentlyViewed', msg('option.recentlyViewed'), { help: msg('optionHelp.showStarred') }),
     flag('showSearch', msg('explore.search'), { help: msg('optionHelp.showSearch') }),
@@ -65,7 +66,7 @@ const WITHOUT_QUERIES: Record<string, Declaration> = {
     flag('keepTime', msg('option.keepTimeRange'), { help: msg('optionHelp.keepTime') }),
     flag('includeVars', msg('option.keepVariables'), { help: msg('optionHelp.keepTime') }),
   ).concat(unsupported('', 'folderId showFolderNames=true')),
-  alertlist: display(
+  alertlist: listDisplay(
     choice('viewMode', msg('option.mode'), { list: msg('option.list'), stat: msg('query.count') }, { help: msg('optionHelp.viewMode') }),
     STATES,
     text('alertName', msg('query.name'), { help: msg('optionHelp.query') }),
@@ -93,7 +94,7 @@ const WITHOUT_QUERIES: Record<string, Declaration> = {
     multiSelect('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'], help: msg('optionHelp.groupMode') }),
     flag('dashboardAlerts', msg('option.ofThisDashboard'), { help: msg('optionHelp.dashboardAlerts') }),
   ),
-  annolist: display(
+  annolist: listDisplay(
     multiSelect('tags', msg('option.tags'), { help: msg('optionHelp.tags') }),
     maxSetting('limit'),
     flag('onlyFromThisDashboard', msg('option.ofThisDashboard'), { help: msg('optionHelp.dashboardAlerts') }),
@@ -111,7 +112,7 @@ const LOGS = display(
     { none: msg('query.none'), exact: msg('option.exact'), numbers: msg('option.numbers'), signature: msg('option.signature') },
     { help: msg('help.dedup') },
   ),
-  flag('wrapLogMessage', msg('explore.wrapLines'), { help: msg('optionHelp.dynamicHeight') }),
+  flag('wrapLogMessage', msg('explore.wrapLines'), { notInImages: true, help: msg('optionHelp.dynamicHeight') }),
   choice(
     'sortOrder',
     msg('query.order'),
@@ -119,27 +120,32 @@ const LOGS = display(
     { help: msg('optionHelp.sortOrder') },
   ),
   flag('prettifyLogMessage', msg('option.indentJson'), {
+    notInImages: true,
     ...ON,
     when: ['wrapLogMessage', true],
     help: msg('optionHelp.prettifyLogMessage'),
   }),
-  flag('showLevel', msg('option.showLevel'), { ...ON, help: msg('optionHelp.showTime') }),
-  flag('syntaxHighlighting', msg('option.highlighting'), { ...ON, help: msg('optionHelp.syntaxHighlighting') }),
+  flag('showLevel', msg('option.showLevel'), { notInImages: true, ...ON, help: msg('optionHelp.showTime') }),
+  flag('syntaxHighlighting', msg('option.highlighting'), { notInImages: true, ...ON, help: msg('optionHelp.syntaxHighlighting') }),
   choice(
     'fontSize',
     msg('option.textSize'),
     { small: msg('option.small'), default: msg('option.medium') },
     { help: msg('optionHelp.fontSize') },
   ),
-  flag('enableLogDetails', msg('option.logDetails'), { ...ON, help: msg('optionHelp.enableLogDetails') }),
+  flag('enableLogDetails', msg('option.logDetails'), { notInImages: true, ...ON, help: msg('optionHelp.enableLogDetails') }),
   choice(
     'detailsMode',
     msg('option.detailsPlacement'),
     { inline: msg('option.bottom'), sidebar: msg('option.right') },
-    { when: ['enableLogDetails', undefined, true], help: msg('optionHelp.detailsMode') },
+    { notInImages: true, when: ['enableLogDetails', undefined, true], help: msg('optionHelp.detailsMode') },
   ),
-  flag('showControls', msg('option.showControls'), { help: msg('optionHelp.showControls') }),
-  flag('allowDownload', msg('option.allowDownload'), { when: ['showControls', true], help: msg('optionHelp.allowDownload') }),
+  flag('showControls', msg('option.showControls'), { notInImages: true, help: msg('optionHelp.showControls') }),
+  flag('allowDownload', msg('option.allowDownload'), {
+    notInImages: true,
+    when: ['showControls', true],
+    help: msg('optionHelp.allowDownload'),
+  }),
 ).concat(
   unsupported(
     '',

@@ -3,7 +3,7 @@ import { choice, flag, multiSelect, numeric, text, under, type Setting, type Set
 import { msg } from '../../../ui/i18n'
 import { textAt } from '../../json'
 import { unsupported, type Declaration, type Section } from './declaration'
-import { CALCULATIONS, section, SORT_ORDERS } from './standard'
+import { notInImages, CALCULATIONS, section, SORT_ORDERS } from './standard'
 
 export const LEGEND_PLACE = [
   choice(
@@ -33,7 +33,7 @@ const LEGEND_LAYOUT = [
     'overflow',
     msg('option.longNames'),
     { ellipsis: msg('option.shorten'), wrap: msg('option.wrap') },
-    { when: ['displayMode', 'table'], help: msg('optionHelp.overflow') },
+    { notInImages: true, when: ['displayMode', 'table'], help: msg('optionHelp.overflow') },
   ),
 ]
 
@@ -76,7 +76,7 @@ const TOOLTIP_ROWS = [
   numeric('maxHeight', msg('option.maxHeight'), { bounds: [1, 5000], help: msg('optionHelp.maxHeight') }),
 ]
 export const tooltipOf = (mode: Setting, ...more: Setting[]): Section =>
-  section(msg('option.tooltip'), under('options.tooltip', [mode, ...TOOLTIP_ROWS, ...more]))
+  section(msg('option.tooltip'), under('options.tooltip', notInImages([mode, ...TOOLTIP_ROWS, ...more])))
 export const TOOLTIP = tooltipOf(TOOLTIP_MODE)
 
 export const ANNOTATIONS = [

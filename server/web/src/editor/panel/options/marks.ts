@@ -25,12 +25,13 @@ export const LINE = [
   }),
 ]
 export const FILL = numeric('fillOpacity', msg('option.fillOpacity'), { bounds: [0, 100], step: 1, help: msg('optionHelp.fillOpacity') })
-export const GRADIENT = choice(
+export const BAR_GRADIENT = choice(
   'gradientMode',
   msg('option.gradient'),
   { none: msg('query.none'), opacity: msg('option.opacity'), hue: msg('option.hue'), scheme: msg('option.colourScheme') },
   { help: msg('optionHelp.gradientMode') },
 )
+export const GRADIENT: Setting = { ...BAR_GRADIENT, notInImages: 'hue' }
 export const SHOW_VALUE = choice('showValue', msg('option.showValues'), AUTO_ALWAYS_NEVER, { help: msg('optionHelp.showValue') })
 const HOUR_MS = 3_600_000
 export const CONNECT = gap('spanNulls', msg('option.connectNullValues'), {
@@ -61,7 +62,7 @@ export const INTERPOLATION = choice(
   'lineInterpolation',
   msg('option.interpolation'),
   { linear: msg('option.linear'), smooth: msg('option.smooth'), stepBefore: msg('option.stepBefore'), stepAfter: msg('option.stepAfter') },
-  { help: msg('optionHelp.lineInterpolation') },
+  { notInImages: 'smooth', help: msg('optionHelp.lineInterpolation') },
 )
 export const BAR_ALIGNMENT = choice(
   'barAlignment',

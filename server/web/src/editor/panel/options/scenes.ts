@@ -44,7 +44,7 @@ const LAYER = [
       shape: { read: (layer) => valueAt(layer, 'type'), write: (type, layer) => ({ ...objectAt(layer), type, config: undefined }) },
     },
   ),
-  text('name', msg('query.name')),
+  text('name', msg('query.name'), { notInImages: true }),
   ...under('location', LOCATION),
   queryFilter('filterData'),
   colour('config.style.color.fixed', msg('option.colour'), { when: ['type', 'markers', 'route', undefined] }),
@@ -52,13 +52,18 @@ const LAYER = [
     ['type', 'markers', undefined],
     under('config.style', [
       text('color.field', msg('option.colourField'), SUGGEST_FIELDS),
-      choice('symbol.fixed', msg('option.pointShape'), {
-        'img/icons/marker/circle.svg': msg('option.circle'),
-        'img/icons/marker/square.svg': msg('option.square'),
-        'img/icons/marker/triangle.svg': msg('option.triangle'),
-        'img/icons/marker/star.svg': msg('option.star'),
-        'img/icons/marker/cross.svg': msg('option.cross'),
-      }),
+      choice(
+        'symbol.fixed',
+        msg('option.pointShape'),
+        {
+          'img/icons/marker/circle.svg': msg('option.circle'),
+          'img/icons/marker/square.svg': msg('option.square'),
+          'img/icons/marker/triangle.svg': msg('option.triangle'),
+          'img/icons/marker/star.svg': msg('option.star'),
+          'img/icons/marker/cross.svg': msg('option.cross'),
+        },
+        { notInImages: true },
+      ),
       numeric('size.fixed', msg('option.size'), { defaultValue: 5 }),
       text('size.field', msg('option.sizeField'), SUGGEST_FIELDS),
       numeric('size.min', msg('option.leastSize'), { defaultValue: 2 }),
@@ -76,7 +81,7 @@ const LAYER = [
   ),
   numeric('config.style.lineWidth', msg('option.lineWidth'), { defaultValue: 2, bounds: [1, 20], when: ['type', 'route'] }),
   flag('config.showLegend', msg('option.showLegend'), ON),
-  flag('tooltip', msg('option.tooltip'), ON),
+  flag('tooltip', msg('option.tooltip'), { ...ON, notInImages: true }),
 ]
 
 /** From -1 at the left or bottom edge of an element to 1 at the opposite one. */
@@ -202,7 +207,7 @@ export const SCENES: Record<string, Declaration> = {
             numeric('view.zoom', msg('option.zoom'), { bounds: [0, 18], help: msg('optionHelp.viewZoom') }),
           ],
         ),
-        flag('controls.showZoom', msg('option.zoomButtons'), { ...ON, help: msg('optionHelp.controlsShowZoom') }),
+        flag('controls.showZoom', msg('option.zoomButtons'), { notInImages: true, ...ON, help: msg('optionHelp.controlsShowZoom') }),
         list('layers', msg('option.layers'), LAYER, {
           add: [msg('option.addLayer'), () => ({ type: 'markers' })],
           order: 'manual',
@@ -217,10 +222,10 @@ export const SCENES: Record<string, Declaration> = {
           'tooltip.mode',
           msg('option.tooltipMode'),
           { details: msg('option.always'), none: msg('option.never') },
-          { help: msg('optionHelp.tooltipMode') },
+          { notInImages: true, help: msg('optionHelp.tooltipMode') },
         ),
       ),
-      custom(flag('hideFrom.tooltip', msg('option.hideInTooltip'), { help: msg('optionHelp.hideFromViz') })),
+      custom(flag('hideFrom.tooltip', msg('option.hideInTooltip'), { notInImages: true, help: msg('optionHelp.hideFromViz') })),
     ),
     ...standard('thresholds', 'fieldMinMax'),
     unsupported('basemap.', 'type=default config filterData noRepeat=false location opacity=1 tooltip=true'),
@@ -247,7 +252,10 @@ export const SCENES: Record<string, Declaration> = {
         unit('nodes.mainStatUnit', msg('option.unitOfNodes'), { help: msg('optionHelp.nodesMainStatUnit') }),
         unit('nodes.secondaryStatUnit', msg('option.secondUnitOfNodes'), { help: msg('optionHelp.nodesSecondaryStatUnit') }),
         unit('edges.mainStatUnit', msg('option.unitOfEdges'), { help: msg('optionHelp.nodesMainStatUnit') }),
-        unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges'), { help: msg('optionHelp.nodesSecondaryStatUnit') }),
+        unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges'), {
+          notInImages: true,
+          help: msg('optionHelp.nodesSecondaryStatUnit'),
+        }),
         list('nodes.arcs', msg('option.arcs'), [text('field', msg('query.field'), SUGGEST_FIELDS), colour('color', msg('option.colour'))], {
           add: [msg('query.addField'), () => ({ color: 'green' })],
           help: msg('optionHelp.nodesArcs'),

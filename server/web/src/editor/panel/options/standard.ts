@@ -26,6 +26,9 @@ export const section = (title: PlainId, ...settings: Setting[][]): Section => ({
 export const options = (...settings: Setting[]): Setting[] => under('options', settings)
 export const custom = (...settings: Setting[]): Setting[] => under(`${DEFAULTS}.custom`, settings)
 
+/** For options that need a pointer, or belong to a panel that images leave out. */
+export const notInImages = (settings: Setting[]): Setting[] => settings.map((setting) => ({ ...setting, notInImages: true }))
+
 export const ON = { defaultValue: true }
 export const SUGGEST_FIELDS = { topic: 'fields' }
 export const queryFilter = (path: string): Setting =>
@@ -73,7 +76,7 @@ const links = (label: PlainId, topic: string, example: string): Setting =>
       template('url', msg('option.url'), { topic, example, wide: true }),
       flag('targetBlank', msg('option.openInNew')),
     ],
-    { add: [msg('option.addLink'), () => ({ title: '', url: '' })], help: msg('optionHelp.links') },
+    { add: [msg('option.addLink'), () => ({ title: '', url: '' })], help: msg('optionHelp.links'), notInImages: true },
   )
 
 export const PANEL = section(msg('option.panel'), [
@@ -218,7 +221,7 @@ export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'), { help: 
 export const HIDE_FROM = [
   HIDDEN,
   flag('hideFrom.legend', msg('option.hideInLegend'), { help: msg('optionHelp.hideFromViz') }),
-  flag('hideFrom.tooltip', msg('option.hideInTooltip'), { help: msg('optionHelp.hideFromViz') }),
+  flag('hideFrom.tooltip', msg('option.hideInTooltip'), { notInImages: true, help: msg('optionHelp.hideFromViz') }),
 ]
 export const ORIENTATION = choice(
   'orientation',

@@ -39,7 +39,7 @@ const SPARKLINE = [
 ] satisfies Setting[]
 
 const OF_CELL_TYPES = under('cellOptions', [
-  choice('mode', msg('option.gaugeStyle'), BAR_MODES, { when: ['type', 'gauge'], help: msg('optionHelp.barStyle') }),
+  choice('mode', msg('option.gaugeStyle'), BAR_MODES, { notInImages: true, when: ['type', 'gauge'], help: msg('optionHelp.barStyle') }),
   choice(
     'valueDisplayMode',
     msg('query.value'),
@@ -47,12 +47,16 @@ const OF_CELL_TYPES = under('cellOptions', [
     { when: ['type', 'gauge'], help: msg('optionHelp.valueMode') },
   ),
   flag('applyToRow', msg('option.colourWholeRow'), { when: ['type', 'color-background'], help: msg('optionHelp.applyToRow') }),
-  flag('dynamicHeight', msg('option.dynamicHeight'), { when: ['type', 'markdown'], help: msg('optionHelp.dynamicHeight') }),
+  flag('dynamicHeight', msg('option.dynamicHeight'), {
+    notInImages: true,
+    when: ['type', 'markdown'],
+    help: msg('optionHelp.dynamicHeight'),
+  }),
   ...onlyWhen(
     ['type', 'image'],
     [
-      text('alt', msg('option.imageAlt'), { help: msg('optionHelp.alt') }),
-      text('title', msg('option.imageTitle'), { help: msg('optionHelp.imageTitle') }),
+      text('alt', msg('option.imageAlt'), { notInImages: true, help: msg('optionHelp.alt') }),
+      text('title', msg('option.imageTitle'), { notInImages: true, help: msg('optionHelp.imageTitle') }),
     ],
   ),
   ...onlyWhen(['type', 'sparkline'], SPARKLINE),
@@ -63,15 +67,23 @@ export const TABLE = [
     msg('query.table'),
     options(
       flag('showHeader', msg('option.showHeader'), { ...ON, help: msg('optionHelp.showHeader') }),
-      flag('enablePagination', msg('option.pages'), { older: 'footer.enablePagination', help: msg('optionHelp.enablePagination') }),
+      flag('enablePagination', msg('option.pages'), {
+        notInImages: true,
+        older: 'footer.enablePagination',
+        help: msg('optionHelp.enablePagination'),
+      }),
       choice(
         'cellHeight',
         msg('option.rowHeight'),
         { '': msg('option.auto'), sm: msg('option.small'), md: msg('option.medium'), lg: msg('option.large') },
-        { unsupportedValues: 'auto', help: msg('optionHelp.cellHeight') },
+        { notInImages: true, unsupportedValues: 'auto', help: msg('optionHelp.cellHeight') },
       ),
-      numeric('maxRowHeight', msg('option.maxRowHeight'), { bounds: [22, 5000], help: msg('optionHelp.maxHeight') }),
-      numeric('frozenColumns.left', msg('option.frozenColumns'), { bounds: [0, 500], help: msg('optionHelp.frozenColumnsLeft') }),
+      numeric('maxRowHeight', msg('option.maxRowHeight'), { notInImages: true, bounds: [22, 5000], help: msg('optionHelp.maxHeight') }),
+      numeric('frozenColumns.left', msg('option.frozenColumns'), {
+        notInImages: true,
+        bounds: [0, 500],
+        help: msg('optionHelp.frozenColumnsLeft'),
+      }),
       numeric('frameIndex', msg('option.frame'), { defaultValue: 0, bounds: [0, 10_000], help: msg('optionHelp.frameIndex') }),
       text('sortBy.0.displayName', msg('query.orderBy'), { ...SUGGEST_FIELDS, help: msg('optionHelp.sortBy') }),
       flag('sortBy.0.desc', msg('query.descending'), { help: msg('optionHelp.sortDesc') }),
@@ -126,11 +138,11 @@ export const TABLE = [
         { otherValues: 'justify', help: msg('optionHelp.alignValue') },
       ),
       numeric('width', msg('option.columnWidth'), { bounds: [0, 5000], help: msg('optionHelp.fittedSize') }),
-      numeric('minWidth', msg('option.leastColumnWidth'), { bounds: [0, 5000], help: msg('optionHelp.minVizWidth') }),
-      flag('filterable', msg('option.columnFilter'), { help: msg('optionHelp.filterable') }),
-      flag('wrapText', msg('table.wrapText'), { older: 'cellOptions.wrapText', help: msg('optionHelp.dynamicHeight') }),
-      flag('wrapHeaderText', msg('option.wrapHeader'), { help: msg('optionHelp.dynamicHeight') }),
-      flag('inspect', msg('table.inspect'), { help: msg('help.inspect') }),
+      numeric('minWidth', msg('option.leastColumnWidth'), { notInImages: true, bounds: [0, 5000], help: msg('optionHelp.minVizWidth') }),
+      flag('filterable', msg('option.columnFilter'), { notInImages: true, help: msg('optionHelp.filterable') }),
+      flag('wrapText', msg('table.wrapText'), { notInImages: true, older: 'cellOptions.wrapText', help: msg('optionHelp.dynamicHeight') }),
+      flag('wrapHeaderText', msg('option.wrapHeader'), { notInImages: true, help: msg('optionHelp.dynamicHeight') }),
+      flag('inspect', msg('table.inspect'), { notInImages: true, help: msg('help.inspect') }),
       text('tooltip.field', msg('option.tooltipField'), { ...SUGGEST_FIELDS, isProperty: true, help: msg('optionHelp.imageTitle') }),
       flag('hideFrom.viz', msg('option.hideInTable'), { older: 'hidden', isProperty: true, help: msg('optionHelp.hideFromViz') }),
     ),

@@ -120,8 +120,8 @@ const HEATMAP = [
       numeric('filterValues.le', msg('option.hideUpTo'), { help: msg('optionHelp.filterValuesLe') }),
       numeric('filterValues.ge', msg('option.hideFrom'), { help: msg('optionHelp.filterValuesLe') }),
       numeric('cellGap', msg('option.cellGap'), { bounds: [0, 25], step: 1, example: '1', help: msg('optionHelp.cellGap') }),
-      colour('exemplars.color', msg('option.exemplarColour'), { help: msg('optionHelp.exemplarsColor') }),
-      text('rowsFrame.value', msg('option.valueName'), { help: msg('optionHelp.rowsFrameValue') }),
+      colour('exemplars.color', msg('option.exemplarColour'), { notInImages: true, help: msg('optionHelp.exemplarsColor') }),
+      text('rowsFrame.value', msg('option.valueName'), { notInImages: true, help: msg('optionHelp.rowsFrameValue') }),
     ),
   ),
   section(
@@ -149,7 +149,7 @@ const states = (lineWidth: number, ...more: Setting[]): Declaration => [
     options(
       SHOW_VALUE,
       share('rowHeight', msg('option.rowHeight'), 0.85),
-      numeric('perPage', msg('option.perPage'), { bounds: [1, 500], help: msg('optionHelp.perPage') }),
+      numeric('perPage', msg('option.perPage'), { notInImages: true, bounds: [1, 500], help: msg('optionHelp.perPage') }),
     ),
     more,
     custom({ ...LINE_WIDTH, defaultValue: lineWidth, bounds: [0, 10] }, { ...FILL, defaultValue: 70 }, ...HIDE_FROM),

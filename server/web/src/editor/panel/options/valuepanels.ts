@@ -54,12 +54,27 @@ const TEXT_MODE = choice(
   { help: msg('optionHelp.textMode') },
 )
 const sizing = (width: number, height: number, ...more: Setting[]): Setting[] => [
-  choice('sizing', msg('option.barSize'), { auto: msg('option.auto'), manual: msg('option.manual') }, { help: msg('optionHelp.sizing') }),
+  choice(
+    'sizing',
+    msg('option.barSize'),
+    { auto: msg('option.auto'), manual: msg('option.manual') },
+    { notInImages: true, help: msg('optionHelp.sizing') },
+  ),
   ...onlyWhen(
     ['sizing', 'manual'],
     [
-      numeric('minVizWidth', msg('option.minWidth'), { defaultValue: width, bounds: [0, 600], help: msg('optionHelp.minVizWidth') }),
-      numeric('minVizHeight', msg('option.minHeight'), { defaultValue: height, bounds: [0, 600], help: msg('optionHelp.minVizWidth') }),
+      numeric('minVizWidth', msg('option.minWidth'), {
+        notInImages: true,
+        defaultValue: width,
+        bounds: [0, 600],
+        help: msg('optionHelp.minVizWidth'),
+      }),
+      numeric('minVizHeight', msg('option.minHeight'), {
+        notInImages: true,
+        defaultValue: height,
+        bounds: [0, 600],
+        help: msg('optionHelp.minVizWidth'),
+      }),
       ...more,
     ],
   ),
@@ -98,7 +113,7 @@ const GAUGE = [
 export const VALUE_PANELS: Record<string, Declaration> = {
   stat: valuePanel(
     TEXT_MODE,
-    flag('wideLayout', msg('option.wideLayout'), { ...ON, help: msg('optionHelp.wideLayout') }),
+    flag('wideLayout', msg('option.wideLayout'), { notInImages: true, ...ON, help: msg('optionHelp.wideLayout') }),
     choice(
       'colorMode',
       msg('option.colourMode'),
@@ -120,7 +135,7 @@ export const VALUE_PANELS: Record<string, Declaration> = {
       'justifyMode',
       msg('option.alignment'),
       { auto: msg('option.auto'), center: msg('option.centre') },
-      { help: msg('optionHelp.alignValue') },
+      { notInImages: true, help: msg('optionHelp.alignValue') },
     ),
     flag('showPercentChange', msg('option.showChangeIn'), { help: msg('optionHelp.showPercentChange') }),
     ...onlyWhen(
@@ -156,7 +171,12 @@ export const VALUE_PANELS: Record<string, Declaration> = {
       ...sizing(
         8,
         16,
-        numeric('maxVizHeight', msg('option.maxHeight'), { defaultValue: 300, bounds: [1, 2000], help: msg('optionHelp.maxVizHeight') }),
+        numeric('maxVizHeight', msg('option.maxHeight'), {
+          notInImages: true,
+          defaultValue: 300,
+          bounds: [1, 2000],
+          help: msg('optionHelp.maxVizHeight'),
+        }),
       ),
     ),
     ...legendOf(LEGEND_VALUES, false),
