@@ -20,7 +20,7 @@ add_custom_command(OUTPUT ${packages}
     COMMENT "Installing the packages of the browser UI" VERBATIM)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.ts src/*.tsx src/*.js src/*.css tools/*.mjs *.html
-     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/data/*.json ${PROJECT_SOURCE_DIR}/resources/paneloptions.json
+     ${PROJECT_SOURCE_DIR}/translations/*.h ${PROJECT_SOURCE_DIR}/translations/*.ts ${PROJECT_SOURCE_DIR}/resources/data/*.json
      ${PROJECT_SOURCE_DIR}/server/features/datasources/sourcetypes.json)
 list(FILTER sources EXCLUDE REGEX "\\.test\\.tsx?$")
 set(bytes ${CMAKE_CURRENT_BINARY_DIR}/webfiles.bin)
@@ -30,7 +30,7 @@ add_custom_command(OUTPUT ${table}
             ${node} node_modules/vite/bin/vite.js build --logLevel warn
     COMMAND ${node} ${CMAKE_CURRENT_SOURCE_DIR}/tools/pack.mjs ${MDASH_WEB_DIST} ${bytes} ${table}
     BYPRODUCTS ${bytes}
-    DEPENDS ${sources} ${packages} vite.config.ts
+    DEPENDS ${sources} ${packages} vite.config.ts mdash_web_types $<TARGET_FILE:mdash_write_types> # all builds share generated/api.ts
     COMMENT "Building the browser UI" VERBATIM)
 add_custom_target(mdash_web ALL DEPENDS ${table})
 mdash_add_library(mdash_webfiles SOURCES ${table} LINKS mdash_http)

@@ -21,6 +21,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: 'index.html', login: 'login.html' },
+      treeshake: { moduleSideEffects: [{ test: /generated\/decoders\//, sideEffects: false }] },
       output: { codeSplitting: { groups: chunkGroups } },
     },
   },

@@ -7,8 +7,8 @@ add_executable(mdash_write_types codec/writetypes.cpp)
 target_link_libraries(mdash_write_types PRIVATE mdash_api)
 target_compile_options(mdash_write_types PRIVATE -O0 -U_FORTIFY_SOURCE) # it runs once, for a few milliseconds
 
-# The browser's types: only its compiler needs them, not the bundle, so they are made where tests are.
-if(MDASH_TESTS)
+# The browser's types, from which its build makes the decoders.
+if(MDASH_SERVER AND MDASH_WEB)
     set(types ${PROJECT_SOURCE_DIR}/server/web/generated/api.ts)
     add_custom_command(OUTPUT ${types} COMMAND mdash_write_types ${types} DEPENDS mdash_write_types
         COMMENT "Writing the types of the HTTP API for the browser UI" VERBATIM)

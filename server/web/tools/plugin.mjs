@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { minifySync } from 'vite'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
+import { writeDecoders } from './decoders.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
 import { languagesOf, localeModules } from './linguist.mjs'
 import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS, UNITS_FILE } from './paths.mjs'
@@ -162,4 +163,6 @@ function dashboardFiles(bundle) {
   return [...filesOf(bundle, page.fileName)].filter((file) => !known.has(file))
 }
 
-export const mdash = () => [resources(), unitNames(), messages(), locales(), early(), favicon(), logos()]
+const decoders = () => ({ name: 'mdash-decoders', buildStart: writeDecoders })
+
+export const mdash = () => [decoders(), resources(), unitNames(), messages(), locales(), early(), favicon(), logos()]

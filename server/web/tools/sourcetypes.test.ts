@@ -9,8 +9,8 @@ import { can, languageName } from '../src/queries/sourcetypes'
 
 const ROOT = new URL('../../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8')
-const FILES = ['app', 'shared', 'server/commands', 'server/features', 'server/renderer', 'server/runtime', 'server/web/src'].flatMap((folder) =>
-  readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) => `${folder}/${String(path)}`),
+const FILES = ['app', 'shared', 'server/commands', 'server/features', 'server/renderer', 'server/runtime', 'server/web/src'].flatMap(
+  (folder) => readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) => `${folder}/${String(path)}`),
 )
 const BACKEND_TABLE = 'server/features/datasources/queries/queriesfeature.cpp'
 /** The ids of the built-in "-- Grafana --" are everyday words of the dashboard format. */
@@ -58,7 +58,7 @@ it('keeps the names of types out of other files', { timeout: 60_000 }, () => {
       .filter((name) => !isAllowed(path, name))
       .map((name) => `${path}: ${name}`),
   )
-  expect(found).toEqual([FORWARDING, GRAFANA_NAMESPACE])
+  expect(found.toSorted()).toEqual([FORWARDING, GRAFANA_NAMESPACE])
 })
 
 it('has a query editor for each type that can be queried, under each of its names', () => {

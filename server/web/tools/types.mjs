@@ -1,6 +1,7 @@
-// Writes generated/messages.d.ts and generated/icons.d.ts, which tsc needs and the build does not.
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+// Writes generated/messages.d.ts and generated/icons.d.ts, which only tsc needs, and generated/decoders.
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { declarations, readCatalogue } from './catalogue.mjs'
+import { writeDecoders } from './decoders.mjs'
 import { ICONS_FILE, TRANSLATIONS } from './paths.mjs'
 import { iconNames } from './icons.mjs'
 
@@ -9,4 +10,4 @@ mkdirSync(folder, { recursive: true })
 writeFileSync(new URL('messages.d.ts', folder), declarations(readCatalogue(TRANSLATIONS)))
 writeFileSync(new URL('icons.d.ts', folder), iconNames(ICONS_FILE)
   .map((name) => `declare module 'icon:${name}' {\n  const shapes: import('../src/ui/icon').Shapes\n  export default shapes\n}\n`).join(''))
-if (!existsSync(new URL('api.ts', folder))) throw new Error('generated/api.ts is not there: build the target mdash_web_types, which makes it of shared/api')
+writeDecoders()

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/codec/described.h"
+#include "api/codec/describedjson.h"
 #include "base/secret.h"
 #include "base/usertextjson.h"
 
@@ -32,6 +32,7 @@ public:
         (static_cast<void>(typeOf<Types>()), ...);
     }
     /// Returns declarations such as `export type Attempt = { node: string; … }`, sorted by name. They use `integer` without declaring it.
+    /// A sparse member is followed by its value when absent, as in `// default 0`. server/web/tools/decoders.mjs reads this text.
     [[nodiscard]] std::string text() const;
 
 private:
@@ -80,7 +81,8 @@ std::string TypeScript::bodyOf()
             const std::string type = typeOf<typename Value::value_type>(member.choices);
             line(member.name, !member.isNullable, member.isNullable ? type + " | null" : type);
         } else {
-            line(member.name, member.isSparse, member.isDrawn ? "(number | null)[]" : typeOf<Value>(member.choices));
+            const std::string type = member.isDrawn ? "(number | null)[]" : typeOf<Value>(member.choices);
+            line(member.name, member.isSparse, member.isSparse ? type + " // default " + jsonOf(Type().*member.place) : type);
             if constexpr (Translatable<Value>)
                 line(translationFieldOf(member.name), true,
                      DescribedList<Value> ? listOf(translationType() + " | null") : translationType());

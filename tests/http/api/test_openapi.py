@@ -7,6 +7,7 @@ from node import PASSWORD, ROOT
 from openapi import OpenApi
 
 pytestmark = pytest.mark.only_on("sqlite")
+UNDESCRIBED_ROUTES = 358
 
 
 def operations(document):
@@ -45,6 +46,18 @@ def test_a_viewer_can_use_every_dashboard_and_folder_route_that_is_documented_fo
 def test_every_route_is_described(openapi_document):
     lacking = [route for route, one in operations(openapi_document).items() if not one["summary"]]
     assert lacking == [], "add them to server/features/api/openapi/api.txt"
+
+
+def test_the_number_of_routes_without_a_described_type_only_falls(openapi_document):
+    """Their JSON is written by hand three times: in the handler, in api.txt and in the browser's decoder."""
+    by_hand = set(re.findall(r"^type (\w+)", (ROOT / "server/features/api/openapi/api.txt").read_text(), re.M)) - {"Message"}
+
+    def is_undescribed(operation):
+        results = json.dumps([result for status, result in operation["responses"].items() if status.startswith("2")])
+        return '"properties"' in results or by_hand & set(re.findall(r'"#/components/schemas/([^"]*)', results))
+
+    count = sum(1 for one in operations(openapi_document).values() if is_undescribed(one))
+    assert count == UNDESCRIBED_ROUTES, "describe a new route's response in shared/api, or lower the number if you have converted one"
 
 
 def test_generators_find_each_type_and_a_name_for_each_operation(openapi_document):

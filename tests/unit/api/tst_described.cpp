@@ -184,15 +184,15 @@ private Q_SLOTS:
   name: string
   plate: string
   id: integer
-  seats?: integer
-  isSold?: boolean
+  seats?: integer // default 4
+  isSold?: boolean // default false
   colour: 'red' | 'green'
   wheels: Wheel[]
-  tags?: string[]
-  prices?: Record<string, integer>
-  speeds?: (number | null)[]
+  tags?: string[] // default []
+  prices?: Record<string, integer> // default {}
+  speeds?: (number | null)[] // default []
   extra: unknown
-  side?: 'left' | 'right'
+  side?: 'left' | 'right' // default "left"
   spare?: Wheel
 }
 
@@ -234,7 +234,7 @@ export type Wheel = {
         QCOMPARE(types.text(), std::string(R"(export type Inspection = {
   result: string
   resultTranslation?: Translation
-  notes?: string[]
+  notes?: string[] // default []
   notesTranslation?: (Translation | null)[]
 }
 

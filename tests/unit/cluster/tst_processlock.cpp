@@ -77,4 +77,3 @@ void TestProcessLock::acquire_namesAPathThatCannotBeWritten()
 
 QTEST_GUILESS_MAIN(TestProcessLock)
 #include "tst_processlock.moc"
-

@@ -363,4 +363,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_httpabuse)
 #include "tst_httpabuse.moc"
-

@@ -545,4 +545,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_httpserver)
 #include "tst_httpserver.moc"
-

@@ -265,4 +265,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_websocket)
 #include "tst_websocket.moc"
-

@@ -135,4 +135,3 @@ private Q_SLOTS:
 
 QTEST_APPLESS_MAIN(tst_ViewText)
 #include "tst_viewtext.moc"
-

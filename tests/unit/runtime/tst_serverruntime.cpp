@@ -131,4 +131,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_serverruntime)
 #include "tst_serverruntime.moc"
-

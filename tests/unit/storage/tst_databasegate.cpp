@@ -198,4 +198,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(tst_databasegate)
 #include "tst_databasegate.moc"
-

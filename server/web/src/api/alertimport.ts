@@ -1,40 +1,7 @@
 // Imports alerting configuration from another system, either directly or in shadow mode.
-import type { AlertImportReport, AlertShadowNotification, AlertShadowReport, AlertShadowStart } from '../../generated/api'
-import { countOrZero, get, labelsDecoder, listIn, listOf, post, remove, textOrEmpty } from './alertcalls'
-import { ignored, number, object, oneOf, string, type Decoded, type Reads } from './decode'
-
-const reportDecoder = object({
-  files: listOf(
-    object({ name: string, kind: textOrEmpty, error: textOrEmpty, notes: listOf(object({ place: textOrEmpty, text: string })) }),
-  ),
-  rules: countOrZero,
-  recordingRules: countOrZero,
-  contactPoints: countOrZero,
-  policies: countOrZero,
-  timings: countOrZero,
-  templates: countOrZero,
-  inhibitRules: countOrZero,
-} satisfies Reads<AlertImportReport>)
-const shadowSetupDecoder = object({
-  report: reportDecoder,
-  prometheusSnippet: string,
-  alertmanagerSnippet: string,
-} satisfies Reads<AlertShadowStart>)
-const unpairedDecoder = object({
-  at: number,
-  receiver: string,
-  status: string,
-  labels: labelsDecoder,
-} satisfies Reads<AlertShadowNotification>)
-const shadowComparisonDecoder = object({
-  state: oneOf('none', 'running', 'real'),
-  startedAt: countOrZero,
-  paired: countOrZero,
-  waiting: countOrZero,
-  onlyOurs: listOf(unpairedDecoder),
-  onlyTheirs: listOf(unpairedDecoder),
-  untested: listOf(string),
-} satisfies Reads<AlertShadowReport>)
+import * as Api from '../../generated/decoders'
+import { get, listIn, post, remove } from './alertcalls'
+import { ignored, string } from './decode'
 
 export type Upload = {
   files: ({ name: string } & ({ content: string } | { contentBase64: string }))[]
@@ -46,15 +13,15 @@ export type Upload = {
   /** Further URLs of the data source. */
   replicas?: string[]
 }
-export type ImportResult = Decoded<typeof reportDecoder>
-export type ShadowSetup = Decoded<typeof shadowSetupDecoder>
-export type UnpairedNotification = Decoded<typeof unpairedDecoder>
-export type ShadowComparison = Decoded<typeof shadowComparisonDecoder>
+export type ImportResult = Api.AlertImportReport
+export type ShadowSetup = Api.AlertShadowStart
+export type UnpairedNotification = Api.AlertShadowNotification
+export type ShadowComparison = Api.AlertShadowReport
 
 const SHADOW_PATH = 'api/alerting/trial'
-export const importFiles = (upload: Upload, signal?: AbortSignal) => post('api/alerting/import', upload, reportDecoder, signal)
+export const importFiles = (upload: Upload, signal?: AbortSignal) => post('api/alerting/import', upload, Api.AlertImportReport, signal)
 export const importLegacy = () => post('api/alerting/legacy/import', {}, listIn('rules', string))
-export const getShadowComparison = (signal: AbortSignal) => get(SHADOW_PATH, shadowComparisonDecoder, signal)
-export const startShadowMode = (upload: Upload) => post(SHADOW_PATH, upload, shadowSetupDecoder)
+export const getShadowComparison = (signal: AbortSignal) => get(SHADOW_PATH, Api.AlertShadowReport, signal)
+export const startShadowMode = (upload: Upload) => post(SHADOW_PATH, upload, Api.AlertShadowStart)
 export const switchShadowMode = (to: 'promote' | 'revert') => post(`${SHADOW_PATH}/${to}`, {}, ignored)
 export const endShadowMode = () => remove(SHADOW_PATH)

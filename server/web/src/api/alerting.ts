@@ -1,29 +1,8 @@
 // Alert rules and their state, silences, and sent notifications. Unless noted, times are epoch ms by the database clock.
-import type {
-  FlushedIntegration,
-  NotificationAttempt,
-  NotificationDetails,
-  NotificationEntry,
-  NotificationGroup,
-  NotificationList,
-} from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { flagOrFalse, get, listOf, textOrEmpty } from './alertcalls'
 import { request, withQuery } from './client'
-import {
-  array,
-  boolean,
-  ignored,
-  number,
-  object,
-  oneOf,
-  optional,
-  record,
-  string,
-  unknown,
-  withDefault,
-  type Decoded,
-  type Reads,
-} from './decode'
+import { array, boolean, ignored, number, object, oneOf, optional, record, string, withDefault, type Decoded } from './decode'
 import type { Result } from './result'
 
 const labels = withDefault(record(string), {})
@@ -139,80 +118,18 @@ export const saveSilence = (draft: SilenceDraft, alertmanager?: string): Promise
 export const expireSilence = (id: string, alertmanager?: string): Promise<Result<null>> =>
   request(`${apiOf(alertmanager)}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
-export const notificationDecoder = object({
-  nkey: string,
-  groupId: withDefault(string, ''),
-  integration: withDefault(string, ''),
-  receiver: withDefault(string, ''),
-  title: withDefault(string, ''),
-  kind: string,
-  state: string,
-  firing: withDefault(number, 0),
-  resolved: withDefault(number, 0),
-  decidedAt: number,
-  finishedAt: optional(number),
-  attempts: withDefault(number, 0),
-  repeatPossible: withDefault(boolean, false),
-  node: withDefault(string, ''),
-  error: withDefault(string, ''),
-  inPlaceOf: textOrEmpty,
-  integrationName: textOrEmpty,
-  problem: textOrEmpty,
-  dismissedBy: textOrEmpty,
-  rules: listOf(object({ uid: string, title: string })),
-  ruleCount: withDefault(number, 0),
-} satisfies Reads<NotificationEntry>)
-const attemptDecoder = object({
-  node: withDefault(string, ''),
-  fence: withDefault(number, 0),
-  attempt: withDefault(number, 0),
-  armedAt: optional(number),
-  endedAt: optional(number),
-  outcome: withDefault(string, ''),
-  detail: withDefault(string, ''),
-} satisfies Reads<NotificationAttempt>)
-const notificationPageDecoder = object({
-  notifications: array(notificationDecoder),
-  next: optional(string),
-} satisfies Reads<NotificationList>)
-const detailsDecoder = object({
-  notification: notificationDecoder,
-  attempts: withDefault(array(attemptDecoder), []),
-  explanation: withDefault(array(string), []),
-  payload: optional(unknown),
-  alerts: listOf(object({ labels, startsAt: number, resolvedAt: optional(number) })),
-  retryRefusal: textOrEmpty,
-  waits: listOf(object({ from: number, to: number, reason: string, message: string })),
-  waitTotals: listOf(object({ durationMs: number, reason: string, message: string })),
-  waitingAlert: withDefault(labels, {}),
-} satisfies Reads<NotificationDetails>)
-const decisionDecoder = object({
-  integration: withDefault(string, ''),
-  reason: withDefault(string, ''),
-  sentence: withDefault(string, ''),
-  nkey: optional(string),
-} satisfies Reads<FlushedIntegration>)
-const alertGroupDecoder = object({
-  groupId: string,
-  labels,
-  alerts: withDefault(number, 0),
-  lookedAt: optional(number),
-  nextLookAt: optional(number),
-  integrations: withDefault(array(decisionDecoder), []),
-} satisfies Reads<NotificationGroup>)
-
-export type LoggedNotification = Decoded<typeof notificationDecoder>
-export type NotificationPage = Decoded<typeof notificationPageDecoder>
-export type Attempt = Decoded<typeof attemptDecoder>
-export type NotificationDetail = Decoded<typeof detailsDecoder>
-export type AlertGroup = Decoded<typeof alertGroupDecoder>
+export type LoggedNotification = Api.NotificationEntry
+export type NotificationPage = Api.NotificationList
+export type Attempt = Api.NotificationAttempt
+export type NotificationDetail = Api.NotificationDetails
+export type AlertGroup = Api.NotificationGroup
 
 const NOTIFICATIONS = 'api/alerting/notifications'
 /** Newest first. `cursor` is the `next` value of the previous page. */
 export const listNotifications = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal): Promise<Result<NotificationPage>> =>
-  request(withQuery(NOTIFICATIONS, filter), notificationPageDecoder, { ...(signal ? { signal } : {}), patient: false })
+  request(withQuery(NOTIFICATIONS, filter), Api.NotificationList, { ...(signal ? { signal } : {}), patient: false })
 export const getNotification = (nkey: string, signal: AbortSignal): Promise<Result<NotificationDetail>> =>
-  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}`, Api.NotificationDetails, { signal, patient: false })
 /** For a notification whose delivery status is unknown. */
 export const markDelivered = (nkey: string): Promise<Result<null>> =>
   request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as: 'sent' } })
@@ -222,6 +139,6 @@ export const dismissNotification = (nkey: string): Promise<Result<null>> =>
   request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/dismiss`, ignored, { method: 'POST' })
 
 export async function listAlertGroups(signal: AbortSignal): Promise<Result<AlertGroup[]>> {
-  const response = await request('api/alerting/groups', object({ groups: array(alertGroupDecoder) }), { signal, patient: false })
+  const response = await request('api/alerting/groups', Api.NotificationGroupList, { signal, patient: false })
   return response.ok ? { ok: true, value: response.value.groups } : response
 }

@@ -1,21 +1,8 @@
 // The Alertmanager configuration (contact points, policies, mute timings, inhibition rules, templates) and the routes that test it.
-import type { PreviewedRoute } from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { editable, flagOrFalse, get, labelsDecoder, listIn, listOf, post, textOrEmpty, type LabelSet } from './alertcalls'
 import { GROUPING, type Grouping, type Rule } from './alertrules'
-import {
-  array,
-  boolean,
-  number,
-  object,
-  optional,
-  record,
-  string,
-  unknown,
-  withDefault,
-  type Decoded,
-  type Decoder,
-  type Reads,
-} from './decode'
+import { array, boolean, object, optional, record, string, unknown, withDefault, type Decoded, type Decoder } from './decode'
 import { fail, ok, type Result } from './result'
 
 export type Policy = Grouping & {
@@ -124,17 +111,6 @@ const deliveryDecoder = object({
   name: string,
   integrations: listOf(object({ lastNotifyAttempt: textOrEmpty, lastNotifyAttemptError: textOrEmpty })),
 })
-const routeMatchDecoder = object({
-  path: listOf(number),
-  own: flagOrFalse,
-  receiver: string,
-  groupLabels: labelsDecoder,
-  groupWait: number,
-  groupInterval: number,
-  repeatInterval: number,
-  muteTimings: listOf(string),
-  activeTimings: listOf(string),
-} satisfies Reads<PreviewedRoute>)
 const testResultDecoder = object({
   status: string,
   error: textOrEmpty,
@@ -158,7 +134,7 @@ export type Config = Decoded<typeof configDecoder>
 export type NotifierOption = Decoded<typeof optionDecoder>
 export type Notifier = Decoded<typeof notifierDecoder>
 export type Deliveries = Decoded<typeof deliveryDecoder>
-export type RouteMatch = Decoded<typeof routeMatchDecoder>
+export type RouteMatch = Api.PreviewedRoute
 export type IntegrationTestResult = Decoded<typeof testResultDecoder>
 export type RouteRequest = {
   labels: LabelSet
@@ -177,7 +153,7 @@ export const saveConfig = (config: Config) => post(`${CONFIG}/alerts?checkVersio
 export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers', array(notifierDecoder), signal)
 export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
 export const findRouteMatches = (routeRequest: RouteRequest, signal: AbortSignal) =>
-  post('api/alerting/routes', routeRequest, listIn('routes', routeMatchDecoder), signal)
+  post('api/alerting/routes', routeRequest, listIn('routes', Api.PreviewedRoute), signal)
 export const renderTemplate = (
   name: string,
   template: string,

@@ -1,20 +1,8 @@
 // Alert rules: listing, editing, versions and recently deleted rules.
-import type { RuleTrashEntry, RuleForm, RuleListEntry, RuleListPage, RulePreview, RuleVersion } from '../../generated/api'
-import {
-  countOrZero,
-  editable,
-  flagOrFalse,
-  get,
-  labelsDecoder,
-  listIn,
-  listOf,
-  post,
-  remove,
-  textOrEmpty,
-  type LabelSet,
-} from './alertcalls'
+import * as Api from '../../generated/decoders'
+import { countOrZero, editable, get, labelsDecoder, listIn, listOf, post, remove, textOrEmpty, type LabelSet } from './alertcalls'
 import { request, withQuery } from './client'
-import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
+import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded, refined } from './decode'
 
 const evaluatorDecoder = editable({ type: string, params: listOf(number) }, {})
 const kindDecoder = editable({ type: textOrEmpty }, {})
@@ -71,61 +59,8 @@ export const ruleDecoder = editable(
     record: editable({ metric: string, from: string }, { target_datasource_uid: string }),
   },
 )
-const unknownMetrics = listOf(object({ notice: string }))
-const storedDecoder = object({
-  rule: ruleDecoder,
-  intervalSeconds: number,
-  version: number,
-  canEdit: flagOrFalse,
-  unknownMetrics,
-} satisfies Reads<RuleForm>)
-const rowDecoder = object({
-  uid: string,
-  title: string,
-  folderUid: textOrEmpty,
-  folderTitle: textOrEmpty,
-  group: textOrEmpty,
-  intervalSeconds: countOrZero,
-  state: string,
-  lastError: textOrEmpty,
-  labels: labelsDecoder,
-  firing: countOrZero,
-  pending: countOrZero,
-  provenance: textOrEmpty,
-  panelId: optional(number),
-  receivers: listOf(string),
-  notEvaluated: flagOrFalse,
-  unknownMetrics,
-} satisfies Reads<RuleListEntry>)
-const rowsDecoder = object({
-  total: number,
-  totals: withDefault(record(number), {}),
-  rules: listOf(rowDecoder),
-  withUnknownMetrics: countOrZero,
-} satisfies Reads<RuleListPage>)
-const versionDecoder = object({
-  version: number,
-  updatedAt: number,
-  updatedBy: textOrEmpty,
-  rule: optional(object({ data: listOf(object({ refId: textOrEmpty })) })),
-  changes: listOf(object({ path: string, before: unknown, after: unknown })),
-} satisfies Reads<RuleVersion>)
-const deletedRuleDecoder = object({
-  uid: string,
-  title: string,
-  folderTitle: textOrEmpty,
-  group: textOrEmpty,
-  deletedAt: number,
-  deletedBy: textOrEmpty,
-} satisfies Reads<RuleTrashEntry>)
-const previewDecoder = object({
-  error: textOrEmpty,
-  instances: listOf(object({ labels: labelsDecoder, annotations: labelsDecoder, state: string, value: textOrEmpty })),
-  warning: textOrEmpty,
-  steps: listOf(
-    object({ refId: string, total: number, error: textOrEmpty, values: listOf(object({ labels: labelsDecoder, value: string })) }),
-  ),
-} satisfies Reads<RulePreview>)
+const storedDecoder = refined(Api.RuleForm, { rule: ruleDecoder })
+const versionDecoder = refined(Api.RuleVersion, { rule: optional(object({ data: listOf(object({ refId: textOrEmpty })) })) })
 
 export type Evaluator = Decoded<typeof evaluatorDecoder>
 export type Condition = Decoded<typeof conditionDecoder>
@@ -135,12 +70,12 @@ export type Step = Decoded<typeof stepDecoder>
 export type Rule = Decoded<typeof ruleDecoder>
 export type Grouping = Omit<NonNullable<Rule['notification_settings']>, 'receiver' | 'policy'>
 export type StoredRule = Decoded<typeof storedDecoder>
-export type RuleDraft = Omit<StoredRule, 'canEdit' | 'unknownMetrics'> & { isIntervalChosen?: boolean }
-export type RuleRow = Decoded<typeof rowDecoder>
-export type RuleRows = Decoded<typeof rowsDecoder>
+export type RuleDraft = Pick<StoredRule, 'rule' | 'intervalSeconds' | 'version'> & { isIntervalChosen?: boolean }
+export type RuleRow = Api.RuleListEntry
+export type RuleRows = Api.RuleListPage
 export type Revision = Decoded<typeof versionDecoder>
-export type DeletedRule = Decoded<typeof deletedRuleDecoder>
-export type Preview = Decoded<typeof previewDecoder>
+export type DeletedRule = Api.RuleTrashEntry
+export type Preview = Api.RulePreview
 export type BulkEdit = {
   uids: string[]
   setLabels?: LabelSet
@@ -156,7 +91,7 @@ const pathOf = (uid: string): string => `${RULES}/${encodeURIComponent(uid)}`
 const deletedRulePath = (uid: string): string => `api/alerting/bin/${encodeURIComponent(uid)}`
 
 export const findRules = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal) =>
-  get(withQuery(RULES, filter), rowsDecoder, signal)
+  get(withQuery(RULES, filter), Api.RuleListPage, signal)
 export const getRule = (uid: string, signal?: AbortSignal) => get(pathOf(uid), storedDecoder, signal)
 export const saveRule = (uid: string | undefined, { rule, intervalSeconds, version }: RuleDraft) =>
   request(uid ? pathOf(uid) : RULES, storedDecoder, { method: uid ? 'PUT' : 'POST', body: { rule, intervalSeconds, version } })
@@ -168,10 +103,10 @@ export async function createRule(newUid: string, draft: RuleDraft): ReturnType<t
   return !created.ok && created.error.kind === 'conflict' && (await getRule(newUid)).ok ? saveRule(newUid, named) : created
 }
 export const deleteRule = (uid: string) => remove(pathOf(uid))
-export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerting/preview', { rule }, previewDecoder, signal)
+export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerting/preview', { rule }, Api.RulePreview, signal)
 export const editRules = (edit: BulkEdit, signal?: AbortSignal) => post('api/alerting/bulk-edit', edit, listIn('changed', string), signal)
 export const listVersions = (uid: string, signal: AbortSignal) => get(`${pathOf(uid)}/versions`, listIn('versions', versionDecoder), signal)
 export const restoreVersion = (uid: string, version: number) => post(`${pathOf(uid)}/restore`, { version }, ignored)
-export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/bin', listIn('rules', deletedRuleDecoder), signal)
+export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/bin', listIn('rules', Api.RuleTrashEntry), signal)
 export const restoreRule = (uid: string, folderUid = '') => post(`${deletedRulePath(uid)}/restore`, folderUid ? { folderUid } : {}, ignored)
 export const purgeRule = (uid: string) => remove(deletedRulePath(uid))

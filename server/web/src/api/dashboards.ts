@@ -1,11 +1,10 @@
 // Stored dashboards. What is drawn of them comes by the view stream.
 import { request } from './client'
-import { array, boolean, ignored, number, object, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
-import type { DashboardMeta, MissingSource, MissingSourceList } from '../../generated/api'
+import { ignored, number, object, record, string, unknown, withDefault, type Decoded, refined } from './decode'
+import * as Api from '../../generated/decoders'
 import type { Result } from './result'
 
-const metaDecoder = object({ folderUid: withDefault(string, ''), folderTitle: withDefault(string, ''), canSave: withDefault(boolean, false), canDelete: withDefault(boolean, false), provisioned: withDefault(boolean, false) } satisfies Reads<DashboardMeta>)
-const storedDecoder = object({ dashboard: record(unknown), meta: metaDecoder })
+const storedDecoder = refined(Api.DashboardReport, { dashboard: record(unknown) })
 const savedDecoder = object({ uid: string, url: string, version: number })
 const importedDecoder = object({ uid: string, importedUrl: withDefault(string, ''), title: string })
 
@@ -29,7 +28,7 @@ export async function moveDashboard(uid: string, folderUid: string, message: str
   return stored.ok ? saveDashboard(stored.value.dashboard, { folderUid, message }) : stored
 }
 
-const conversionDecoder = object({ dashboard: record(unknown), lost: array(string), inputs: withDefault(array(object({ name: string, label: string, pluginId: string })), []) })
+const conversionDecoder = refined(Api.DashboardConversion, { dashboard: record(unknown) })
 export type Conversion = Decoded<typeof conversionDecoder>
 /** `dashboard`: any form, or the text of a JSON or YAML file. */
 export const convertDashboard = (dashboard: unknown, to: 'classic' | 'upgraded' | 'v2' | 'stored'): Promise<Result<Conversion>> =>
@@ -39,10 +38,7 @@ export type ImportInput = { name: string; type: string; pluginId: string; value:
 export const importDashboard = (dashboard: Record<string, unknown>, inputs: ImportInput[], folderUid: string, overwrite: boolean): Promise<Result<Decoded<typeof importedDecoder>>> =>
   request('api/dashboards/import', importedDecoder, { method: 'POST', body: { dashboard, inputs, folderUid, overwrite } })
 
-const missingDecoder = object({
-  missing: array(object({ name: string, type: string, panels: number, candidates: array(object({ uid: string, name: string })), uid: string, isChosen: boolean })),
-} satisfies Reads<MissingSourceList>)
-export const findMissingSources = (dashboard: Record<string, unknown>, signal: AbortSignal): Promise<Result<MissingSourceList>> =>
-  request('api/dashboards/missing-datasources', missingDecoder, { method: 'POST', body: { dashboard }, signal })
-export const chooseSources = (dashboardUid: string, missing: MissingSource[]): Promise<Result<null>> =>
+export const findMissingSources = (dashboard: Record<string, unknown>, signal: AbortSignal): Promise<Result<Api.MissingSourceList>> =>
+  request('api/dashboards/missing-datasources', Api.MissingSourceList, { method: 'POST', body: { dashboard }, signal })
+export const chooseSources = (dashboardUid: string, missing: Api.MissingSource[]): Promise<Result<null>> =>
   request(`${path(dashboardUid)}/datasources`, ignored, { method: 'PUT', body: { choices: missing.flatMap(({ name, type, uid }) => (uid ? [{ name, type, uid }] : [])) } })

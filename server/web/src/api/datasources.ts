@@ -1,7 +1,7 @@
 // Data sources. Secrets go in and never come out.
+import * as Api from '../../generated/decoders'
 import { request } from './client'
 import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
-import { usage } from './permissions'
 import { plainList } from './lists'
 import type { Result } from './result'
 
@@ -37,10 +37,8 @@ export const checkSource = (uid: string, signal?: AbortSignal): Promise<Result<H
 /** The same test where nobody asked for it: an unhealthy source is an answer, which counts as no error of the node. */
 export const probeSource = (uid: string, signal: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health?quiet=true`, healthDecoder, { patient: false, signal })
 
-const nodeDecoder = object({ name: string, status: string, message: withDefault(string, '') })
-export type NodeHealth = Decoded<typeof nodeDecoder>
+export type NodeHealth = Api.SourceHealthAtNode
 /** Has every node of the cluster ask the source. */
-export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, object({ nodes: array(nodeDecoder) }), { patient: false, signal })
+export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, Api.SourceHealthReport, { patient: false, signal })
 
-const titled = array(object({ title: string }))
-export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, libraryPanels: titled, rules: titled, uses: withDefault(array(usage), []), more: withDefault(boolean, false) }), { patient: false })
+export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, Api.SourceUsage, { patient: false })

@@ -24,6 +24,19 @@ export const optional = <T>(inner: Decoder<T>): Decoder<T | undefined> =>
 export const withDefault = <T>(inner: Decoder<T>, fallback: T): Decoder<T> =>
   (value, field) => (value === undefined || value === null ? ok(fallback) : inner(value, field))
 
+/** Absent and null are read as if the response had `absent` there. */
+export const sparse =
+  <T>(inner: Decoder<T>, absent: unknown): Decoder<T> =>
+  (value, field) =>
+    inner(value ?? absent, field)
+
+export const either =
+  <A, B>(first: Decoder<A>, second: Decoder<B>): Decoder<A | B> =>
+  (value, field) => {
+    const decoded = first(value, field)
+    return decoded.ok ? decoded : second(value, field)
+  }
+
 export const array = <T>(inner: Decoder<T>): Decoder<T[]> => (value, field) => {
   if (!Array.isArray(value)) return fail({ field, expected: 'a list' })
   const items: T[] = []
@@ -50,10 +63,6 @@ export const record = <T>(inner: Decoder<T>): Decoder<Record<string, T>> => (val
   return ok(Object.fromEntries(entries))
 }
 
-/** What may be read of an answer that the build describes: `object({…} satisfies Reads<Written>)` knows its fields and their types. */
-export type Reads<T> = { [K in keyof T]?: Decoder<Loose<T[K]> | undefined> }
-type Loose<T> = T extends (infer Item)[] ? Loose<Item>[] : T extends string ? string : T extends object ? { [K in keyof T]?: Loose<T[K]> | undefined } : T
-
 type Shape = Record<string, Decoder<unknown>>
 type Shaped<S extends Shape> = { [K in keyof S]: Decoded<S[K]> }
 
@@ -76,6 +85,14 @@ export const object = <S extends Shape>(shape: S): Decoder<Shaped<S>> => (value,
   }
   return ok(Object.fromEntries(entries) as Shaped<S>)
 }
+
+/** A generated decoder, with other decoders for some fields, such as those that the server describes only as JSON. */
+export const refined =
+  <T, S extends Shape>(whole: Decoder<T>, shape: S): Decoder<Omit<T, keyof S> & Shaped<S>> =>
+  (value, field) => {
+    const [all, own] = [whole(value, field), object(shape)(value, field)]
+    return !all.ok ? all : !own.ok ? own : ok({ ...all.value, ...own.value })
+  }
 
 export const oneOf = <const T extends string>(...choices: T[]): Decoder<T> =>
   (value, field) => {

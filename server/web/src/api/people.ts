@@ -1,47 +1,27 @@
 // Users, organisations, teams, invitations and service accounts.
-import type { OrganisationHit, ProfileReport, UserReport } from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { request, withQuery } from './client'
-import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
+import { array, boolean, number, object, optional, string, withDefault, type Decoded } from './decode'
 import { countedList, sendWrite, plainList, write } from './lists'
 import type { Result } from './result'
 
 const person = { login: string, name: string, email: string }
 /** The names of the external sign-in methods of a user. */
 const authLabels = withDefault(array(string), [])
-const flag = withDefault(boolean, false)
 const createdDecoder = object({ id: number })
 type WriteResult = Promise<Result<null>>
 
-const listedUser = object({
-  ...person,
-  id: number,
-  isAdmin: boolean,
-  isDisabled: boolean,
-  lastSeenAt: string,
-  authLabels,
-} satisfies Reads<UserReport>)
-const profile = object({
-  ...person,
-  id: number,
-  theme: string,
-  isGrafanaAdmin: boolean,
-  isDisabled: boolean,
-  authLabels,
-  isExternal: flag,
-  isExternallySynced: flag,
-  isGrafanaAdminExternallySynced: flag,
-} satisfies Reads<ProfileReport>)
 const membership = object({ orgId: number, name: string, role: string })
-export type ListedUser = Decoded<typeof listedUser>
-export type Profile = Decoded<typeof profile>
+export type ListedUser = Api.UserReport
+export type Profile = Api.ProfileReport
 export type Person = Pick<Profile, 'login' | 'name' | 'email'>
 export type Membership = Decoded<typeof membership>
 
 /** Without an id, the path refers to the signed-in user. */
 const userPath = (id: number | string | undefined): string => (id === undefined ? 'api/user' : `api/users/${encodeURIComponent(id)}`)
 
-export const listUsers = countedList('api/users/search', 'users', listedUser)
-export const getUser = (id: string | undefined, signal: AbortSignal) => request(userPath(id), profile, { signal })
+export const listUsers = countedList('api/users/search', 'users', Api.UserReport)
+export const getUser = (id: string | undefined, signal: AbortSignal) => request(userPath(id), Api.ProfileReport, { signal })
 export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, createdDecoder)
 export const setPassword = (id: number, password: string): WriteResult => sendWrite('PUT', `api/admin/users/${id}/password`, { password })
 export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): WriteResult =>
@@ -52,30 +32,20 @@ export const deleteUser = (id: number): WriteResult => sendWrite('DELETE', `api/
 export const membershipsOf = (id: number | undefined, signal: AbortSignal) => request(`${userPath(id)}/orgs`, array(membership), { signal })
 
 export async function changeProfile(id: number | undefined, { login, name, email }: Person): WriteResult {
-  const stored = await request(userPath(id), profile, { patient: false })
+  const stored = await request(userPath(id), Api.ProfileReport, { patient: false })
   return stored.ok ? sendWrite('PUT', userPath(id), { login, name, email, theme: stored.value.theme }) : stored
 }
 
-const organisation = object({ id: number, name: string } satisfies Reads<OrganisationHit>)
-const member = object({
-  ...person,
-  userId: number,
-  role: string,
-  isDisabled: boolean,
-  lastSeenAt: string,
-  authLabels,
-  isExternallySynced: flag,
-})
-export type Organisation = Decoded<typeof organisation>
-export type Member = Decoded<typeof member>
+export type Organisation = Api.OrganisationHit
+export type Member = Api.OrgUserReport
 
-export const listOrganisations = countedList('api/orgs/search', 'orgs', organisation)
-export const getOrganisation = (id: number, signal: AbortSignal) => request(`api/orgs/${id}`, organisation, { signal })
+export const listOrganisations = countedList('api/orgs/search', 'orgs', Api.OrganisationHit)
+export const getOrganisation = (id: number, signal: AbortSignal) => request(`api/orgs/${id}`, Api.OrganisationHit, { signal })
 export const createOrganisation = (name: string) => write('POST', 'api/orgs', { name }, object({ orgId: number }))
 export const renameOrganisation = (id: number, name: string): WriteResult => sendWrite('PUT', `api/orgs/${id}`, { name })
 export const deleteOrganisation = (id: number): WriteResult => sendWrite('DELETE', `api/orgs/${id}`)
 export const switchOrganisation = (id: number): WriteResult => sendWrite('POST', `api/user/using/${id}`)
-export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', member)
+export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', Api.OrgUserReport)
 export const lookUpMembers = plainList('api/org/users/lookup', object({ userId: number, login: string, name: withDefault(string, '') }))
 const addedMember = object({ userId: optional(number), warnings: withDefault(array(string), []) })
 export const addMember = (orgId: number, loginOrEmail: string, role: string) =>

@@ -1,7 +1,7 @@
 // Permissions, access explanations, and the objects that depend on a resource.
-import type { AccessExplanation, AccessReason, Audience, AudienceMember, Dependants, OrganisationAccess } from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { request } from './client'
-import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
+import { array, boolean, number, object, optional, string, type Decoded } from './decode'
 import { sendWrite } from './lists'
 import { ok, type Result } from './result'
 
@@ -20,43 +20,11 @@ const grant = object({
   isInherited: boolean,
   isServiceAccount: boolean,
 })
-const reason = object({
-  permission: string,
-  role: optional(string),
-  team: optional(string),
-  folderUid: optional(string),
-  folderTitle: optional(string),
-  isDefault: withDefault(boolean, false),
-} satisfies Reads<AccessReason>)
-const explanation = object({
-  login: string,
-  role: string,
-  isDisabled: boolean,
-  isServerAdmin: boolean,
-  mayQuery: boolean,
-  permission: string,
-  reasons: array(reason),
-} satisfies Reads<AccessExplanation>)
-export const usage = object({
-  kind: string,
-  count: number,
-  titles: array(string),
-  label: optional(string),
-  blocksDeletion: optional(boolean),
-} satisfies Reads<Dependants>)
-const audienceMember = object({
-  kind: string,
-  name: string,
-  fullName: withDefault(string, ''),
-  permission: string,
-  reasons: array(number),
-} satisfies Reads<AudienceMember>)
-const audience = object({ entries: array(audienceMember), reasons: array(string), notes: array(string) } satisfies Reads<Audience>)
-export type AudienceList = Decoded<typeof audience>
+export type AudienceList = Api.Audience
 export type Grant = Decoded<typeof grant>
-export type Reason = Decoded<typeof reason>
-export type Explanation = Decoded<typeof explanation>
-export type Usage = Pick<Dependants, 'kind' | 'count' | 'titles'> & Partial<Decoded<typeof usage>>
+export type Reason = Api.AccessReason
+export type Explanation = Api.AccessExplanation
+export type Usage = Pick<Api.Dependants, 'kind' | 'count' | 'titles'> & Partial<Api.Dependants>
 
 const pathOf = ({ kind, uid }: SecuredResource): string => `api/access-control/${kind}/${encodeURIComponent(uid)}`
 
@@ -67,19 +35,18 @@ export const setPermission = (resource: SecuredResource, grantees: Grantee[], pe
     permissions: grantees.map(({ userId, teamId, builtInRole }) => ({ userId, teamId, builtInRole, permission })),
   })
 export const explainAccess = (resource: SecuredResource, userId: number, signal: AbortSignal) =>
-  request(`${pathOf(resource)}/users/${userId}`, explanation, { signal })
+  request(`${pathOf(resource)}/users/${userId}`, Api.AccessExplanation, { signal })
 export const audiencePath = (resource: SecuredResource): string => `${pathOf(resource)}/audience`
-export const audienceOf = (resource: SecuredResource, signal: AbortSignal) => request(audiencePath(resource), audience, { signal })
+export const audienceOf = (resource: SecuredResource, signal: AbortSignal) => request(audiencePath(resource), Api.Audience, { signal })
 
-export const getViewerAccess = (signal: AbortSignal) =>
-  request('api/org/access', object({ viewersMayQuery: boolean } satisfies Reads<OrganisationAccess>), { signal })
-export const setViewerAccess = (access: OrganisationAccess) => sendWrite('PUT', 'api/org/access', access)
+export const getViewerAccess = (signal: AbortSignal) => request('api/org/access', Api.OrganisationAccess, { signal })
+export const setViewerAccess = (access: Api.OrganisationAccess) => sendWrite('PUT', 'api/org/access', access)
 
 /** Returns the combined usages of several resources, each identified by its path below `api/`. */
 export async function usagesOf(...paths: string[]): Promise<Result<Usage[]>> {
   const byKind = new Map<string, Usage>()
   for (const path of paths) {
-    const response = await request(`api/${path}/usage`, object({ uses: array(usage) }), { patient: false })
+    const response = await request(`api/${path}/usage`, Api.DependantsReport, { patient: false })
     if (!response.ok) return response
     for (const { kind, count, titles, ...rest } of response.value.uses) {
       const before: Usage = byKind.get(kind) ?? { kind, count: 0, titles: [] }

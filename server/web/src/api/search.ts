@@ -1,15 +1,10 @@
 // Search, tags and stars.
 import { request, withQuery } from './client'
-import { array, boolean, ignored, number, object, oneOf, optional, string, withDefault, type Decoded, type Reads } from './decode'
-import type { ContentHit } from '../../generated/api'
+import { array, ignored, number, object, string, type Decoded } from './decode'
+import * as Api from '../../generated/decoders'
 import type { Result } from './result'
 
-const hitDecoder = object({
-  uid: string, title: string, url: string, type: oneOf('dash-db', 'dash-folder'), tags: withDefault(array(string), []), isStarred: withDefault(boolean, false),
-  folderUid: optional(string), folderTitle: optional(string), folderUrl: optional(string),
-  panels: optional(array(object({ id: number, title: string }))),
-} satisfies Reads<ContentHit>)
-export type Hit = Decoded<typeof hitDecoder>
+export type Hit = Api.ContentHit
 
 export type SearchQuery = {
   query?: string
@@ -27,7 +22,7 @@ export type SearchQuery = {
 export const panelUrl = (dashboardUrl: string, id: number): string => (id ? `${dashboardUrl}?viewPanel=${id}` : dashboardUrl)
 
 export const search = (query: SearchQuery, signal?: AbortSignal): Promise<Result<Hit[]>> =>
-  request(withQuery('api/search', query), array(hitDecoder), signal ? { signal } : {})
+  request(withQuery('api/search', query), array(Api.ContentHit), signal ? { signal } : {})
 
 const tagDecoder = object({ term: string, count: number })
 export type Tag = Decoded<typeof tagDecoder>

@@ -1,36 +1,25 @@
 // What the node says about its outage mode, for the banner above all pages.
 import { useEffect, useState } from 'preact/hooks'
-import type { OutageReport } from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { basePath, request } from '../api/client'
 import { isOutageMode } from '../api/connection'
-import { boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from '../api/decode'
 import { exactText } from '../ui/exacttext'
 import { t } from '../ui/i18n'
 import { timeZone } from './session'
 
 const POLL_INTERVAL_MS = 3000
-const outageDecoder = object({
-  since: number,
-  reads: boolean,
-  silences: boolean,
-  isolated: boolean,
-  sender: withDefault(string, ''),
-  authorised: withDefault(boolean, false),
-  alertingOnly: withDefault(boolean, false),
-} satisfies Reads<OutageReport>)
-const statusDecoder = object({ outage: optional(outageDecoder) })
-type Outage = Decoded<typeof outageDecoder>
+type Outage = Api.OutageReport
 
 /** /readyz needs no session. Only the name of the sender does. */
 async function loadOutage(signal: AbortSignal): Promise<Outage | undefined> {
   const body: unknown = await fetch(`${basePath()}readyz`, { signal })
     .then((response) => response.json())
     .catch(() => undefined)
-  const status = statusDecoder(body, '')
+  const status = Api.OutageStatus(body, '')
   const outage = status.ok ? status.value.outage : undefined
   if (!signal.aborted) isOutageMode.value = outage !== undefined
   if (!outage?.reads) return outage
-  const named = await request('api/outage', statusDecoder, { signal, patient: false, anonymous: true })
+  const named = await request('api/outage', Api.OutageStatus, { signal, patient: false, anonymous: true })
   return (named.ok && named.value.outage) || outage
 }
 

@@ -1,10 +1,10 @@
 // Who is signed in, and what the node said about itself. Loaded beside the page, never before it.
 import { computed, signal } from '@preact/signals'
 import { request, searchWithoutToken, whenSignedOut, withQuery, basePath } from '../api/client'
-import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from '../api/decode'
+import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded } from '../api/decode'
 import { organisationIn, setTabOrganisation, tabOrganisation } from '../api/organisation'
 import { sourceTypes, summariesDecoder } from '../api/sourcetypes'
-import type { FrontendSession } from '../../generated/api'
+import * as Api from '../../generated/decoders'
 import { keep, kept } from './kept'
 import { adoptLanguage } from './language'
 import { adoptTheme } from './theme'
@@ -25,15 +25,10 @@ export const preferencesDecoder = object({
   theme: withDefault(string, ''), timezone: withDefault(string, ''), homeDashboardUID: withDefault(string, ''), language: withDefault(string, ''), weekStart: withDefault(string, ''),
 })
 
-const sessionDecoder = object({
-  user: optional(object({ id: number, login: string, name: string, email: string })), orgId: number, actions: array(string), preferences: preferencesDecoder,
-  hidesSignOut: optional(boolean),
-} satisfies Reads<FrontendSession>)
-
 export type Settings = Decoded<typeof settingsDecoder>
 export type Preferences = Decoded<typeof preferencesDecoder>
 
-const session = signal<Decoded<typeof sessionDecoder> | undefined>(undefined)
+const session = signal<Api.FrontendSession | undefined>(undefined)
 export const user = computed(() => session.value?.user)
 export const organisationId = computed(() => session.value?.orgId)
 export const settings = signal<Settings | undefined>(undefined)
@@ -82,7 +77,7 @@ export function toSignIn(): void {
 }
 
 export async function loadSession(): Promise<void> {
-  const answer = await request('api/frontend/session', sessionDecoder)
+  const answer = await request('api/frontend/session', Api.FrontendSession)
   // The user has left the organisation that this tab had before a reload. One that the address names is never replaced.
   const hasLeft = answer.ok ? !answer.value.orgId : answer.error.status === 403
   if (hasLeft && tabOrganisation() && !organisationIn(location.search)) {

@@ -1,7 +1,8 @@
 // The editor's API calls for dashboards.
+import * as Api from '../../generated/decoders'
 import { request, withQuery } from '../api/client'
 import { convertDashboard } from '../api/dashboards'
-import { array, boolean, ignored, number, object, record, string, withDefault, type Decoded, type Decoder } from '../api/decode'
+import { array, ignored, number, object, record, string, withDefault, type Decoded, type Decoder, refined } from '../api/decode'
 import { fail, ok, type Result } from '../api/result'
 import { organisationId } from '../app/session'
 import { typeWords } from '../dashboards/paneltype'
@@ -12,19 +13,8 @@ import { isObject, objectAt, objectsAt, textAt, type JsonObject } from './json'
 
 export const jsonObject: Decoder<JsonObject> = (value, field) => (isObject(value) ? ok(value) : fail({ field, expected: 'an object' }))
 
-const [text, flag] = [withDefault(string, ''), withDefault(boolean, false)]
-const storedDecoder = object({
-  dashboard: jsonObject,
-  meta: object({
-    folderUid: text,
-    updatedBy: text,
-    storedVersion: text,
-    provisionedExternalId: text,
-    canSave: flag,
-    canAdmin: flag,
-    provisioned: flag,
-  }),
-})
+const text = withDefault(string, '')
+const storedDecoder = refined(Api.DashboardReport, { dashboard: jsonObject })
 const versionDecoder = object({ version: number, created: string, createdBy: text, message: text })
 
 export type Stored = Decoded<typeof storedDecoder>['meta'] & {

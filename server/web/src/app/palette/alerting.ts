@@ -1,7 +1,8 @@
 // Command palette search for alert rules and contact points.
+import * as Api from '../../../generated/decoders'
 import { useEffect, useState } from 'preact/hooks'
 import { request, withQuery } from '../../api/client'
-import { array, object, string, withDefault } from '../../api/decode'
+import { array, object, string } from '../../api/decode'
 import { may, user } from '../session'
 
 export type FoundRule = { uid: string; title: string; folderTitle: string }
@@ -10,7 +11,6 @@ export type AlertingHits = { rules: FoundRule[]; contactPoints: string[]; isRead
 
 const DEBOUNCE_MS = 150
 const MAX_RULES = 20
-const rulesDecoder = object({ rules: withDefault(array(object({ uid: string, title: string, folderTitle: withDefault(string, '') })), []) })
 const contactPointsDecoder = array(object({ name: string }))
 
 /** Rules are searched on the server, because there may be many thousands. */
@@ -23,7 +23,7 @@ export function useAlertingHits(query: string): AlertingHits {
     const control = new AbortController()
     const search = async (): Promise<void> => {
       const path = withQuery('api/alerting/rules', { query, limit: MAX_RULES })
-      const response = await request(path, rulesDecoder, { signal: control.signal, patient: false })
+      const response = await request(path, Api.RuleListPage, { signal: control.signal, patient: false })
       if (!control.signal.aborted) setFound({ query, rules: response.ok ? response.value.rules : [], failed: !response.ok })
     }
     const timer = setTimeout(() => void search(), DEBOUNCE_MS)

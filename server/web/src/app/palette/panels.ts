@@ -18,7 +18,7 @@ export function usePanelEntries(query: string): { entries: Entry[]; isReady: boo
     const find = async (): Promise<void> => {
       const response = await search({ query, type: 'dash-db', panelTitleSearch: true, limit: 50 }, control.signal)
       const group = t('palette.panels')
-      const entries = (response.ok ? response.value : []).flatMap(({ uid, url, title: place, panels = [] }) =>
+      const entries = (response.ok ? response.value : []).flatMap(({ uid, url, title: place, panels }) =>
         panels.map(({ id, title }, at) => ({
           id: `panel:${uid}:${at}`,
           group,

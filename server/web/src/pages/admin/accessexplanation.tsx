@@ -88,7 +88,7 @@ function AccessExplanation({ resource, userId, reloadKey }: ReloadProps & { reso
               {reason.folderUid && (
                 <>
                   {' '}
-                  · <a href={url(`dashboards/f/${reason.folderUid}/-/permissions`)}>{t('why.folder', reason.folderTitle ?? '')}</a>
+                  · <a href={url(`dashboards/f/${reason.folderUid}/-/permissions`)}>{t('why.folder', reason.folderTitle)}</a>
                 </>
               )}
             </p>

@@ -93,7 +93,7 @@ export function NameCell({ name, path, ...badges }: NameProps & { path?: string 
   )
 }
 
-export const personColumns = <Row extends Person & { isDisabled?: boolean; authLabels?: string[]; labels?: string[] }>(
+export const personColumns = <Row extends Person & { isDisabled?: boolean; authLabels?: string[] | undefined; labels?: string[] }>(
   idOf: (row: Row) => number,
 ): Column<Row>[] => [
   {

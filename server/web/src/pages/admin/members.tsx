@@ -72,7 +72,7 @@ export function Members({ orgId }: { orgId: number }): JSX.Element {
   )
 }
 
-type RoleProps = Membership & { userId: number; isExternallySynced: boolean; onChanged: () => void }
+type RoleProps = Membership & { userId: number; isExternallySynced: boolean | undefined; onChanged: () => void }
 
 const SyncedRole = ({ role }: { role: string }): JSX.Element => (
   <span class="row nowrap">

@@ -7,7 +7,7 @@ import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 
 /** A rule that only links to a dashboard is not deleted with it. */
-const linked = (use: Usage): Usage => (use.kind === 'rules' ? { ...use, kind: 'linkedRules', label: undefined } : use)
+const linked = (use: Usage): Usage => (use.kind === 'rules' ? { ...use, kind: 'linkedRules', label: '' } : use)
 
 /** Lists what would be deleted with the folders, and what uses the affected dashboards. */
 export async function affectedByDeletion(folderUids: string[], dashboardUids: string[]): Promise<Result<Usage[]>> {

@@ -3,7 +3,7 @@ import type { Hit } from '../../api/search'
 import { below, folderTree, without } from './foldertree'
 import { sorted, type Row } from './listing'
 
-const hit = (uid: string, title: string, folderUid?: string): Hit => ({ uid, title, url: '', type: 'dash-folder', tags: [], isStarred: false, folderUid, folderTitle: undefined, folderUrl: undefined, panels: undefined })
+const hit = (uid: string, title: string, folderUid?: string): Hit => ({ id: 1, uri: '', slug: '', sortMeta: 0, isDeleted: false, folderId: undefined, uid, title, url: '', type: 'dash-folder', tags: [], isStarred: false, folderUid, folderTitle: undefined, folderUrl: undefined, panels: [] })
 const row = (kind: Row['kind'], title: string): Row => ({ kind, uid: title, title, url: '', tags: [], isStarred: false, folderTitle: undefined })
 
 describe('folderTree', () => {

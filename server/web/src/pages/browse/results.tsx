@@ -34,7 +34,7 @@ const columnsOf = ({ searched: searching, rows }: Listing): Column<Row>[] => [
       <span class="row">{row.kind === 'folder' ? <span class="browse-kind"><Icon of={folderIcon} /></span> : <Star hit={row} />}<a class="strong clip" href={url(row.url)} title={row.title}>{row.title}</a></span>
     ),
   },
-  ...(rows.some((row) => row.panels) ? [{ id: 'panels', title: t('palette.panels'), cell: panelLinks }] : []),
+  ...(rows.some((row) => row.panels?.length) ? [{ id: 'panels', title: t('palette.panels'), cell: panelLinks }] : []),
   ...(searching ? [{ id: 'folder', title: t('table.folder'), hide: 'phone' as const, cell: (row: Row) => <span class="soft">{row.kind === 'folder' ? '' : row.folderTitle ?? t('browse.root')}</span> }] : []),
   { id: 'tags', title: t('table.tags'), hide: 'phone', cell: (row) => <Tags tags={row.tags} /> },
 ]

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { CrashReport, RefusedWork } from '../../../generated/api'
+import type { CrashReport, RefusedWork } from '../../../generated/decoders'
 import { liftRefusal, listCrashes } from '../../api/cluster'
 import { timeZone } from '../../app/session'
 import { ask } from '../../ui/ask'

@@ -28,7 +28,7 @@ function summary(nodes: ClusterNode[]): string {
 /** Takes work from a node after asking; the last one that serves needs its name typed. */
 async function drain(node: ClusterNode, nodes: ClusterNode[]): Promise<boolean> {
   const isLast = countWith(nodes, 'ready') === 1 && node.state === 'ready'
-  const effect = isLast ? t('node.drainLast') : node.ifLost ?? t('node.drainEffect')
+  const effect = isLast ? t('node.drainLast') : node.ifLost || t('node.drainEffect')
   if (!await ask({ title: t('node.drainTitle', node.name), effect, act: t('node.drain'), danger: true, ...(isLast ? { typed: node.name } : {}) })) return false
   const answer = await drainNode(node.id)
   toast(answer.ok ? t('node.drainAsked', node.name) : errorSentence(answer.error), answer.ok ? {} : { state: 'warning' })
@@ -67,12 +67,12 @@ export function NodesTable({ cluster, clock, isCurrent, onChanged }: Props): JSX
     { id: 'name', title: t('node.node'), cell: (node) => <span class="row tight"><b class="strong">{node.name}</b>{node.self && <span class="badge info">{t('cluster.here')}</span>}</span> },
     { id: 'state', title: t('node.state'), cell: (node) => <StateWord {...nodeState(node)} /> },
     { id: 'heartbeat', title: t('node.heartbeatShort'), number: true, hide: 'phone', cell: (node) => (isCurrent ? lengthText(clock - node.heartbeatAt) : '–') },
-    { id: 'requests', title: t('node.requestsPerSecond'), number: true, cell: (node) => figure(node, node.load?.requestsPerSecond, 1) },
-    { id: 'p50', title: 'p50, ms', number: true, hide: 'narrow', cell: (node) => figure(node, node.load?.p50Ms) },
-    { id: 'p95', title: 'p95, ms', number: true, hide: 'phone', cell: (node) => figure(node, node.load?.p95Ms) },
-    { id: 'cpu', title: t('node.cpuPercent'), number: true, hide: 'narrow', cell: (node) => figure(node, node.load?.cpu === undefined ? undefined : node.load.cpu * 100, 1) },
-    { id: 'memory', title: t('node.memory'), number: true, hide: 'phone', cell: (node) => figure(node, node.load?.rssBytes === undefined ? undefined : node.load.rssBytes / MEGABYTE) },
-    { id: 'sessions', title: t('node.sessions'), number: true, hide: 'phone', cell: (node) => figure(node, node.load?.sessions) },
+    { id: 'requests', title: t('node.requestsPerSecond'), number: true, cell: (node) => figure(node, node.load.requestsPerSecond, 1) },
+    { id: 'p50', title: 'p50, ms', number: true, hide: 'narrow', cell: (node) => figure(node, node.load.p50Ms) },
+    { id: 'p95', title: 'p95, ms', number: true, hide: 'phone', cell: (node) => figure(node, node.load.p95Ms) },
+    { id: 'cpu', title: t('node.cpuPercent'), number: true, hide: 'narrow', cell: (node) => figure(node, node.load.cpu === undefined ? undefined : node.load.cpu * 100, 1) },
+    { id: 'memory', title: t('node.memory'), number: true, hide: 'phone', cell: (node) => figure(node, node.load.rssBytes === undefined ? undefined : node.load.rssBytes / MEGABYTE) },
+    { id: 'sessions', title: t('node.sessions'), number: true, hide: 'phone', cell: (node) => figure(node, node.load.sessions) },
     { id: 'leases', title: t('node.leases'), number: true, hide: 'phone', cell: (node) => (isCurrent ? held(node) : '–') },
     { id: 'clock', title: t('node.clock'), number: true, hide: 'narrow', cell: (node) => (hasNoFigures(node) ? '–' : offsetText(node.clockOffsetMs)) },
     { id: 'version', title: t('cluster.version'), hide: 'phone', cell: (node) => node.version },

@@ -30,10 +30,10 @@ function Card({ node, clock }: { node: ClusterNode; clock: number }): JSX.Elemen
       </header>
       {gone ? <p class="soft">{t('node.lastHeard', exactText(node.heartbeatAt, timeZone.value))}</p> : isReporting && (
         <dl>
-          <Fact name={t('node.requests')} value={numberText(node.load?.requestsPerSecond, 1)} unit="/s" />
-          <Fact name="p95" value={numberText(node.load?.p95Ms)} unit="ms" />
-          <Fact name={t('node.cpu')} value={percent(node.load?.cpu)} unit="%" />
-          <Fact name={t('node.sessions')} value={numberText(node.load?.sessions)} unit="" />
+          <Fact name={t('node.requests')} value={numberText(node.load.requestsPerSecond, 1)} unit="/s" />
+          <Fact name="p95" value={numberText(node.load.p95Ms)} unit="ms" />
+          <Fact name={t('node.cpu')} value={percent(node.load.cpu)} unit="%" />
+          <Fact name={t('node.sessions')} value={numberText(node.load.sessions)} unit="" />
         </dl>
       )}
       {node.waitsFor && <p class="soft">{t('node.waitsFor', node.waitsFor)}</p>}

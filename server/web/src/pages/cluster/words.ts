@@ -26,7 +26,7 @@ export const databaseName = (kind: string): string => DATABASES[kind.toLowerCase
 /** Signed milliseconds: `+2`, `−1`. */
 export const offsetText = (ms: number | undefined): string => (ms === undefined ? '–' : ms > 0 ? `+${ms}` : String(ms).replace('-', '−'))
 
-/** The database's clock now: what it said, else the newest heartbeat, and the time that has passed here since. */
+/** The database's clock now: what it said, and the time that has passed here since. */
 export function databaseNow(cluster: Cluster, at: number, now: number): number {
-  return (cluster.now ?? Math.max(0, ...cluster.nodes.map((node) => node.heartbeatAt))) + Math.max(0, now - at)
+  return cluster.now + Math.max(0, now - at)
 }

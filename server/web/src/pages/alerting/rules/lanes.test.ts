@@ -11,6 +11,7 @@ const change = (fingerprint: string, at: number, from: string, to: string) => ({
   to,
   reason: '',
   value: '',
+  panelId: 0,
 })
 const range = { from: 0, to: 100 }
 const lanes = lanesOf(
