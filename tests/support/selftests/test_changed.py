@@ -55,7 +55,7 @@ def test_a_feature_selects_the_tests_of_its_domain_and_of_the_domains_that_can_u
 
     selection = changed.select(["server/features/alerting/templates/templateprint.cpp"])
     assert "unit" in selection.parts and not selection.runs("install") and not selection.needs_each_database
-    assert folders("http") == {"alerting", "reports", "api", "outage", "maintenance", "platform", "project"}
+    assert folders("http") == {"alerting", "reports", "grafanaimport", "api", "outage", "maintenance", "platform", "project"}
     assert (folders("browser"), selection.files_of("console")) == ({"alerting"}, ["tests/app/test_alerting.py"])
 
 

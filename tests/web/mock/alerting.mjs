@@ -10,9 +10,14 @@ const rule = (uid, title, state, more) => ({
   uid,
   title,
   state,
+  folderUid: 'production',
   folderTitle: 'Production',
   group: 'requests',
   intervalSeconds: 60,
+  labels: {},
+  firing: 0,
+  pending: 0,
+  receivers: [],
   ...more,
 })
 const message = (nkey, title, ago, more) => ({

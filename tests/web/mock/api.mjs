@@ -11,13 +11,14 @@ function hitOf(state, me, dashboard) {
   const folder = state.folders.find((one) => one.uid === dashboard.folderUid)
   return {
     id: 1, uid: dashboard.uid, title: dashboard.title, uri: `db/${dashboard.uid}`, url: `/d/${dashboard.uid}/${dashboard.uid}`, slug: '', type: 'dash-db', tags: dashboard.tags, isStarred: state.stars.has(`${me.id}:${dashboard.uid}`), sortMeta: 0,
+    isDeleted: false,
     ...(folder ? { folderId: 1, folderUid: folder.uid, folderTitle: folder.title, folderUrl: `/dashboards/f/${folder.uid}` } : {}),
   }
 }
 
 function folderHit(state, folder) {
   const parent = state.folders.find((one) => one.uid === folder.parentUid)
-  return { id: 1, uid: folder.uid, title: folder.title, uri: `db/${folder.uid}`, url: `/dashboards/f/${folder.uid}`, slug: '', type: 'dash-folder', tags: [], isStarred: false, sortMeta: 0, ...(parent ? { folderUid: parent.uid, folderTitle: parent.title } : {}) }
+  return { id: 1, uid: folder.uid, title: folder.title, uri: `db/${folder.uid}`, url: `/dashboards/f/${folder.uid}`, slug: '', type: 'dash-folder', tags: [], isStarred: false, sortMeta: 0, isDeleted: false, ...(parent ? { folderUid: parent.uid, folderTitle: parent.title } : {}) }
 }
 
 function search({ state, me, query }) {
@@ -44,6 +45,36 @@ function session({ state, me }) {
     ...(me.role === 'Admin' ? ['datasources:create', 'datasources:write'] : []), ...(me.isGrafanaAdmin ? ['cluster:read'] : []),
   ]
   return { body: { user: { id: me.id, login: me.login, name: me.name, email: me.email }, orgId: 1, actions, preferences: state.preferences } }
+}
+
+const each = (names, value) => Object.fromEntries(names.split(' ').map((name) => [name, value]))
+
+const profile = ({ me: { id, login, name, email } }) => ({
+  body: {
+    id,
+    login,
+    name,
+    email,
+    orgId: 1,
+    authLabels: [],
+    ...each('uid theme updatedAt createdAt avatarUrl', ''),
+    ...each('isGrafanaAdmin isDisabled isExternal', false),
+  },
+})
+
+function metaOf({ me, state }, { folderUid, version }) {
+  const annotations = each('canAdd canEdit canDelete', false)
+  return {
+    type: 'db',
+    version,
+    folderId: 0,
+    folderUid,
+    folderTitle: state.folders.find((one) => one.uid === folderUid)?.title ?? 'General',
+    annotationsPermissions: { dashboard: annotations, organization: annotations },
+    ...each('canSave canEdit canDelete', mayEdit(me)),
+    ...each('isStarred canAdmin canStar hasAcl isFolder provisioned hasPublicDashboard publicDashboardEnabled', false),
+    ...each('slug url expires created updated updatedBy createdBy folderUrl provisionedExternalId publicDashboardUid', ''),
+  }
 }
 
 function folderBody(state, me, folder) {
@@ -161,7 +192,7 @@ export const ROUTES = [
   ['GET', 'api/user/preferences', ({ state }) => ({ body: state.preferences })],
   ['PATCH', 'api/user/preferences', ({ state, body }) => { Object.assign(state.preferences, body); return said('Preferences updated') }],
   ['GET', 'api/login/ping', () => said('Logged in')],
-  ['GET', 'api/user', ({ me: { id, login, name, email } }) => ({ body: { id, login, name, email, theme: '', isGrafanaAdmin: false, isDisabled: false } })],
+  ['GET', 'api/user', profile],
   ['GET', 'api/user/auth-tokens', ({ state }) => ({ body: state.logins })],
   ['POST', 'api/user/revoke-auth-token', ({ state, body }) => { state.logins = state.logins.filter((one) => one.id !== body.authTokenId); return said('User auth token revoked') }],
   ['POST', 'api/user/stars/dashboard/uid/:uid', ({ state, me, params }) => { state.stars.add(`${me.id}:${params.uid}`); return said('Dashboard starred!') }],
@@ -176,7 +207,7 @@ export const ROUTES = [
     for (const tag of state.dashboards.flatMap((one) => one.tags)) counts.set(tag, (counts.get(tag) ?? 0) + 1)
     return { body: [...counts].map(([term, count]) => ({ term, count })).toSorted((a, b) => a.term.localeCompare(b.term)) }
   }],
-  ['GET', 'api/dashboards/uid/:uid', dashboardOf(({ me, state }, found) => ({ body: { dashboard: found.json, meta: { folderUid: found.folderUid, folderTitle: state.folders.find((one) => one.uid === found.folderUid)?.title ?? 'General', canSave: mayEdit(me), canDelete: mayEdit(me), provisioned: false } } }))],
+  ['GET', 'api/dashboards/uid/:uid', dashboardOf((context, found) => ({ body: { dashboard: found.json, meta: metaOf(context, found) } }))],
   ['DELETE', 'api/dashboards/uid/:uid', dashboardOf(({ me, state }, found) => {
     if (!mayEdit(me)) return denied
     state.dashboards = state.dashboards.filter((one) => one !== found)
@@ -201,7 +232,7 @@ export const ROUTES = [
     return { body: { id: source.id, message: 'Data source deleted' } }
   })],
   ['GET', 'api/datasources/uid/:uid/health', sourceOf(health)],
-  ['GET', 'api/datasources/uid/:uid/health/nodes', () => ({ body: { nodes: [{ name: 'node-a', status: 'OK' }] } })],
+  ['GET', 'api/datasources/uid/:uid/health/nodes', () => ({ body: { nodes: [{ name: 'node-a', status: 'OK', message: '' }] } })],
   ['GET', 'api/datasources/uid/:uid/usage', () => ({ body: { dashboards: [], libraryPanels: [], rules: [], more: false } })],
   ['GET', 'api/dashboards/uid/:uid/usage', () => ({ body: { uses: [] } })],
   ['GET', 'api/folders/:uid/usage', () => ({ body: { uses: [] } })],

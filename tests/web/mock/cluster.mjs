@@ -4,7 +4,7 @@ const MINUTE = 60 * SECOND
 const HOUR = 60 * MINUTE
 
 const problem = (status, message, messageId) => ({ status, body: { message, messageId, traceID: `mock-${status}` } })
-const node = (id, name, more) => ({ id, name, incarnation: 3, address: `http://${name}:3000`, version: '0.1.0', release: 1, lastEvent: 48219, schema: 1, shards: 0, self: false, ...more })
+const node = (id, name, more) => ({ id, name, incarnation: 3, address: `http://${name}:3000`, version: '0.1.0', release: 1, lastEvent: 48219, schema: 1, shards: 0, self: false, load: {}, ...more })
 
 /** What the cluster is like; `startedAt` and the like are ages in ms, made into times when asked for. */
 export const freshCluster = () => ({
@@ -82,7 +82,7 @@ function run({ state, params }) {
 }
 
 const events = ({ state, query }) => {
-  const all = state.cluster.events.map(([ago, name, kind, text], i) => ({ id: 900 - i, time: Date.now() - ago, kind, node: name, messageId: `cluster.event.${kind}`, text }))
+  const all = state.cluster.events.map(([ago, name, kind, text], i) => ({ id: 900 - i, time: Date.now() - ago, kind, node: name, subject: '', args: [], messageId: `cluster.event.${kind}`, text }))
   return { body: { events: all.slice(0, Number(query.get('limit') ?? 100)) } }
 }
 
@@ -104,7 +104,7 @@ export const CLUSTER_ROUTES = [
   ['GET', 'api/cluster/events', forServerAdmins(events)],
   ['GET', 'api/cluster/crashes', forServerAdmins(() => ({ body: { crashes: [], refusals: [] } }))],
   ['GET', 'api/cluster/metrics', forServerAdmins(metrics)],
-  ['GET', 'api/cluster/nodes/:id/config', forServerAdmins(({ state }) => ({ body: { settings: state.cluster.settings } }))],
+  ['GET', 'api/cluster/nodes/:id/config', forServerAdmins(({ state, params }) => ({ body: { node: { id: params.id, name: 'node-a' }, updatedAt: Date.now(), settings: state.cluster.settings } }))],
   ['POST', 'api/cluster/nodes/:id/drain', forServerAdmins(command('draining'))],
   ['POST', 'api/cluster/nodes/:id/resume', forServerAdmins(command('ready'))],
   ['POST', 'api/cluster/jobs/:name/run', forServerAdmins(run)],
