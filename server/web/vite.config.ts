@@ -21,7 +21,6 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: 'index.html', login: 'login.html' },
-      treeshake: { moduleSideEffects: [{ test: /generated\/decoders\//, sideEffects: false }] },
       output: { codeSplitting: { groups: chunkGroups } },
     },
   },

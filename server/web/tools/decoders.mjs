@@ -83,3 +83,17 @@ export function writeDecoders() {
     if (!existsSync(file) || readFileSync(file, 'utf8') !== source) writeFileSync(file, source)
   }
 }
+
+/**
+ * Chunks are formed by imports, so one import of the index would put every decoder into the first chunk.
+ * @param {string} code of a module, without its types
+ * @returns {string | undefined}
+ */
+export function importOnlyUsedDecoders(code) {
+  const [statement, folder] = /^import \* as Api from ["'](.*\/generated\/decoders)["'];?/m.exec(code) ?? []
+  if (!statement) return undefined
+  const use = /\bApi\.([A-Z]\w*)/g
+  const names = new Set([...code.matchAll(use)].map(([, name]) => name))
+  const imports = [...names].map((name) => `import { ${name} as Api_${name} } from '${folder}/${name}';`)
+  return code.replace(statement, imports.join(' ')).replace(use, 'Api_$1')
+}

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { minifySync } from 'vite'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
-import { writeDecoders } from './decoders.mjs'
+import { importOnlyUsedDecoders, writeDecoders } from './decoders.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
 import { languagesOf, localeModules } from './linguist.mjs'
 import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS, UNITS_FILE } from './paths.mjs'
@@ -163,6 +163,6 @@ function dashboardFiles(bundle) {
   return [...filesOf(bundle, page.fileName)].filter((file) => !known.has(file))
 }
 
-const decoders = () => ({ name: 'mdash-decoders', buildStart: writeDecoders })
+const decoders = () => ({ name: 'mdash-decoders', enforce: 'post', buildStart: writeDecoders, transform: importOnlyUsedDecoders })
 
 export const mdash = () => [decoders(), resources(), unitNames(), messages(), locales(), early(), favicon(), logos()]
