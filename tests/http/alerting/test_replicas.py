@@ -164,8 +164,12 @@ def test_a_frozen_replica_of_a_target_does_not_delay_the_writes_to_the_other(sce
         rule = threshold_rule("raw", pair.uid, record={"metric": "copy", "from": "A", "target_datasource_uid": "target"})
         scenario.put_rules([rule | {"data": rule["data"][:1], "condition": ""}])
         wait_until(lambda: 'server 2 of "target"' in warning(scenario) and len(healthy.requests) >= 2, 60, "a warning and writes", 0.3)
-        [group] = scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid="raw")["data"]["groups"]
-        assert group["rules"][0]["health"] == "ok"
+
+        def health():
+            return scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid="raw")["data"]["groups"][0]["rules"][0]["health"]
+
+        wait_until(lambda: health() != "unknown", 30, "the first result is stored")
+        assert health() == "ok"
         scenario.call("DELETE", "/api/v1/provisioning/alert-rules/raw")
         scenario.call("DELETE", "/api/datasources/uid/target")
 
