@@ -118,6 +118,7 @@ struct ServerRuntime::Private
     bool isDrainedForRestart = false, isBalancerBehind = false, isRestarting = false;
     QTimer tick;
     QTimer drainLook;
+    bool isAcceptingPeers = false; // after the drain's delay, so that they can fetch the journal
     QTimer pauseEnd; // should the program that moves the database die in the pause
     std::chrono::steady_clock::time_point drainEnd;
 };
@@ -141,7 +142,9 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
     });
     connect(&d->pauseEnd, &QTimer::timeout, this, [this] { d->endPause(); });
     connect(&d->drainLook, &QTimer::timeout, this, [this] {
-        const bool isServed = d->http->requestsInFlight() == 0 && !d->features->isBusy();
+        if (!d->node.outage.hasNewsForPeers && std::exchange(d->isAcceptingPeers, false))
+            d->http->stopAccepting();
+        const bool isServed = !d->isAcceptingPeers && d->http->requestsInFlight() == 0 && !d->features->isBusy();
         const bool isOver = isServed || std::chrono::steady_clock::now() >= d->drainEnd;
         if (!isOver)
             return;
@@ -579,7 +582,9 @@ void ServerRuntime::drain()
     d->cluster->wake();
     const bool hasBalancerNoticed = d->isRestarting && d->isDrainedForRestart && !d->isBalancerBehind;
     QTimer::singleShot(hasBalancerNoticed ? 0ms : d->options.server.drainDelay, this, [this] {
-        d->http->stopAccepting();
+        d->isAcceptingPeers = d->node.outage.hasNewsForPeers;
+        if (!d->isAcceptingPeers)
+            d->http->stopAccepting();
         d->drainEnd = std::chrono::steady_clock::now() + LongestDrain;
         d->drainLook.start(DrainLook);
     });

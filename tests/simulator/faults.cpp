@@ -13,7 +13,7 @@ bool Faults::isPossible(const Fault &fault) const
     if (fault.kind == Join ? count == maxNodes : !fault.nodes.empty() && *fault.nodes.rbegin() >= count)
         return false;
     if (fault.is({Crash, DataLoss, Restart, Freeze}))
-        return m_world.node(*fault.nodes.begin()).isRunning() && !m_world.active(Restart, *fault.nodes.begin());
+        return m_world.node(*fault.nodes.begin()).isReady() && !m_world.active(Restart, *fault.nodes.begin());
     if (fault.is({Older, Empty, Foreign, LateRows}))
         return !m_backups.empty() && (fault.kind != LateRows || fault.delay + 5s <= fault.duration);
     return fault.is({Down, Slow, Partition, SourceUnreachable}) || !m_world.active(fault.kind);
@@ -73,7 +73,12 @@ void Faults::breakNode(const Fault &fault, SimulatedNode &node)
     fault.kind == Restart ? node.beginStop() : node.crash();
     if (fault.kind == DataLoss)
         node.loseData();
-    at(fault.to(), [&node] { node.start(); });
+    startWhenStopped(node, fault.to());
+}
+
+void Faults::startWhenStopped(SimulatedNode &node, Millis time)
+{
+    at(time, [this, &node, time] { node.process ? startWhenStopped(node, time + 1s) : node.start(); });
 }
 
 void Faults::stepClock(const Fault &fault)

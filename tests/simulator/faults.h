@@ -23,6 +23,7 @@ private:
     void endReplacement(const Fault &fault, const Image &present, const Image &backup);
     void breakNode(const Fault &fault, SimulatedNode &node);
     void stepClock(const Fault &fault);
+    void startWhenStopped(SimulatedNode &node, Millis time);
     void at(Millis time, std::function<void()> action) { m_due.emplace(time, std::move(action)); }
 
     World &m_world;

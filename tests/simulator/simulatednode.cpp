@@ -419,6 +419,8 @@ void SimulatedNode::step()
         (process->member && process->member->features.isSending()) || (process->copyServer && process->copyServer->features->isSending());
     if (world.now() < *process->stoppingSince + (isSending ? longestStop : drainDelay))
         return;
+    if (process->control.hasNewsForPeers && world.now() < *process->stoppingSince + drainDelay + longestDrain)
+        return;
     if (process->copyServer)
         process->copyServer->features->stop();
     if (process->member)

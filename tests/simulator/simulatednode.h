@@ -86,13 +86,13 @@ struct Process
 class SimulatedNode
 {
 public:
-    static constexpr Millis drainDelay = 5s, longestStop = drainDelay + 5s;
+    static constexpr Millis drainDelay = 5s, longestStop = drainDelay + 5s, longestDrain = 30s;
 
     SimulatedNode(World &given, int ownNumber, bool isEvaluating);
     ~SimulatedNode();
 
     void start();
-    /// It drains, waits for its attempts, and is gone within longestStop.
+    /// It drains, waits for its attempts, and is gone within longestStop, unless it waits for its peers to fetch its journal.
     void beginStop();
     /// Call every second.
     void step();

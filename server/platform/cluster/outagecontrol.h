@@ -45,6 +45,8 @@ public:
 
     /// Flushes, and attempts whose result is not journalled yet. A flush counts itself before it reads the mode.
     std::atomic<int> deliveriesInProgress{0};
+    /// In an outage, an attempt is in progress, or the peers may not have fetched its result yet. A node that stops waits for them.
+    std::atomic<bool> hasNewsForPeers{false};
     std::atomic<bool> isReplacedByCopy{false}; // another set of features runs on the local copy
     std::atomic<bool> mayMissPostedAlerts{false}; // they must not expire meanwhile
     const std::shared_ptr<WorkMonitor> work = std::make_shared<WorkMonitor>();

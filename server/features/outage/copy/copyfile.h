@@ -42,6 +42,7 @@ struct OutageFiles
     const QString readsEnded = directory + QStringLiteral("/reads-ended"); // exists after "admin end-outage-reads"
     const QString databaseSeen = directory + QStringLiteral("/database-seen"); // its time shows that an older copy lacks changes
     const QString databaseEmptied = directory + QStringLiteral("/database-emptied"); // exists from then until the node joins again
+    const QString alertOpen = directory + QStringLiteral("/alert-open"); // exists while a receiver may hold DatabaseUnavailable
     const QString readsAuthorised = workingDirectory + QStringLiteral("/reads-authorised"); // holds the operator's name
 };
 

@@ -49,13 +49,26 @@ Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHea
     return m_hasSeenEmpty ? m_restore.requireEnd(database) : Result<void>();
 }
 
-Result<void> DatabaseAdmission::requireResolvedAlert()
+void DatabaseAdmission::setOpenAlert(bool isOpen)
 {
+    m_isOpenAlertOfEarlierRun = false;
+    if (m_hasOpenAlert.exchange(isOpen) != isOpen)
+        isOpen ? writeTimeMark(m_context.files.alertOpen, m_context.clock.now()) : QFile::remove(m_context.files.alertOpen);
+}
+
+/// A former peer that has joined while this node was down has resolved it.
+Result<void> DatabaseAdmission::requireResolvedAlert(Database &database, const CopyHeader &header)
+{
+    const auto isFormerPeer = [&](const ListedNode &node) {
+        return std::ranges::count(header.cluster.nodes, node.id, &ListedNode::id) > 0;
+    };
+    if (m_isOpenAlertOfEarlierRun && std::ranges::any_of(TRY(readClusterFacts(database, {})).nodes, isFormerPeer))
+        return {};
     const Millis now = m_context.boot.now();
     if (!isLeaving())
         m_leavesAt = now + timers::maxFinishingTime;
     m_leavesUntil = now + timers::maxFinishingTime;
-    if (!hasOpenAlert || now >= m_leavesAt)
+    if (!m_hasOpenAlert || now >= m_leavesAt)
         return {};
     return fail(ErrorCode::Unavailable,
                 userText("outage.resolvingAlert", u"Resolving DatabaseUnavailable before joining the new cluster"_s), databaseEmptied);
@@ -80,7 +93,7 @@ Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHe
     if (!isChosen)
         return tl::unexpected(toError(SqlFailure::Emptied));
     TRY(requireWholeCluster(database));
-    return requireResolvedAlert();
+    return requireResolvedAlert(database, header);
 }
 
 /// Without a copy, only another node can tell that this is not a first installation. After that, the node lets the others join first.

@@ -24,18 +24,20 @@ public:
     // For the coordinator's thread:
     /// The node is about to join another cluster, which knows nothing of its DatabaseUnavailable.
     [[nodiscard]] bool isLeaving() const { return m_context.boot.now() < m_leavesUntil.load(); }
-    std::atomic<bool> hasOpenAlert{false}; // a receiver may still hold that alert
+    /// Whether a receiver may still hold that alert. A restart does not forget it.
+    void setOpenAlert(bool isOpen);
 
 private:
     [[nodiscard]] Result<void> requireWithCopy(Database &database, const CopyHeader &header);
     [[nodiscard]] Result<QStringList> findLostTables(Database &database, const CopyHeader &header) const;
     [[nodiscard]] Result<void> requireAllRows(Database &database, const CopyHeader &header);
-    [[nodiscard]] Result<void> requireResolvedAlert();
+    [[nodiscard]] Result<void> requireResolvedAlert(Database &database, const CopyHeader &header);
     [[nodiscard]] Result<void> requireNoSurvivor(Database &database);
 
     const OutageContext &m_context;
     RestoreWatch m_restore{m_context.files, m_context.boot};
     bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
+    std::atomic<bool> m_hasOpenAlert = QFile::exists(m_context.files.alertOpen), m_isOpenAlertOfEarlierRun = m_hasOpenAlert.load();
     // By the boot clock:
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
     std::atomic<Millis> m_leavesUntil{Millis(0)}, m_waitedUntil{Millis::min()};

@@ -25,6 +25,7 @@ struct NodeObservations
     // As of this decision:
     DatabaseVerdict database{};
     TimePoint time{}; // by the database's clock
+    Millis verdictAge{0}; // since the round looked at the database; the node may have been frozen meanwhile
     bool isTimeMeasured = false;
     NodeState state = NodeState::Starting;
     bool isEnding = false;

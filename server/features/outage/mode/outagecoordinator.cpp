@@ -50,6 +50,7 @@ void OutageCoordinator::observeNode()
     const OutageControl &control = m_context.control;
     m_node.database = m_database.verdict();
     m_node.time = m_clock.now();
+    m_node.verdictAge = m_context.boot.now() - m_observedAt;
     m_node.isTimeMeasured = m_clock.isMeasured();
     m_node.state = m_context.health.state();
     m_node.isEnding = m_context.health.isEnding();
@@ -60,6 +61,7 @@ void OutageCoordinator::observeNode()
 
 void OutageCoordinator::observeDatabase()
 {
+    m_observedAt = m_context.boot.now();
     const DatabaseStatus status = m_context.host.status();
     const auto header = m_node.header = m_context.copy();
     if (header && m_node.clusterId.isEmpty()) {
@@ -179,6 +181,9 @@ void OutageCoordinator::act()
     const IncidentState &incident = m_round.incident;
     OutageControl &control = m_context.control;
     control.mayMissPostedAlerts = m_round.mayMissPostedAlerts;
+    if (m_incident && (m_node.isDelivering || m_incident->observe().isCopyDelivering))
+        m_hasNewsUntil = m_context.boot.now() + timers::sendPermit;
+    control.hasNewsForPeers = m_context.boot.now() < m_hasNewsUntil;
     control.work->isSuspended = incident.suspendsWork;
     m_context.host.gate->freezesAlerting = incident.freezesAlerting;
     if (m_round.actions.notifyMode)
@@ -208,7 +213,7 @@ void OutageCoordinator::runIncident()
             OutageIncident::Parts{m_context, m_node, m_round, m_board, m_journals, m_clock, m_changedClusterAt});
     m_incident->readDatabase();
     decide(); // publishes the status before the poll: see decideOutage()
-    m_incident->pollPeers(m_callers);
+    m_incident->pollPeers(m_callers, m_admission.isLeaving());
     decide();
     m_incident->prepareCopy();
     decide();
@@ -217,7 +222,6 @@ void OutageCoordinator::runIncident()
     decide();
     m_incident->finishRound();
     decide();
-    m_admission.hasOpenAlert = m_incident->hasOpenAlert();
     if (m_round.isIncident())
         return;
     m_returnedAt = epochMillisOf(m_clock.now());
@@ -241,6 +245,8 @@ void OutageCoordinator::run()
         runIncident();
     if (m_round.actions.notifyMode == NotifyMode::Normal)
         runNormally();
+    if (const auto isOpen = m_incident ? m_incident->hasOpenAlert() : std::nullopt; isOpen || m_node.hasJoined)
+        m_admission.setOpenAlert(isOpen.value_or(false));
     noteOutdatedCopy();
     m_journals.warnOfRejectedEntries();
 }

@@ -55,7 +55,7 @@ private:
     StatusBoard::Callers m_callers; // until the database works, and the copy is new enough to list them
     TimePoint m_calledAt{}, m_changedClusterAt{};
     std::vector<ListedNode> m_ungreeted;
-    Millis m_greetsAt{0};
+    Millis m_greetsAt{0}, m_hasNewsUntil{0}, m_observedAt{0};
     qint64 m_returnedAt = 0, m_notedSeenAt = 0; // epoch ms
     std::atomic<bool> m_isWritingBack{false}; // of m_round, for the heartbeat
     mutable std::mutex m_mutex; // guards m_joinedCluster

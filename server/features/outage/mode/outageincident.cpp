@@ -91,7 +91,7 @@ void OutageIncident::readDatabase()
     }
 }
 
-void OutageIncident::pollPeers(const StatusBoard::Callers &alsoKnown)
+void OutageIncident::pollPeers(const StatusBoard::Callers &alsoKnown, bool isLeavingCluster)
 {
     for (const auto &[id, caller] : alsoKnown)
         m_peers.add(caller);
@@ -99,7 +99,7 @@ void OutageIncident::pollPeers(const StatusBoard::Callers &alsoKnown)
     const Millis beganAt = m_context.boot.now();
     m_peers.poll(m_round.status);
     m_seen.poll = {m_round.status, beganAt, m_context.boot.now(), m_peers.statuses(), m_peers.reachesLoadBalancer()};
-    m_seen.hasJustUsedCopy = !m_node.hasJoined && hasJustUsedWorkingCopy(m_context);
+    m_seen.hasJustUsedCopy = !m_node.hasJoined && (isLeavingCluster || hasJustUsedWorkingCopy(m_context));
     for (const PeerStatus &peer : m_seen.poll->peers) {
         if (m_node.database.isLost())
             m_parts.clock.follow(peer, m_mode != nullptr);

@@ -28,11 +28,11 @@ public:
     [[nodiscard]] const IncidentObservations &observe();
     /// Call after each decision.
     void steerCopy();
-    [[nodiscard]] bool hasOpenAlert() const { return m_mode && m_mode->hasOpenAlert(); }
+    [[nodiscard]] std::optional<bool> hasOpenAlert() const { return m_mode ? m_mode->hasOpenAlert() : std::nullopt; }
 
     // The steps, in their order:
     void readDatabase();
-    void pollPeers(const StatusBoard::Callers &alsoKnown);
+    void pollPeers(const StatusBoard::Callers &alsoKnown, bool isLeavingCluster);
     void prepareCopy();
     void exchangeJournals();
     void updateCopy(bool isLeavingCluster);

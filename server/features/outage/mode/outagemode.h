@@ -29,7 +29,7 @@ public:
 
     [[nodiscard]] bool isDelivering() const { return m_server->control().deliveriesInProgress > 0; }
     /// Whether a receiver may hold DatabaseUnavailable as firing.
-    [[nodiscard]] bool hasOpenAlert() const { return m_hasOpenAlert; }
+    [[nodiscard]] std::optional<bool> hasOpenAlert() const { return m_hasOpenAlert; } // unset until it is known
 
 private:
     using Lead = std::shared_ptr<std::atomic<Millis>>; // also read by the working copy's connections
@@ -57,7 +57,8 @@ private:
     WorkerCall<std::pair<qint64, bool>> m_check;
     ReadAuthorisation m_authorisation{m_context};
     CopyObservations m_seen;
-    bool m_ownFeaturesNeedResults = false, m_hasOpenAlert = false, m_hasSent = false, m_isOfOtherRelease = false;
+    std::optional<bool> m_hasOpenAlert;
+    bool m_ownFeaturesNeedResults = false, m_hasSent = false, m_isOfOtherRelease = false;
 };
 
 } // namespace mdash

@@ -65,10 +65,10 @@ private:
         const bool mayHaveAttempts = m_database.isFailing() || m_node.isWorkFailing || m_incident.pausedAt; // one can outlast the fault
         m_status.isFinishing = mayHaveAttempts && !m_node.clusterId.isEmpty() && !m_seen.hasJournalledDeliveries;
 
-        const qint64 time = epochMillisOf(m_node.time);
+        const qint64 time = epochMillisOf(m_node.time), seenAt = time - m_node.verdictAge.count();
         m_status.databaseTime = (m_database.isServingSteadily() || m_database.isLost()) && m_node.isTimeMeasured ? time : 0;
-        m_status.databaseSeenAt = m_database.isServingSteadily() ? time : m_status.databaseSeenAt;
-        m_status.alertedAt = m_database.isWorkingSteadily() ? time : m_status.alertedAt;
+        m_status.databaseSeenAt = m_database.isServingSteadily() ? seenAt : m_status.databaseSeenAt;
+        m_status.alertedAt = m_database.isWorkingSteadily() ? seenAt : m_status.alertedAt;
         if (isOnCopy()) // decideCopyRole() sets the rest
             return;
         const bool mayBecomeCandidate =
