@@ -62,7 +62,8 @@ Result<void> DatabaseAdmission::requireResolvedAlert(Database &database, const C
     const auto isFormerPeer = [&](const ListedNode &node) {
         return std::ranges::count(header.cluster.nodes, node.id, &ListedNode::id) > 0;
     };
-    if (m_isOpenAlertOfEarlierRun && std::ranges::any_of(TRY(readClusterFacts(database, {})).nodes, isFormerPeer))
+    const ClusterFacts facts = TRY(m_isOpenAlertOfEarlierRun ? readClusterFacts(database, {}) : ClusterFacts());
+    if (std::ranges::any_of(facts.nodes, isFormerPeer))
         return {};
     const Millis now = m_context.boot.now();
     if (!isLeaving())
