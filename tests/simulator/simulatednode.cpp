@@ -270,8 +270,9 @@ bool SimulatedNode::hasWorkingDatabase() const
 DatabaseStatus SimulatedNode::status() const
 {
     const Member *member = process->member.get();
+    const bool isStartFailing = process->waitsForDatabase || world.now() >= process->startedAt + longestStartStep;
     if (!member)
-        return {process->waitsForDatabase ? DatabaseAccess::Unreadable : DatabaseAccess::Starting};
+        return {isStartFailing ? DatabaseAccess::Unreadable : DatabaseAccess::Starting};
     const DatabaseAccess access = !world.database->isReachable(number) || process->gate->isForeign ? DatabaseAccess::Unreadable
                                   : member->rounds.heartbeatAge() > overdueHeartbeat               ? DatabaseAccess::Unwritable
                                                                                                    : DatabaseAccess::Serving;
@@ -391,6 +392,7 @@ void SimulatedNode::start()
 {
     copy->write();
     process = std::make_unique<Process>(*this);
+    process->startedAt = world.now();
     process->coordinator = std::make_unique<OutageCoordinator>(outageContext(), process->board);
     process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { coordinate(); }));
     process->fibers.push_back(std::make_unique<Fiber>(world.scheduler, isFrozen, [this] { keepCopy(); }));

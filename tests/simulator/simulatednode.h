@@ -79,6 +79,7 @@ struct Process
     std::vector<std::unique_ptr<Fiber>> fibers; // the coordinator's first
     OutagePhase phase = OutagePhase::Starting; // after the last round
     QString role; // as last noted in the trace
+    Millis startedAt{0};
     std::optional<Millis> stoppingSince;
 };
 
@@ -86,6 +87,7 @@ struct Process
 class SimulatedNode
 {
 public:
+    static constexpr Millis longestStartStep = 10s; // as in ServerRuntime
     static constexpr Millis drainDelay = 5s, longestStop = drainDelay + 5s, longestDrain = 30s;
 
     SimulatedNode(World &given, int ownNumber, bool isEvaluating);

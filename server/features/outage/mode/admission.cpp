@@ -52,6 +52,7 @@ Result<void> DatabaseAdmission::requireAllRows(Database &database, const CopyHea
 void DatabaseAdmission::setOpenAlert(bool isOpen)
 {
     m_isOpenAlertOfEarlierRun = false;
+    isOpen = isOpen && !(m_hasGivenUpResolving && isLeaving());
     if (m_hasOpenAlert.exchange(isOpen) != isOpen)
         isOpen ? writeTimeMark(m_context.files.alertOpen, m_context.clock.now()) : QFile::remove(m_context.files.alertOpen);
 }
@@ -69,7 +70,10 @@ Result<void> DatabaseAdmission::requireResolvedAlert(Database &database, const C
     if (!isLeaving())
         m_leavesAt = now + timers::maxFinishingTime;
     m_leavesUntil = now + timers::maxFinishingTime;
-    if (!m_hasOpenAlert || now >= m_leavesAt)
+    m_hasGivenUpResolving = now >= m_leavesAt;
+    if (m_hasGivenUpResolving) // the start in the other cluster must not try again
+        setOpenAlert(false);
+    if (!m_hasOpenAlert)
         return {};
     return fail(ErrorCode::Unavailable,
                 userText("outage.resolvingAlert", u"Resolving DatabaseUnavailable before joining the new cluster"_s), databaseEmptied);

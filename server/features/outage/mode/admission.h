@@ -38,6 +38,7 @@ private:
     RestoreWatch m_restore{m_context.files, m_context.boot};
     bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
     std::atomic<bool> m_hasOpenAlert = QFile::exists(m_context.files.alertOpen), m_isOpenAlertOfEarlierRun = m_hasOpenAlert.load();
+    std::atomic<bool> m_hasGivenUpResolving{false};
     // By the boot clock:
     Millis m_mayInitialiseAt{0}, m_leavesAt{0};
     std::atomic<Millis> m_leavesUntil{Millis(0)}, m_waitedUntil{Millis::min()};

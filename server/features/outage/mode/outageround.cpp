@@ -86,12 +86,12 @@ private:
         // A blocked node begins early, so that the copies have the last changes of alerting when outage mode begins.
         const Millis beginsAfter = m_node.settings.beginsAfter;
         const Millis waitingTime = m_database.isBlocked() ? beginsAfter / 2 : beginsAfter - timers::pollsAhead;
-        const auto needsYielding = [this](const auto &caller) {
-            return mustYield(m_status, {caller.second}, m_node.header->cluster.nodes);
-        };
+        std::vector<PeerStatus> callers;
+        for (const auto &[id, caller] : m_node.callers)
+            callers.push_back(caller);
         return !m_node.clusterId.isEmpty() && (m_node.mayHaveJoinedOutage || m_node.hasConfirmed.value_or(false) ||
                                                isFailingFor(m_node.hasJoined ? waitingTime : Millis(0)) ||
-                                               (m_node.header && std::ranges::any_of(m_node.callers, needsYielding)));
+                                               (m_node.header && mustYield(m_status, callers, m_node.header->cluster.nodes)));
     }
 
     /// Only once the node knows that no response of its own has paused it.
