@@ -64,6 +64,18 @@ std::vector<DuplicateCheck::Excuse> DuplicateCheck::excusesFor(const Delivery &d
     return excuses;
 }
 
+/// Whether the cluster had given up @p last, so that @p duplicate is a notification of its own: the receiver has rejected a retry, or the
+/// alert has ended in an outage before its firing was confirmed, and is reported once more, with its resolution.
+bool DuplicateCheck::replacesNotification(const Delivery &duplicate, const Delivery &last) const
+{
+    const auto isReportOfMissedAlert = [&](const Delivery &each) {
+        return each.name == duplicate.name && each.at > last.at && each.at <= duplicate.at &&
+               each.body.find("fired and ended between") != std::string::npos;
+    };
+    return duplicate.key != last.key &&
+           (m_world.rejectedKeys.contains(last.key) || std::ranges::any_of(m_world.deliveries, isReportOfMissedAlert));
+}
+
 void DuplicateCheck::checkDuplicate(const Delivery &duplicate, const std::vector<const Delivery *> &earlier)
 {
     const Delivery &last = *earlier.back();
@@ -74,6 +86,8 @@ void DuplicateCheck::checkDuplicate(const Delivery &duplicate, const std::vector
     const Excuse &excuse = *m_spent.insert(excuses.front()).first;
     m_world.fail(Check::Duplicate, u"%1 (case %2)"_s.arg(text).arg(static_cast<int>(excuse.reason)), excuse.fault);
     if (std::ranges::any_of(excuses, [](const Excuse &each) { return each.reason > Case::Unrecorded; }))
+        return;
+    if (replacesNotification(duplicate, last))
         return;
     m_world.count(Check::Key);
     if (duplicate.key != last.key || duplicate.body != last.body)

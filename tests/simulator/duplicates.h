@@ -36,6 +36,7 @@ private:
     [[nodiscard]] int episodeOf(const Delivery &delivery) const;
     [[nodiscard]] std::optional<Excuse> ignoranceOf(const Delivery &earlier, const Delivery &delivery) const;
     [[nodiscard]] std::vector<Excuse> excusesFor(const Delivery &duplicate, const std::vector<const Delivery *> &earlier) const;
+    [[nodiscard]] bool replacesNotification(const Delivery &duplicate, const Delivery &last) const;
     void checkDuplicate(const Delivery &duplicate, const std::vector<const Delivery *> &earlier);
     void checkResolution(const Delivery &delivery, const Signal &signal, int episode);
 

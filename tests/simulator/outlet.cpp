@@ -59,6 +59,8 @@ void Outlet::deliver(const DeliveryAttemptPtr &attempt)
                       .knownTo = {{m_node, m_world.now()}}};
     if (failing && failing->how != u"drops") {
         m_world.note(u"the receiver %1 %2"_s.arg(failing->how, delivery.text()));
+        if (failing->how == u"rejects")
+            m_world.rejectedKeys.insert(delivery.key);
         return end(attempt, failing->how == u"rejects" ? DeliveryResult::Rejected : DeliveryResult::NotDelivered);
     }
     m_world.note(u"the receiver gets "_s + delivery.text());
