@@ -9,12 +9,12 @@
 
 namespace mdash {
 
-/// The result of a query, or the next request on the way to it.
+/// The result of a query, or the next request on the way to it. It has no default constructor, so that a Result<Frames> converts only
+/// through from(): Result's own conversion leaks the default value that it overwrites.
 struct QueryStep
 {
     using Read = std::function<Result<QueryStep>(EgressResponse)>; // runs on the executor
 
-    QueryStep() = default; // Result needs it to convert from Result<Frames>
     QueryStep(Frames result) : frames(std::move(result)) {} // NOLINT(google-explicit-constructor)
     /// @p reader returns a Result of Frames or of the step after it.
     template<class Reader>
@@ -37,6 +37,12 @@ struct QueryStep
 /// A query with its first request.
 struct SentQuery
 {
+    /// @p reader is as for QueryStep.
+    template<class Reader>
+    SentQuery(std::string id, EgressRequest first, Reader reader)
+        : refId(std::move(id)), request(std::move(first)), read(QueryStep({}, std::move(reader)).read)
+    {}
+
     std::string refId;
     EgressRequest request;
     QueryStep::Read read;
