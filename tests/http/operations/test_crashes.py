@@ -82,7 +82,8 @@ def test_saving_its_dashboard_lifts_the_refusal_of_a_report(make_node):
         assert not crashes_of(node)["refusals"]
 
 
-def test_signals_from_outside_are_reported_but_blame_nothing(make_node):
+def test_signals_from_outside_are_reported_but_blame_nothing(make_node, monkeypatch):
+    monkeypatch.setenv("ASAN_OPTIONS", os.environ.get("ASAN_OPTIONS", "") + " handle_segv=0")  # it would report the signal as a fault
     node = started(make_node, "work.panel:spin")
     save_panels(node.api(), "shop", 1)
     for sent in (signal.SIGSEGV, signal.SIGKILL, signal.SIGABRT):
