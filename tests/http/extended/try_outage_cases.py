@@ -218,3 +218,32 @@ def test_a_node_that_joins_the_outage_late_keeps_the_database_alert_firing(make_
     outage.end_outage()
     outage.settle(first)
     assert outage.statuses("DatabaseUnavailable", 2) == ["firing", "resolved"]
+
+
+def test_a_sender_that_is_stopped_during_a_slow_attempt_causes_no_duplicate(make_outage):
+    outage = make_outage(count=2, rules=("slow",))
+    outage.begin_outage()
+    sender = outage.sender()
+    other = next(node for node in outage.nodes if node is not sender)
+    outage.receiver.behave(delay=9, times=1)
+    outage.source.set(slow=9)
+    outage.statuses("slow", 1)
+    assert sender.stop() == 0
+    outage.wait_for([other], sends=True)
+    outage.statuses("DatabaseUnavailable", 1)
+    outage.end_outage()
+    outage.settle(other)
+    assert outage.statuses("slow") == ["firing"]
+
+
+def test_a_node_that_is_stopped_for_migrate_resolves_the_database_alert_at_its_start(make_outage):
+    outage = make_outage(count=1, has_links=False)
+    node = outage.nodes[0]
+    outage.wait_for_copies()
+    outage.empty_database()
+    outage.statuses("DatabaseUnavailable", 1)
+    node.stop()
+    assert node.run("migrate").returncode == 0
+    node.launch()
+    assert outage.statuses("DatabaseUnavailable", 2) == ["firing", "resolved"]
+    wait_until(lambda: node.status_of("/readyz") == 200 and not outage_of(node), 60, "it joins the new cluster", 0.5)
