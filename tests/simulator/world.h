@@ -90,7 +90,7 @@ struct World
     Millis splitAt = -1h; // when a node was last in another cluster than the users' one
     std::deque<Fault> faults; // past and present
     std::deque<Delivery> deliveries;
-    std::set<std::string> rejectedKeys; // of notifications that have thereby failed for good
+    std::set<std::string> rejectedKeys; // of notifications that have thereby failed permanently
     std::map<std::pair<QString, int>, std::vector<Sighting>> sightings; // by signal and value
     Outcome outcome;
     std::unique_ptr<DatabaseServer> database;

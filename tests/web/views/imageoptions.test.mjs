@@ -57,7 +57,7 @@ const DRAWING_CONTEXTS = [
 let node
 const imagesByView = new Map()
 
-/** `data` is the table that stands in for a drawing. */
+/** `data` is the table that replaces a drawing for screen readers. */
 const drawnPartOf = (view) => JSON.stringify(JSON.parse(view), (key, value) => (key === 'data' ? undefined : value))
 
 /** By the JSON of each panel, a hash of its image. */

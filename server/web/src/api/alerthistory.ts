@@ -12,7 +12,6 @@ export type Transition = Api.StateChange
 export type AlertExplanation = Api.ExplainedAlert
 export type AlertingSnapshot = Decoded<typeof asOfDecoder>
 export type BacktestNotification = Api.SimulatedNotification
-export type BacktestResult = Api.BacktestReport
 export type BacktestEdit = { rule: Rule; intervalSeconds: number } | { policies: Policy } | { bulk: BulkEdit }
 
 export const MAX_TRANSITIONS = 1000

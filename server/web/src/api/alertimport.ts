@@ -16,7 +16,6 @@ export type Upload = {
 export type ImportResult = Api.AlertImportReport
 export type ShadowSetup = Api.AlertShadowStart
 export type UnpairedNotification = Api.AlertShadowNotification
-export type ShadowComparison = Api.AlertShadowReport
 
 const SHADOW_PATH = 'api/alerting/trial'
 export const importFiles = (upload: Upload, signal?: AbortSignal) => post('api/alerting/import', upload, Api.AlertImportReport, signal)
