@@ -116,9 +116,12 @@ ClusterMember::ClusterMember(const Node &node, const DatabaseOptions &options, N
       m_timeZoneData(timeZoneData()), m_settingsPrint(settingsFingerprint(publishedSettings(node.options, m_fingerprints), m_fingerprints)),
       m_figures(*node.base.registry), m_leases(m_membership.owner(), m_membership.name(), node.base.boot),
       m_jobs(m_leases, std::move(found.jobs), [this](Database &database, const Jobs::Run &run) { onJobRun(database, run); }),
-      m_rounds(m_membership, m_leases, node.base.clock, node.base.boot, hooks()),
-      m_thread(std::make_unique<ClusterThread>(m_options, m_rounds))
+      m_rounds(m_membership, m_leases, node.base.clock, node.base.boot, hooks())
 {
+    node.base.nodeId = nodeId();
+    node.base.leases = &m_leases;
+    node.base.database = m_options;
+    m_thread = std::make_unique<ClusterThread>(m_options, m_rounds); // last, because the heartbeats read those
 }
 
 /// Jobs end first, so that their leases can be given back.

@@ -34,6 +34,7 @@ public:
     };
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.
+    /// Sets the node's id, leases and database options in its NodeBase.
     [[nodiscard]] static Result<std::unique_ptr<ClusterMember>> join(const Node &node, const DatabaseOptions &options, Database &database,
                                                                      const NodeIdentity &identity, const QString &address,
                                                                      Callbacks callbacks);
@@ -61,9 +62,6 @@ public:
     [[nodiscard]] const QString &clusterId() const { return m_clusterId; }
     /// Since the last heartbeat was stored. Any thread.
     [[nodiscard]] Millis heartbeatAge() const { return m_rounds.heartbeatAge(); }
-    /// How this node reaches the database: as the author of its events.
-    [[nodiscard]] const DatabaseOptions &databaseOptions() const { return m_options; }
-    [[nodiscard]] Leases &leases() { return m_leases; }
 
 private:
     [[nodiscard]] bool mayRejoin(Database &database);

@@ -82,9 +82,6 @@ Result<void> CopyFeatures::join(const OutageRuntime &owner)
     const auto onAnswered = [this](const NodeLook &) { node.health.onDatabaseAnswered(); };
     cluster = TRY(ClusterMember::join({owner.options, node, *features}, node.database, *connection, owner.identity, {},
                                       {[] { return 0; }, onAnswered, [](bool) {}, [] {}, [](Database &) {}}));
-    node.nodeId = cluster->nodeId();
-    node.leases = &cluster->leases();
-    node.database = cluster->databaseOptions();
     bus->start();
     return {};
 }

@@ -290,9 +290,7 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
-    node.nodeId = cluster->nodeId();
-    node.leases = &cluster->leases();
-    node.database = database = cluster->databaseOptions();
+    database = node.database;
     node.clockOffset = [this] { return cluster->clockOffset(); };
     return cluster->hasClusterKey(connection).map([this](bool hasKey) {
         const QString reason =
