@@ -63,11 +63,14 @@ NotificationPayload payloadOrFailure(const ClaimedNotification &message, Notific
     return failed;
 }
 
-/// Whether the queued notification of @p entry is the only one of an alert that has ended. It must then not vanish without a sign.
-bool hasUnheardEndedAlert(const FlushInput &input, const NotificationLogEntry &entry)
+/// Whether the queued notification of @p entry is the last to list an ended alert as firing, which the receiver has never confirmed. It
+/// must then not vanish without a sign.
+bool hasUnheardEndedAlert(const FlushInput &input, const NotificationLogEntry &entry, const IntegrationFlush &flush)
 {
     return std::ranges::any_of(input.instances, [&](const AlertInstance &each) {
-        return !each.isFiring() && entry.last->notifiedSet.has(instanceHashOf(each)) && !entry.notified.has(instanceHashOf(each));
+        const quint64 hash = instanceHashOf(each);
+        const bool isListedAgain = flush.message && flush.message->notifiedSet.isConfirmed(hash);
+        return !each.isFiring() && entry.last->notifiedSet.isConfirmed(hash) && !entry.notified.isConfirmed(hash) && !isListedAgain;
     });
 }
 
@@ -132,7 +135,7 @@ Result<void> FlushWriter::add(const LockedGroup &group, const FlushInput &input,
         const IntegrationFlush &flush = plan.integrations[i];
         const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
         const bool mayWrite = TRY(isLeftToPeer(input, flush) ? false
-                                  : flush.supersedesLast ? supersede(*known->last, !flush.message && hasUnheardEndedAlert(input, *known))
+                                  : flush.supersedesLast ? supersede(*known->last, hasUnheardEndedAlert(input, *known, flush))
                                                          : true);
         if (!mayWrite)
             nextFlushAt = std::min(nextFlushAt, group.now + flushRetryDelay);

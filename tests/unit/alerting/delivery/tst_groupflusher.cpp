@@ -179,6 +179,22 @@ private Q_SLOTS:
         QCOMPARE(**reason, u"the alert ended before its notification could be delivered"_s);
     }
 
+    void notificationOfAnAlertThatEndsWhileItIsQueued_isShownAsFailedThoughAnotherFollows()
+    {
+        TEST_DATABASE(database);
+        AlertRows rows(database);
+        FlushNode node = rows.node(u"a/1"_s);
+        node.takeSlot = [](OrgId, const Integration &) { return false; };
+        GroupFlusher flusher(database, node);
+        rows.fire("x");
+        QVERIFY(*flusher.flush(rows.groupId));
+        rows.resolve("x");
+        rows.fire("y");
+        rows.advanceTime();
+        QVERIFY(*flusher.flush(rows.groupId));
+        QCOMPARE(rows.states(), (QStringList{u"dead"_s, u"queued"_s}));
+    }
+
     void unsendableNotifications_failImmediatelyWithAReason()
     {
         TEST_DATABASE(database);
