@@ -32436,6 +32436,11 @@ Browser: %3</translation>
         <comment>panels.shiftedDays</comment>
         <translation>Die Uhren wurden am %1 umgestellt, daher beginnen frühere Schritte nicht um Mitternacht.</translation>
     </message>
+    <message>
+        <source>%1 could not resolve DatabaseUnavailable of its former cluster. Resolve it at its receivers.</source>
+        <comment>nodes.outageAlertUnresolved</comment>
+        <translation>%1 konnte den Alarm DatabaseUnavailable seines früheren Clusters nicht als behoben melden. Schließen Sie ihn bei seinen Empfängern.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -32375,6 +32375,11 @@ IP 地址：%2
         <comment>panels.shiftedDays</comment>
         <translation>时钟在 %1 调整过，因此更早的步长不是从午夜开始。</translation>
     </message>
+    <message>
+        <source>%1 could not resolve DatabaseUnavailable of its former cluster. Resolve it at its receivers.</source>
+        <comment>nodes.outageAlertUnresolved</comment>
+        <translation>%1 未能解除其原集群的 DatabaseUnavailable 告警。请在其接收方手动解除。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -173,6 +173,12 @@ bool DatabaseServer::hasFailedNotification(const QString &alert, int value) cons
     return !m_clusterId.isEmpty() && must(m_admin->selectOne(sql, {alert, value}, [](const Row &) { return true; }));
 }
 
+bool DatabaseServer::reportsUnresolvedAlert() const
+{
+    const QString sql = u"SELECT 1 FROM cluster_history WHERE kind = 'outage-alert-unresolved' AND happened_at > DBNOW - 120000"_s;
+    return !m_clusterId.isEmpty() && must(m_admin->selectOne(sql, {}, [](const Row &) { return true; }));
+}
+
 SqlFailure DatabaseServer::refusalOf(const Connection &connection, const QString &sql) const
 {
     const Fault *limit = m_world.active(NoConnections);

@@ -27,7 +27,11 @@ public:
     /// Whether it can also do its alerting there.
     [[nodiscard]] bool worksFor(int node, const QString &clusterId) const;
     [[nodiscard]] bool areStatesReadable() const;
+    /// How often it was replaced, which cuts all connections.
+    [[nodiscard]] int replacements() const { return m_content; }
     [[nodiscard]] bool hasFailedNotification(const QString &alert, int value) const;
+    /// Whether a recent event tells the operator to resolve DatabaseUnavailable by hand.
+    [[nodiscard]] bool reportsUnresolvedAlert() const;
 
     [[nodiscard]] Image image() const;
     /// Ends all connections. Null empties the database.

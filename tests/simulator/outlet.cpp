@@ -42,6 +42,8 @@ void Outlet::begin(const DeliveryAttempts &attempts)
 
 void Outlet::deliver(const DeliveryAttemptPtr &attempt)
 {
+    if (attempt->message.integrationUid != u"pager") // of a cluster that a new node has created, without the users' contact point
+        return end(attempt, DeliveryResult::Delivered);
     const Fault *slow = m_world.active(Fault::Kind::SlowReceiver), *failing = m_world.active(Fault::Kind::FailingReceiver);
     const JsonValue alert = *attempt->outgoing.payload()["alerts"].elements().begin(), posted = alert["annotations"]["value"];
     const Process &process = *m_world.node(m_node).process;

@@ -140,6 +140,8 @@ bool PagingCheck::isShownAsFailed(const Debt &debt) const
     if (lock && lock->names.contains(debt.name) &&
         std::ranges::any_of(m_world.nodes, [&](const auto &node) { return node->warnsOf(debt.name); }))
         return true;
+    if (debt.check() == Check::OutageResolution)
+        return m_world.database->reportsUnresolvedAlert();
     return hasEnded(debt) && m_world.database->hasFailedNotification(debt.name, debt.value);
 }
 

@@ -132,11 +132,12 @@ ClusterHooks Member::hooks()
                         m_node.world.options.without == "admission"_L1 || process.coordinator->admission().requireJoinable(database);
                 },
             .isComplete =
-                [this, &process](Database &database) {
-                    if (process.gate->isForeign)
-                        m_node.copy->write();
-                    return !process.gate->isForeign ||
-                           (requireWholeCluster(database) && process.coordinator->admission().requireJoinable(database));
+                [this, &process, replacements = m_node.world.database->replacements()](Database &database) mutable {
+                    if (!process.gate->isForeign)
+                        return !m_node.lacksRows(database, replacements);
+                    m_node.copy->write();
+                    replacements = m_node.world.database->replacements();
+                    return requireWholeCluster(database) && process.coordinator->admission().requireJoinable(database);
                 }};
 }
 
@@ -349,6 +350,14 @@ bool SimulatedNode::tryToJoin(Database &database)
     return true;
 }
 
+bool SimulatedNode::lacksRows(Database &database, int &replacements)
+{
+    if (std::exchange(replacements, world.database->replacements()) == world.database->replacements())
+        return false;
+    copy->write();
+    return world.options.without != "admission"_L1 && process->coordinator->admission().lacksRows(database);
+}
+
 void SimulatedNode::coordinate()
 {
     for (;; world.scheduler.wait(timers::outageRound)) {
@@ -374,6 +383,7 @@ void SimulatedNode::keepCopy()
     }
     const auto source = must(Database::open(world.database->optionsFor(number, Purpose::Copy, process->gate)));
     MissingRulesCheck missingRules;
+    int replacements = world.database->replacements();
     for (Millis dueAt{0};; world.scheduler.sleep(1s)) {
         const QString clusterId = process->coordinator->readableCluster();
         if (clusterId.isEmpty() || world.now() < dueAt)
@@ -381,6 +391,10 @@ void SimulatedNode::keepCopy()
         static_cast<void>(source->ping()); // a real connection that was cut while idle repeats its read
         if (!missingRules.run(*source, process->gate.get()) && world.database->areStatesReadable())
             continue;
+        if (lacksRows(*source, replacements)) {
+            process->gate->isForeign = true;
+            continue;
+        }
         dueAt = world.now() + timers::copyInterval;
         copy->update(*source, {.cluster = {.clockOffset = process->member->rounds.clockOffset().count()}, .nodeId = id()}, clusterId);
         if (process->coordinator->phase() != OutagePhase::Normal)

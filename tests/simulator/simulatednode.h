@@ -99,6 +99,8 @@ public:
     /// Call every second.
     void step();
     void authoriseReads();
+    /// What a real node checks after a reconnection. @p replacements is the database's count at the connection's last check.
+    [[nodiscard]] bool lacksRows(Database &database, int &replacements);
     void crash();
     /// Call while it is down.
     void loseData();

@@ -107,8 +107,10 @@ Result<bool> ClusterRounds::run(Database &database)
 Result<bool> ClusterRounds::runOnce(Database &database)
 {
     const auto seen = look(database);
-    if (!seen && seen.error().messageId == databaseEmptied)
+    if (!seen && seen.error().messageId == databaseEmptied) {
+        m_mayWrite = false;
         m_hooks.onEmptied();
+    }
     if (!seen)
         return tl::unexpected(seen.error());
     if (seen->isReadOnly) {
@@ -118,7 +120,8 @@ Result<bool> ClusterRounds::runOnce(Database &database)
     }
     if (m_clusterId.isEmpty())
         m_clusterId = seen->clusterId;
-    if (m_isElsewhere || !m_hooks.isComplete(database)) {
+    m_mayWrite = !m_isElsewhere && m_hooks.isComplete(database);
+    if (!m_mayWrite) {
         m_leases.abandon();
         if (m_isElsewhere && !seen->clusterId.isEmpty()) // it is empty while a backup is read in
             m_hooks.onReplaced(database);
@@ -152,7 +155,7 @@ Result<bool> ClusterRounds::runOnce(Database &database)
 
 Result<void> ClusterRounds::leave(Database &database)
 {
-    if (m_isElsewhere)
+    if (m_isElsewhere || !m_mayWrite)
         return {};
     const auto released = m_leases.stopTaking(database);
     const auto left = m_membership.leave(database);

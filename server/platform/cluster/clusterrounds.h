@@ -78,6 +78,7 @@ private:
     std::atomic<Millis> m_databaseLead{Millis(0)}, m_roundTrip{Millis(0)};
     std::array<Millis, 3> m_roundTrips{};
     bool m_isElsewhere = false; // the last look found another cluster
+    bool m_mayWrite = true; // not while a restore may be loading rows
 };
 
 } // namespace mdash

@@ -132,6 +132,9 @@ UserText textOf(const ClusterEventRow &event)
                         second);
     if (event.kind == "outage-entry-rejected"_L1)
         return userText("nodes.outageEntryRejected", u"%1 could not store this entry of the outage journal: %2."_s, first, second);
+    if (event.kind == "outage-alert-unresolved"_L1)
+        return userText("nodes.outageAlertUnresolved",
+                        u"%1 could not resolve DatabaseUnavailable of its former cluster. Resolve it at its receivers."_s, first);
     if (event.kind == "migrate-run"_L1)
         return userText("nodes.migrateRun", u"%1 ran the command migrate."_s, first);
     if (event.kind == "restore-run"_L1)

@@ -44,7 +44,7 @@ Result<void> RestoreWatch::read(Database &database)
 {
     const bool isContinued = m_readAt && m_clock.now() - *m_readAt < timers::restoreQuiet;
     const auto tables = TRY(describeMigratedTables(database));
-    QStringList values{u"(SELECT MAX(heartbeat_at) FROM cluster_node)"_s};
+    QStringList values{u"(SELECT MAX(heartbeat_at) FROM cluster_node WHERE state <> 'gone')"_s};
     for (const TableSchema &table : tables)
         values.append(u"(SELECT COUNT(*) FROM %1)"_s.arg(table.name));
     std::vector<qint64> counts;
@@ -54,7 +54,7 @@ Result<void> RestoreWatch::read(Database &database)
         for (int column = 1; column < values.size(); ++column)
             counts.push_back(row.integer(column));
     }));
-    QStringList emptied = TRY(findEmptiedTables(database));
+    QStringList emptied = TRY(QFile::exists(m_files.copy) ? findEmptiedTables(database) : emptyDefinitionTables(database));
     emptied.removeIf([](const QString &table) { return !declarationOf(table).isAwaitedInRestore; });
     m_awaitedTable = emptied.value(0);
     m_readAt = m_clock.now();
@@ -69,10 +69,8 @@ Result<void> RestoreWatch::requireEnd(Database &database)
 {
     if (!m_readAt || m_clock.now() >= *m_readAt + timers::shardPoll)
         TRY(read(database));
-    if (m_isInUse || m_readAt >= m_changedAt + (m_awaitedTable.isEmpty() ? timers::restoreQuiet : timers::restoreQuietWithoutRules)) {
-        m_readAt.reset();
+    if (m_isInUse || m_readAt >= m_changedAt + (m_awaitedTable.isEmpty() ? timers::restoreQuiet : timers::restoreQuietWithoutRules))
         return {};
-    }
     const UserText reason =
         m_awaitedTable.isEmpty()
             ? userText("outage.restoreMayGoOn",

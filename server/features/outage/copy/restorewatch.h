@@ -14,6 +14,8 @@ public:
 
     /// Call repeatedly. Fails as Unavailable while rows may still arrive, unless another node uses the database already.
     [[nodiscard]] Result<void> requireEnd(Database &database);
+    /// Call when the database is in use or empty, because what was seen before says nothing about the next restore.
+    void forget() { m_readAt.reset(); }
     /// The tables of what users have defined for alerting that are empty, although they have rows in the copy.
     [[nodiscard]] Result<QStringList> findEmptiedTables(Database &database) const;
 

@@ -4,6 +4,7 @@
 #include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/outage/copy/wholecluster.h"
 #include "features/outage/mode/timemark.h"
+#include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/newstart.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/storage/schemastore.h"
@@ -70,6 +71,10 @@ Result<void> DatabaseAdmission::requireResolvedAlert(Database &database, const C
     if (!isLeaving())
         m_leavesAt = now + timers::maxFinishingTime;
     m_leavesUntil = now + timers::maxFinishingTime;
+    if (now >= m_leavesAt && m_hasOpenAlert) {
+        qWarning() << "failed to resolve DatabaseUnavailable before joining another cluster; resolve it at its receivers";
+        TRY(recordHistory(database, u"outage-alert-unresolved"_s, m_context.settings.nodeName));
+    }
     m_hasGivenUpResolving = now >= m_leavesAt;
     if (m_hasGivenUpResolving) // the start in the other cluster must not try again
         setOpenAlert(false);
@@ -86,8 +91,10 @@ Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHe
     const bool isOwn = state.clusterId == header.cluster.clusterId;
     if (isOwn || state.clusterId.isEmpty()) {
         const auto whole = requireWholeCluster(database);
-        if (!whole && whole.error().messageId == databaseEmptied)
+        if (!whole && whole.error().messageId == databaseEmptied) {
             noteEmptied();
+            m_restore.forget();
+        }
         TRY(whole);
     }
     const bool isChosen = TRY(hasNewStartFor(database, header.cluster.clusterId, m_context.secretKey, header.copiedAt()));
@@ -142,6 +149,8 @@ Result<void> DatabaseAdmission::requireJoinable(Database &database)
     const bool hasCopy = header && !header->isMigrating;
     const auto joinable = hasCopy ? requireWithCopy(database, *header) : requireNoSurvivor(database);
     m_hasAdmitted |= joinable.has_value();
+    if (joinable)
+        m_restore.forget();
     if (joinable && std::exchange(m_hasSeenEmpty, false)) {
         m_waitedUntil = m_context.boot.now();
         QFile::remove(m_context.files.databaseEmptied);
