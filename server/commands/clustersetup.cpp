@@ -275,9 +275,12 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
     }
     if (const QUrl url(request.publicUrl); url.scheme() != "https"_L1 || url.port(443) != 443)
         lines << u"haproxy.cfg serves HTTPS on port 443. Change its frontend to match %1."_s.arg(request.publicUrl);
-    lines += notesOnUnusedData(present);
+    const bool hasData = connected && SchemaStore(**connected).exists().value_or(false); // as after a migration
+    if (!hasData)
+        lines += notesOnUnusedData(present);
     lines << u"Install haproxy.cfg on the load balancers. On each other node, run: metrics-dashboard-server cluster join cluster.join"_s
-          << u"Then start the nodes, and sign in as admin with the password in admin-password. Delete the copies of cluster.join."_s;
+          << u"Then start the nodes, and sign in %1. Delete the copies of cluster.join."_s.arg(
+                 hasData ? "as before"_L1 : "as admin with the password in admin-password"_L1);
     return lines.join(u'\n');
 }
 

@@ -254,7 +254,7 @@ def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tm
     first, other = installed.nodes[0], Machine(tmp_path / "node-4", installed.nodes[0].names)
     [init], join = Page(GUIDE).take("1. Set up the first node"), "metrics-dashboard-server cluster join cluster.join"
     key, password = ((first.settings / name).read_text() for name in ("secret-key", "database-password"))
-    first.run(init)
+    assert "sign in as before" in first.run(init)
     assert (first.settings / "secret-key").read_text() == key
     assert "is kept" in first.run(f"! {init.strip().replace('postgres://', 'postgres://metrics_dashboard:mistyped@')} 2>&1\n")
     assert (first.settings / "database-password").read_text() == password
