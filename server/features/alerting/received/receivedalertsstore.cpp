@@ -61,7 +61,7 @@ Result<std::set<std::string>> ReceivedAlertsStore::changedAfter(OrgId orgId, con
 {
     std::set<std::string> hashes;
     const QString stored = u"SELECT labels_hash FROM alert_instance WHERE org_id = ? AND rule_uid = ?"
-                           " AND COALESCE(resolved_at, starts_at) > ? AND labels_hash IN %1"_s;
+                           " AND COALESCE(resolved_at, last_tick) > ? AND labels_hash IN %1"_s;
     // The instance is deleted once its resolution is sent.
     const QString deleted = u"SELECT labels_hash FROM alert_transition t WHERE org_id = ? AND rule_uid = ? AND tick > ?"
                             " AND to_state = 'Normal' AND NOT EXISTS (SELECT 1 FROM alert_instance i WHERE i.org_id = t.org_id"

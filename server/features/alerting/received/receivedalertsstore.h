@@ -25,7 +25,7 @@ public:
     [[nodiscard]] Result<ReceivedAlerts> find(OrgId orgId, const ReceivedAlerts &wanted);
     /// The first alerts, up to the limit, that expire or whose hold expires in the given period.
     [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, TimePoint from, TimePoint to, qint64 limit);
-    /// The hashes of those @p wanted alerts that started or ended after @p time.
+    /// The hashes of those @p wanted alerts that started, ended or got another text after @p time.
     [[nodiscard]] Result<std::set<std::string>> changedAfter(OrgId orgId, const ReceivedAlerts &wanted, TimePoint time);
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     Result<void> put(OrgId orgId, const ReceivedAlerts &alerts);
