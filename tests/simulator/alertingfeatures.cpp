@@ -83,20 +83,19 @@ struct AlertingFeatures::Worker
 AlertingFeatures::AlertingFeatures(World &world, Host host) : m_world(world), m_host(std::move(host))
 {
     OutageControl &control = m_host.control;
-    m_outlet =
-        std::make_unique<Outlet>(m_world, m_host.node, m_host.isFrozen,
-                                 SenderDependencies{.database = m_host.optionsFor(Purpose::Attempts),
-                                                    .owner = m_host.owner,
-                                                    .dataFolder = m_host.folder,
-                                                    .egress = {},
-                                                    .mailer = unusedMailer(),
-                                                    .clock = m_host.clock,
-                                                    .boot = m_host.boot,
-                                                    .metrics = m_deliveryMetrics,
-                                                    .onProgress = [this] { m_notifying.wake(); },
-                                                    .onAttempts = m_host.onAttempts,
-                                                    .countInProgress = [&control](int change) { control.deliveriesInProgress += change; },
-                                                    .work = control.work});
+    m_outlet = std::make_unique<Outlet>(m_world, m_host.node, m_host.isFrozen,
+                                        SenderDependencies{.database = m_host.optionsFor(Purpose::Attempts),
+                                                           .owner = m_host.owner,
+                                                           .dataFolder = m_host.folder,
+                                                           .egress = {},
+                                                           .mailer = unusedMailer(),
+                                                           .clock = m_host.clock,
+                                                           .boot = m_host.boot,
+                                                           .metrics = m_deliveryMetrics,
+                                                           .onProgress = [this] { m_notifying.wake(); },
+                                                           .onAttempts = m_host.onAttempts,
+                                                           .countInProgress = [&control](int change) { control.countAttempts(change); },
+                                                           .work = control.work});
     const auto configOf = [this](OrgId orgId, qint64 version) -> Result<NotificationConfigPtr> {
         return m_config && m_config->version == version
                    ? m_config

@@ -6,14 +6,28 @@ namespace mdash::simulator {
 
 using enum Fault::Kind;
 
-/// An alert that is pending again has the value of the next episode when its resolution is sent.
+static bool reportsMissedAlert(const Delivery &delivery)
+{
+    return delivery.body.find("fired and ended between") != std::string::npos;
+}
+
+/// An alert that is pending again has the value of the next episode when its end is sent. One that keeps its state because its query fails
+/// has no value.
 int DuplicateCheck::episodeOf(const Delivery &delivery) const
 {
     const Signal *signal = m_world.signal(delivery.name);
-    const int lastFired = m_alerts.at(delivery.name).episode, episode = (delivery.value + 1) / 2;
+    int value = delivery.value;
+    for (const auto &[seen, nodes] : m_world.sightings) {
+        if (delivery.value == 0 && seen.first == delivery.name && !nodes.empty())
+            value = std::max(value, seen.second);
+    }
+    const int lastFired = m_alerts.at(delivery.name).episode, episode = (value + 1) / 2;
     if (!signal)
         return delivery.isFiring ? m_outages : lastFired;
-    return !delivery.isFiring && signal->pendingFor > 0ms && delivery.value % 2 == 1 && lastFired < episode ? episode - 1 : episode;
+    if (const Delivery *last = m_alerts.at(delivery.name).last; last && !last->isFiring && !delivery.isFiring && episode < lastFired)
+        return lastFired; // it repeats that resolution, from a state that could not be stored
+    const bool hasEnded = !delivery.isFiring || reportsMissedAlert(delivery);
+    return hasEnded && signal->pendingFor > 0ms && value % 2 == 1 && lastFired < episode ? episode - 1 : episode;
 }
 
 /// The fault that has kept @p earlier from the sender of @p delivery, if any has.
@@ -69,8 +83,7 @@ std::vector<DuplicateCheck::Excuse> DuplicateCheck::excusesFor(const Delivery &d
 bool DuplicateCheck::replacesNotification(const Delivery &duplicate, const Delivery &last) const
 {
     const auto isReportOfMissedAlert = [&](const Delivery &each) {
-        return each.name == duplicate.name && each.at > last.at && each.at <= duplicate.at &&
-               each.body.find("fired and ended between") != std::string::npos;
+        return each.name == duplicate.name && each.at > last.at && each.at <= duplicate.at && reportsMissedAlert(each);
     };
     return duplicate.key != last.key &&
            (m_world.rejectedKeys.contains(last.key) || std::ranges::any_of(m_world.deliveries, isReportOfMissedAlert));
@@ -136,6 +149,7 @@ void DuplicateCheck::step()
 {
     for (const auto &node : m_world.nodes) {
         if (node->copyAccess()) {
+            m_outages += m_onCopy.empty() ? 1 : 0; // the database may have reported the last outage late
             m_onCopy.insert(node->number);
             m_outages += std::exchange(m_isOutageResolved, false) ? 1 : 0;
         } else if (node->process && node->process->phase == OutagePhase::Normal) {

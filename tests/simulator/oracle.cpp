@@ -28,7 +28,8 @@ void Oracle::checkSilence(const Delivery &delivery, const Signal &signal)
     if (silence == m_users.silences.end() || signal.valueAt(delivery.at) != delivery.value ||
         std::exchange(m_brokenSilence, delivery.value) == delivery.value)
         return;
-    const bool usesJournal = silence->isOnCopy || delivery.isFromCopy;
+    const bool isMadeOnCopy = delivery.isFromCopy || delivery.body.find("Sent during a database outage") != std::string::npos;
+    const bool usesJournal = silence->isOnCopy || isMadeOnCopy;
     const auto hides = [&](const Fault &fault) {
         if (fault.kind == Older)
             return fault.from >= silence->at && fault.from - fault.delay - 10s <= silence->at;
@@ -37,6 +38,9 @@ void Oracle::checkSilence(const Delivery &delivery, const Signal &signal)
                                        : usesJournal && (fault.concerns(silence->node) || fault.concerns(delivery.node));
         if (fault.is({Empty, Foreign, LateRows}) && m_world.splitAt >= silence->at)
             return true;
+        if (fault.kind == DataLoss && m_world.nodes.size() == 1 && silence->isOnCopy) // of the only journal
+            return fault.from >= silence->at &&
+                   m_world.findFault([&](const Fault &each) { return each.isOfDatabase() && each.overlaps(fault.from, fault.from); });
         if (!usesJournal || !fault.overlaps(silence->at, silence->at + 2 * timers::copyInterval))
             return false;
         if (fault.is({Down, ReadOnly, Empty, Foreign, LateRows})) // before any node had copied it

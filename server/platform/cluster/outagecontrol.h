@@ -38,6 +38,12 @@ public:
         return m_clock.now() < m_until ? m_mode : NotifyMode::Paused;
     }
     [[nodiscard]] bool isOnCopy() const { return copiedAt.has_value(); }
+    void countAttempts(int change)
+    {
+        deliveriesInProgress += change;
+        if (change != 0)
+            lastAttemptAt = m_clock.now();
+    }
 
     // Set before the parts are created:
     bool isEnabled = false;
@@ -45,7 +51,8 @@ public:
 
     /// Flushes, and attempts whose result is not journalled yet. A flush counts itself before it reads the mode.
     std::atomic<int> deliveriesInProgress{0};
-    /// In an outage, an attempt is in progress, or the peers may not have fetched its result yet. A node that stops waits for them.
+    std::atomic<Millis> lastAttemptAt{Millis::min()}; // when one began or ended, by the boot clock
+    /// The database fails, and the peers may not know the result of an attempt yet. A node that stops waits for them.
     std::atomic<bool> hasNewsForPeers{false};
     std::atomic<bool> isReplacedByCopy{false}; // another set of features runs on the local copy
     std::atomic<bool> mayMissPostedAlerts{false}; // they must not expire meanwhile

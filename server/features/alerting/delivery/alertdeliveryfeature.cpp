@@ -90,7 +90,7 @@ Result<void> AlertDeliveryNode::start()
                            .secretKey = m_node.secretKey,
                            .onProgress = [this] { wake(); },
                            .onAttempts = m_onAttempts,
-                           .countInProgress = [this](int change) { m_node.outage.deliveriesInProgress += change; },
+                           .countInProgress = [this](int change) { m_node.outage.countAttempts(change); },
                            .work = m_node.outage.work});
     m_thread = std::thread([this] { run(); });
     return {};

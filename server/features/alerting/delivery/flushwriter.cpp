@@ -135,8 +135,8 @@ Result<void> FlushWriter::add(const LockedGroup &group, const FlushInput &input,
         const IntegrationFlush &flush = plan.integrations[i];
         const auto known = std::ranges::find(input.logEntries, flush.integrationUid, &NotificationLogEntry::integrationUid);
         const bool mayWrite = TRY(isLeftToPeer(input, flush) ? false
-                                  : flush.supersedesLast ? supersede(*known->last, hasUnheardEndedAlert(input, *known, flush))
-                                                         : true);
+                                  : flush.supersedesLast     ? supersede(*known->last, hasUnheardEndedAlert(input, *known, flush))
+                                                             : true);
         if (!mayWrite)
             nextFlushAt = std::min(nextFlushAt, group.now + flushRetryDelay);
         if (!mayWrite || !flush.notified)

@@ -1,6 +1,7 @@
 #include "features/outage/copy/restorewatch.h"
 
 #include "base/try.h"
+#include "features/alerting/evaluation/missingrulescheck.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/storage/sqlfailure.h"
@@ -29,6 +30,15 @@ Result<QStringList> emptyDefinitionTables(Database &database)
 
 } // namespace
 
+Result<QStringList> RestoreWatch::findTablesMissedByStates(Database &database)
+{
+    const bool lacksRules = TRY(MissingRulesCheck::areRulesMissing(database));
+    const auto lacksPolicies = TRY(database.selectOne(u"SELECT 1 FROM alert_rule_state s JOIN org o ON o.id = s.org_id"
+                                                      " WHERE s.config_version > 0 AND NOT EXISTS (SELECT 1 FROM alert_config) LIMIT 1"_s,
+                                                      {}, [](const Row &) { return true; }));
+    return lacksRules ? QStringList{u"alert_rule"_s} : lacksPolicies ? QStringList{u"alert_config"_s} : QStringList();
+}
+
 Result<QStringList> RestoreWatch::findEmptiedTables(Database &database) const
 {
     if (!QFile::exists(m_files.copy))
@@ -54,7 +64,7 @@ Result<void> RestoreWatch::read(Database &database)
         for (int column = 1; column < values.size(); ++column)
             counts.push_back(row.integer(column));
     }));
-    QStringList emptied = TRY(QFile::exists(m_files.copy) ? findEmptiedTables(database) : emptyDefinitionTables(database));
+    QStringList emptied = TRY(QFile::exists(m_files.copy) ? findEmptiedTables(database) : findTablesMissedByStates(database));
     emptied.removeIf([](const QString &table) { return !declarationOf(table).isAwaitedInRestore; });
     m_awaitedTable = emptied.value(0);
     m_readAt = m_clock.now();

@@ -18,6 +18,8 @@ public:
     void forget() { m_readAt.reset(); }
     /// The tables of what users have defined for alerting that are empty, although they have rows in the copy.
     [[nodiscard]] Result<QStringList> findEmptiedTables(Database &database) const;
+    /// What a node without a copy can tell: the empty tables whose rows the alert states were computed from.
+    [[nodiscard]] static Result<QStringList> findTablesMissedByStates(Database &database);
 
 private:
     Result<void> read(Database &database);

@@ -13,11 +13,11 @@ namespace mdash {
 
 namespace {
 
-/// The last outage's resolution may be in flight in the copy, where no flush would replace it.
+/// The last outage's resolution may be waiting or in flight in the copy, and be sent before a flush replaces it.
 Result<void> withdrawResolutions(Database &database)
 {
     SqlValues keys;
-    TRY(database.forEach(u"SELECT nkey FROM alert_outbox WHERE state IN ('claimed', 'sending') AND resolved > 0"
+    TRY(database.forEach(u"SELECT nkey FROM alert_outbox WHERE state IN ('queued', 'claimed', 'sending') AND resolved > 0"
                          " AND group_id IN (SELECT group_id FROM alert_group_member WHERE rule_uid = ?)"_s,
                          {QString(databaseRuleUid)}, [&](const Row &row) { keys.push_back(SqlValue::text(row.utf8(0))); }));
     return OutboxStore(database).supersede(keys);

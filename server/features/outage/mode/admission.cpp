@@ -7,6 +7,7 @@
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/newstart.h"
 #include "platform/cluster/outagetimers.h"
+#include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -30,6 +31,11 @@ Result<QStringList> DatabaseAdmission::findLostTables(Database &database, const 
     };
     if (m_waitedUntil.load() >= m_context.boot.now() - timers::maxCopyLag) // until then, the copy may not have followed
         return QStringList();
+    const auto memberWithoutState = TRY(database.selectOne(
+        u"SELECT 1 FROM alert_group_member m JOIN org o ON o.id = m.org_id WHERE NOT EXISTS (SELECT 1 FROM alert_instance) LIMIT 1"_s, {},
+        [](const Row &) { return true; }));
+    if (memberWithoutState)
+        return QStringList{u"alert_instance"_s};
     const QStringList emptied = TRY(m_restore.findEmptiedTables(database));
     return !emptied.isEmpty() && (isUnchanged() || MissingRulesCheck::areRulesMissing(database).value_or(false)) ? emptied : QStringList();
 }
@@ -108,10 +114,26 @@ Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHe
     return requireResolvedAlert(database, header);
 }
 
+/// A node without a copy may start in the middle of a restore too. `migrate` ends its wait.
+Result<void> DatabaseAdmission::requireRowsOfStates(Database &database)
+{
+    SchemaStore schema(database);
+    if (m_hasAdmitted || !schema.exists().value_or(false) || schema.state().value_or(SchemaState()).expanded != schemaRelease)
+        return {};
+    m_awaitsRows |= !RestoreWatch::findTablesMissedByStates(database).value_or(QStringList()).isEmpty();
+    if (!m_awaitsRows)
+        return {};
+    const auto command =
+        TRY(database.selectOne(u"SELECT 1 FROM cluster_history WHERE kind = 'migrate-run' AND happened_at > DBNOW - ? LIMIT 1"_s,
+                               {static_cast<qint64>(timers::restoreQuiet.count())}, [](const Row &) { return true; }));
+    return command ? Result<void>() : m_restore.requireEnd(database);
+}
+
 /// Without a copy, only another node can tell that this is not a first installation. After that, the node lets the others join first.
 Result<void> DatabaseAdmission::requireNoSurvivor(Database &database)
 {
     constexpr std::size_t requests = 6; // the load balancer may send some to nodes that know nothing
+    TRY(requireRowsOfStates(database));
     if (m_context.host.loadBalancerUrl.isEmpty())
         return {};
     const auto isInUse = [&] {

@@ -24,6 +24,7 @@ public:
     // For the coordinator's thread:
     /// The node is about to join another cluster, which knows nothing of its DatabaseUnavailable.
     [[nodiscard]] bool isLeaving() const { return m_context.boot.now() < m_leavesUntil.load(); }
+    void noteJoined() { m_leavesUntil = Millis(0); }
     /// Whether a receiver may still hold that alert. A restart does not forget it.
     void setOpenAlert(bool isOpen);
 
@@ -32,11 +33,13 @@ private:
     [[nodiscard]] Result<QStringList> findLostTables(Database &database, const CopyHeader &header) const;
     [[nodiscard]] Result<void> requireAllRows(Database &database, const CopyHeader &header);
     [[nodiscard]] Result<void> requireResolvedAlert(Database &database, const CopyHeader &header);
+    [[nodiscard]] Result<void> requireRowsOfStates(Database &database);
     [[nodiscard]] Result<void> requireNoSurvivor(Database &database);
 
     const OutageContext &m_context;
     RestoreWatch m_restore{m_context.files, m_context.boot};
     bool m_hasSeenEmpty = QFile::exists(m_context.files.databaseEmptied), m_hasAdmitted = false, m_hasExplained = false;
+    bool m_awaitsRows = false; // without a copy
     std::atomic<bool> m_hasOpenAlert = QFile::exists(m_context.files.alertOpen), m_isOpenAlertOfEarlierRun = m_hasOpenAlert.load();
     std::atomic<bool> m_hasGivenUpResolving{false};
     // By the boot clock:

@@ -113,6 +113,7 @@ void OutageCoordinator::join()
     m_node.clusterId = facts.clusterId;
     m_node.nodeId = nodeId;
     m_node.hasJoined = true;
+    m_admission.noteJoined();
     std::erase_if(facts.nodes, [&](const ListedNode &node) { return node.id == m_node.nodeId; });
     // A node that has only just entered does not know yet whether there is an outage.
     const auto isSettled = [](const ListedNode &node) { return node.isAlerting && (!node.outage || node.outage->copiedAt > 0); };
@@ -175,13 +176,26 @@ void OutageCoordinator::runNormally()
         greet(std::exchange(m_ungreeted, {}));
 }
 
+/// The copies may lack the last attempts before the database failed, and the journal gets those only when outage mode begins.
+bool OutageCoordinator::hasNewsForPeers() const
+{
+    if (m_incident && (m_node.isDelivering || m_incident->observe().isCopyDelivering))
+        return true;
+    const DatabaseVerdict &database = m_node.database;
+    const auto isPeer = [this](const ListedNode &node) { return node.isRunning && node.id != m_node.nodeId; };
+    return m_round.status.isFinishing && database.failingSince &&
+           m_context.control.lastAttemptAt.load() > *database.failingSince - timers::maxCopyLag &&
+           !database.isFailingFor(m_context.settings.beginsAfter + timers::sendPermit) && m_node.header &&
+           std::ranges::any_of(m_node.header->cluster.nodes, isPeer);
+}
+
 /// The node's own features are steered first, because the status makes promises about them.
 void OutageCoordinator::act()
 {
     const IncidentState &incident = m_round.incident;
     OutageControl &control = m_context.control;
     control.mayMissPostedAlerts = m_round.mayMissPostedAlerts;
-    if (m_incident && (m_node.isDelivering || m_incident->observe().isCopyDelivering))
+    if (hasNewsForPeers())
         m_hasNewsUntil = m_context.boot.now() + timers::sendPermit;
     control.hasNewsForPeers = m_context.boot.now() < m_hasNewsUntil;
     control.work->isSuspended = incident.suspendsWork;

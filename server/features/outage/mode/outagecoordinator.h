@@ -35,6 +35,7 @@ private:
     void observeDatabase();
     void join();
     void decide();
+    [[nodiscard]] bool hasNewsForPeers() const;
     void act();
     void runIncident();
     void runNormally();
