@@ -346,7 +346,7 @@ Result<FlushedGroups> FlushWriter::write()
     OutboxStore outbox(m_database);
     TRY(outbox.supersede(m_superseded));
     TRY(outbox.cancel(m_cancelled, userText("notifications.integrationRemoved", u"the integration was removed from its contact point"_s)));
-    TRY(outbox.cancel(m_lapsed, userText("notifications.lapsed", u"the alert ended before its notification could be delivered"_s)));
+    TRY(outbox.cancelLapsed(m_lapsed));
     TRY(outbox.insert(m_outboxRows));
     TRY(insertRows(m_database, u"alert_message_rule"_s, m_ruleRows));
     TRY(NotificationLogStore(m_database).writeAll(m_logChanges));

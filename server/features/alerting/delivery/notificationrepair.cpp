@@ -47,6 +47,7 @@ private:
     Result<JournalPosition> findPosition(const std::optional<Stored> &stored);
     Result<qint64> freeSeq(JournalPosition position, const NotificationLogEntry &log);
     Result<void> writeNotification(qint64 seq, const NotifiedSet &notifiedSet, bool mayRetry);
+    [[nodiscard]] bool omitsUnheardAlertOf(const NotificationLogEntry &log) const;
     Result<void> writeAsLatest(const NotificationLogEntry &log, qint64 seq, bool mayRetry);
     Result<void> mergeIntoLog(const NotificationLogEntry &log);
     Result<void> writeRules();
@@ -222,6 +223,22 @@ Result<void> NotificationRepair::writeNotification(qint64 seq, const NotifiedSet
     return m_outbox.insertOrReplace(row);
 }
 
+/// Whether the logged notification is the last to list an ended alert as firing, which the receiver has never confirmed. The sender's
+/// flush has then marked it as failed, but only attempts are journalled.
+bool NotificationRepair::omitsUnheardAlertOf(const NotificationLogEntry &log) const
+{
+    NotifiedSet ended = log.last->notifiedSet;
+    for (const JournalRecord::Member &member : m_record.members) {
+        if (member.instance.isFiring())
+            ended.remove(instanceHashOf(member.instance));
+    }
+    return std::ranges::any_of(ended.entries(), [&](const auto &entry) {
+        const auto &[alert, isListed] = entry;
+        return isListed && !log.notified.isConfirmed(alert) && !m_record.previousSet.isConfirmed(alert) &&
+               !m_record.notifiedSet.isConfirmed(alert);
+    });
+}
+
 /// The receiver may still hold alerts of which the sender did not know.
 Result<void> NotificationRepair::writeAsLatest(const NotificationLogEntry &log, qint64 seq, bool mayRetry)
 {
@@ -236,6 +253,8 @@ Result<void> NotificationRepair::writeAsLatest(const NotificationLogEntry &log, 
         if (!after.has(alert) && !m_record.previousSet.has(alert))
             after.add(alert, false);
     }
+    if (log.last && !isLogged && omitsUnheardAlertOf(log))
+        TRY(m_outbox.cancelLapsed({SqlValue::text(log.last->idempotencyKey)}));
     TRY(m_outbox.supersedePending(m_message.groupId, m_message.integrationUid));
     TRY(writeNotification(seq, after, mayRetry));
     return NotificationLogStore(m_database)

@@ -41,6 +41,11 @@ Result<void> OutboxStore::cancel(const SqlValues &keys, const QString &reason)
                        {reason}, keys);
 }
 
+Result<void> OutboxStore::cancelLapsed(const SqlValues &keys)
+{
+    return cancel(keys, userText("notifications.lapsed", u"the alert ended before its notification could be delivered"_s));
+}
+
 Result<void> OutboxStore::markPossibleDuplicates(const SqlValues &keys)
 {
     return writeByKeys(m_database, u"UPDATE %1 SET amb = 1 WHERE amb = 0 AND nkey IN %2"_s.arg(m_messages), {}, keys);

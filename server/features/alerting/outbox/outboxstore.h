@@ -98,6 +98,8 @@ public:
     Result<void> supersedePending(const std::string &groupId, const QString &integrationUid);
     /// Fails those that are still queued.
     Result<void> cancel(const SqlValues &keys, const QString &reason);
+    /// The same, because their alerts have ended.
+    Result<void> cancelLapsed(const SqlValues &keys);
     Result<void> markPossibleDuplicates(const SqlValues &keys);
     Result<void> setNotifiedSet(const std::string &key, const NotifiedSet &notifiedSet);
     /// Stores that the attempt under the claim @p fence was delivered.

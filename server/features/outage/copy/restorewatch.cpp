@@ -5,7 +5,9 @@
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/storage/sqlfailure.h"
+
 #include "platform/storage/tabledeclaration.h"
+#include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
 
