@@ -27,7 +27,8 @@ int DuplicateCheck::episodeOf(const Delivery &delivery) const
     if (const Delivery *last = m_alerts.at(delivery.name).last; last && !last->isFiring && !delivery.isFiring && episode < lastFired)
         return lastFired; // it repeats that resolution, from a state that could not be stored
     const bool hasEnded = !delivery.isFiring || reportsMissedAlert(delivery);
-    return hasEnded && signal->pendingFor > 0ms && value % 2 == 1 && lastFired < episode ? episode - 1 : episode;
+    const bool isPendingAgain = signal->pendingFor > 0ms && value % 2 == 1 && delivery.startedAt < signal->timeOf(value);
+    return hasEnded && isPendingAgain && lastFired < episode ? episode - 1 : episode;
 }
 
 /// The fault that has kept @p earlier from the sender of @p delivery, if any has.

@@ -31,8 +31,9 @@ void Oracle::checkSilence(const Delivery &delivery, const Signal &signal)
     const bool isMadeOnCopy = delivery.isFromCopy || delivery.body.find("Sent during a database outage") != std::string::npos;
     const bool usesJournal = silence->isOnCopy || isMadeOnCopy;
     const auto hides = [&](const Fault &fault) {
-        if (fault.kind == Older)
-            return fault.from >= silence->at && fault.from - fault.delay - 10s <= silence->at;
+        if (fault.kind == Older) // after a failover, but not after a restore, the nodes store their journals again
+            return fault.from >= silence->at &&
+                   fault.from - fault.delay - 10s <= (silence->isOnCopy && fault.how == u"restore" ? silence->storedAt : silence->at);
         if (fault.kind == ClockStep) // the silence's times are those of another clock
             return fault.nodes.empty() ? fault.from >= silence->at - 6min
                                        : usesJournal && (fault.concerns(silence->node) || fault.concerns(delivery.node));

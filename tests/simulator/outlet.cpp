@@ -2,6 +2,8 @@
 
 #include "simulator/simulatednode.h"
 
+#include <QDateTime>
+
 namespace mdash::simulator {
 
 Outlet::Outlet(World &world, int node, const bool &isFrozen, SenderDependencies deps)
@@ -54,6 +56,8 @@ void Outlet::deliver(const DeliveryAttemptPtr &attempt)
                       .body = attempt->message.payload,
                       .at = m_world.now(),
                       .respondsAt = m_world.now() + (slow ? slow->delay : 50ms),
+                      .startedAt = fromEpochMillis(QDateTime::fromString(alert["startsAt"].text(), Qt::ISODateWithMs).toMSecsSinceEpoch()) -
+                                   startOfTime,
                       .node = m_node,
                       .isFromCopy = attempt->message.isInOutage,
                       .unansweredBy = failing,

@@ -81,6 +81,9 @@ void Users::silence(const Signal &signal, std::size_t change)
 
 void Users::step()
 {
+    const bool usesDatabase = std::ranges::any_of(m_world.nodes, &SimulatedNode::hasWorkingDatabase);
+    for (Silence &each : silences)
+        each.storedAt = usesDatabase ? std::min(each.storedAt, m_world.now()) : each.storedAt;
     for (const Signal &signal : m_world.schedule.series) {
         if (signal.kind == Signal::Kind::Posted && m_world.now() >= m_postsAt) {
             m_postsAt = m_world.now() + 15s;

@@ -21,6 +21,7 @@ public:
         int value; // of the signal
         int node;
         bool isOnCopy;
+        Millis storedAt = Millis::max(); // when a node first used the database afterwards
     };
     std::vector<Silence> silences;
     int postedValue = 0; // the last that a node has accepted

@@ -25,6 +25,7 @@ struct Delivery
     int value = 0;
     std::string key, body;
     Millis at{0}, respondsAt{0};
+    Millis startedAt{0}; // of the alert
     int node = 0;
     bool isFromCopy = false;
     bool isRecorded = false; // the sender has stored the response in time
