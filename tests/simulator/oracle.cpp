@@ -9,13 +9,15 @@ namespace {
 
 using enum Fault::Kind;
 
-/// A database that is slow, or refuses its requests, may count as down for it.
+/// A database that is slow or refuses its requests may count as down for it. So may one whose statements hang after a failover.
 bool hasUndoubtedDatabase(const SimulatedNode &node)
 {
     const auto refusesRequests = [&](const Fault &fault) {
         return fault.to() > node.world.now() && fault.refuses(node.number, Purpose::Requests);
     };
-    return node.isRunning() && node.hasDatabase() && !node.world.active(Slow, node.number) &&
+    const Fault *hang = node.world.active(Hanging);
+    const bool hangsAfterFailover = hang && node.world.faultSince({Older}, hang->from);
+    return node.isRunning() && node.hasDatabase() && !node.world.active(Slow, node.number) && !hangsAfterFailover &&
            std::ranges::none_of(node.world.faults, refusesRequests);
 }
 

@@ -84,7 +84,8 @@ Result<void> DatabaseAdmission::requireResolvedAlert(Database &database, const C
     m_hasGivenUpResolving = now >= m_leavesAt;
     if (m_hasGivenUpResolving) // the start in the other cluster must not try again
         setOpenAlert(false);
-    if (!m_hasOpenAlert)
+    const bool waitsForPeers = m_context.control.hasNewsForPeers && now < m_leavesAt; // they would resolve it again
+    if (!m_hasOpenAlert && !waitsForPeers)
         return {};
     return fail(ErrorCode::Unavailable,
                 userText("outage.resolvingAlert", u"Resolving DatabaseUnavailable before joining the new cluster"_s), databaseEmptied);
