@@ -71,6 +71,7 @@ function(mdash_precompile target)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
         set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx)
         string(MD5 folder ${CMAKE_BINARY_DIR})
+        file(APPEND ${header}.cxx "") # CMake 3.31 can look for this source before it has written it, and then fails
         set_source_files_properties(${header}.cxx PROPERTIES COMPILE_FLAGS -frandom-seed=${folder})
         if(NOT ARG_OURS)
             file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
