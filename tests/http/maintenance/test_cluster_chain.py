@@ -120,7 +120,7 @@ def test_a_database_certificate_is_announced_before_it_expires_and_named_afterwa
         node.settings |= {"database.ssl_mode": mode, "database.ca_cert_path": str(tmp_path / "ca.pem")}
         wait_for_check(node.start(), "database-certificate", "bad", "The certificate expires on")
         wait_until(lambda: "database-certificate-expires" in warnings_of(node), 30, "the warning", 0.3)
-        install(-1)
+        install(0)
         wait_until(lambda: node.api()("GET", "/readyz").json()["reason"] == "database-certificate", 60, "the cause is named", 0.3)
         install(20)
         wait_until(lambda: node.status_of("/readyz") == 200, 60, "the node is back", 0.3)

@@ -3,7 +3,7 @@ import subprocess
 
 
 def make_certificates(folder, name="IP:127.0.0.1", days=30):
-    """Writes ca.pem, ca.key, server.pem and server.key. The server's certificate ends after `days`."""
+    """Writes ca.pem, ca.key, server.pem and server.key. The server's certificate ends after `days`; with 0, it has expired."""
     def openssl(*arguments):
         subprocess.run(["openssl", *arguments], cwd=folder, check=True, stderr=subprocess.DEVNULL)
     new_key = ("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
