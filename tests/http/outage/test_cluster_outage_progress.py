@@ -180,6 +180,7 @@ def test_the_copies_page_while_statements_on_one_table_hang(make_outage):
 def test_a_node_that_joins_during_a_lock_does_not_interrupt_the_pages(make_outage):
     outage = make_outage(count=2)
     first, late = outage.nodes
+    outage.wait_for_copies()  # the late node returns with this copy, which must have the token
     late.stop()
     outage.wait_for_copies()
     with outage.locked("alert_outbox"):
