@@ -102,7 +102,8 @@ def three_nodes(folder, database, mode):
         scenario.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
         for first in range(0, 200, 5):
             scenario.put_rules([threshold_rule(name) for name in names[first:first + 5]], f"g{first}")
-        known = wait_until(lambda: all(metric(node, "grafana_alerting_schedule_alert_rules") == 200 for node in cluster.nodes), 9, "rules")
+        held = 200 if mode == "shard" else 600  # with shards, a node holds only its own rules
+        known = wait_until(lambda: sum(metric(node, "grafana_alerting_schedule_alert_rules") for node in cluster.nodes) >= held, 9, "rules")
         print(f"an edit is on all nodes after {known:.1f} s")
         time.sleep(75)  # until the shards are balanced
 
