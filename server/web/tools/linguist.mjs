@@ -40,6 +40,7 @@ export function languagesOf(folder) {
 /** What the browser needs of these messages: the texts of the ids that it has, the names of units, and the sentences of nodes. Unfinished ones stay English. */
 export function browserPart(messages, known) {
   const finished = messages.filter((message) => message.isFinished)
+  // Only the console runs a database migration, but any request can get the errors and the warning that follow one.
   const onlyInConsole = /^(auditAction|chain|offboarding|restart)\.|^dbMigration\.(?!migratedTo|settingsOutdated|targetIncomplete)/
   const sentences = finished.filter(({ context, id }) => context === 'Server' && !onlyInConsole.test(id))
   return {
