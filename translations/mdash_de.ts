@@ -32441,6 +32441,16 @@ Browser: %3</translation>
         <comment>nodes.outageAlertUnresolved</comment>
         <translation>%1 konnte den Alarm DatabaseUnavailable seines früheren Clusters nicht als behoben melden. Schließen Sie ihn bei seinen Empfängern.</translation>
     </message>
+    <message>
+        <source>Expected Flux that cannot write or call other servers, got %1. That needs the data source&apos;s allowWrites</source>
+        <comment>influxdb.fluxReadOnly</comment>
+        <translation>Erwartet wird Flux, das weder schreiben noch andere Server aufrufen kann, erhalten: %1. Dafür braucht die Datenquelle allowWrites</translation>
+    </message>
+    <message>
+        <source>Expected SELECT without INTO, SHOW or EXPLAIN, got %1. Other statements need the data source&apos;s allowWrites</source>
+        <comment>influxdb.readOnly</comment>
+        <translation>Erwartet wird SELECT ohne INTO, SHOW oder EXPLAIN, erhalten: %1. Für andere Anweisungen braucht die Datenquelle allowWrites</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -32380,6 +32380,16 @@ IP 地址：%2
         <comment>nodes.outageAlertUnresolved</comment>
         <translation>%1 未能解除其原集群的 DatabaseUnavailable 告警。请在其接收方手动解除。</translation>
     </message>
+    <message>
+        <source>Expected Flux that cannot write or call other servers, got %1. That needs the data source&apos;s allowWrites</source>
+        <comment>influxdb.fluxReadOnly</comment>
+        <translation>应为不能写入或调用其他服务器的 Flux，实际为 %1。这需要为数据源启用 allowWrites</translation>
+    </message>
+    <message>
+        <source>Expected SELECT without INTO, SHOW or EXPLAIN, got %1. Other statements need the data source&apos;s allowWrites</source>
+        <comment>influxdb.readOnly</comment>
+        <translation>应为不含 INTO 的 SELECT、SHOW 或 EXPLAIN，实际为 %1。其他语句需要为数据源启用 allowWrites</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

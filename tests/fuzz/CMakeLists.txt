@@ -5,7 +5,8 @@ set(parsers
     features/alerting/routing/matcherpattern.cpp features/alerting/routing/routingproblems.cpp
     features/operations/live/linemetrics.cpp platform/yaml/references.cpp platform/yaml/yamlvalue.cpp
     features/datasources/queries/expressions/mathparser.cpp features/datasources/queries/testdata/csvframe.cpp
-    features/datasources/queries/testdata/csvtable.cpp
+    features/datasources/queries/testdata/csvtable.cpp features/datasources/queries/influx/influxqlreadonly.cpp
+    features/datasources/queries/influx/fluxreadonly.cpp features/datasources/queries/influx/fluxscanner.cpp
     features/datasources/queries/responselimits.cpp features/datasources/queries/querymodel.cpp features/datasources/queries/sql/sqlmacros.cpp
     features/datasources/queries/sql/sqlrows.cpp features/datasources/queries/sql/sqlstatements.cpp
     features/operations/selfmetrics/selfquery.cpp features/operations/selfmetrics/selfqueryfunctions.cpp

@@ -6,6 +6,7 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/datasources/queries/expressions/mathparser.h"
+#include "features/datasources/queries/influx/influxreadonly.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/sql/sqlmacros.h"
 #include "features/datasources/queries/sql/sqlrows.h"
@@ -74,6 +75,8 @@ void sources(std::string_view text)
         ignore = expandSqlMacros(text, {dialect, {now, now}, false});
         ignore = sqlStatementsOf(text, dialect, false);
     }
+    ignore = checkInfluxQlOnlyReads(text);
+    ignore = checkFluxOnlyReads(text);
     ignore = parseSqlTime(text);
     std::string cut(text);
     closeTruncatedResponse(cut);

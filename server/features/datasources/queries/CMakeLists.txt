@@ -8,7 +8,7 @@ mdash_add_library(mdash_queries HOT
         expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
         expressions/querymath.cpp expressions/reduction.cpp
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
-        influx/influxbuilder.cpp
+        influx/influxbuilder.cpp influx/fluxreadonly.cpp influx/fluxscanner.cpp influx/influxqlreadonly.cpp
         loki/lokianswer.cpp loki/lokibackend.cpp loki/lokitarget.cpp
         prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp

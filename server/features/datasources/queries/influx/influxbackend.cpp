@@ -5,6 +5,7 @@
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/influx/influxanswer.h"
 #include "features/datasources/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/influx/influxreadonly.h"
 #include "features/datasources/queries/prometheus/promvariable.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
@@ -90,6 +91,8 @@ Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOpti
                               bool mayRequestAgain = true)
 {
     const InfluxTarget target = TRY(readInfluxTarget(query, options));
+    if (!options.allowsWrites)
+        TRY(target.isFlux ? checkFluxOnlyReads(target.text) : checkInfluxQlOnlyReads(target.text));
     EgressRequest request = TRY(target.isFlux ? fluxRequest(source, options, target) : influxQlRequest(source, options, target, false));
     if (target.isFlux || !mayRequestAgain)
         return SentQuery{target.refId, std::move(request), influxReader(target)};

@@ -48,6 +48,7 @@ Result<InfluxOptions> readInfluxOptions(const DataSourceSettings &source)
     InfluxOptions options;
     options.usesFlux = language == "flux";
     options.usesPost = lowered(json["httpMode"].string()) == "post";
+    options.allowsWrites = isSettingOn(json["allowWrites"]);
     options.database = textSetting(json["dbName"]).empty() ? source.database : textSetting(json["dbName"]);
     options.organization = textSetting(json["organization"]);
     options.defaultBucket = textSetting(json["defaultBucket"]);

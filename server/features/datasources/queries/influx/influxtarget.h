@@ -9,6 +9,7 @@ struct InfluxOptions
 {
     bool usesFlux = false; // the source's own language; a query with `|>` is Flux in any case
     bool usesPost = false;
+    bool allowsWrites = false;
     std::string database;
     std::string organization, defaultBucket;
 };
