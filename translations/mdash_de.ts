@@ -24607,16 +24607,6 @@ Browser: %3</translation>
         <translation>Keine Abfragen gefunden</translation>
     </message>
     <message>
-        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
-        <comment>queries.proxyMethodNotAllowed</comment>
-        <translation>%1-Anfragen, die nicht freigegeben sind, werden an eine Datenquelle vom Typ %2 nicht weitergeleitet</translation>
-    </message>
-    <message>
-        <source>Requests that modify a data source require the Editor role</source>
-        <comment>queries.proxyWriteNeedsEditor</comment>
-        <translation>Aufrufe, die eine Datenquelle ändern, brauchen die Rolle Bearbeiter</translation>
-    </message>
-    <message>
         <source>The response exceeds the limit of 64 MiB</source>
         <comment>queries.responseOver64MiB</comment>
         <translation>Die Antwort ist größer als die erlaubten 64 MiB</translation>
@@ -31192,11 +31182,6 @@ Browser: %3</translation>
         <translation>Es gibt möglicherweise weitere Ergebnisse: %1 der Abfrage ist %2.</translation>
     </message>
     <message>
-        <source>Data sources of type %1 are read-only and have no proxy: use /api/ds/query</source>
-        <comment>queries.noProxy</comment>
-        <translation>Datenquellen des Typs %1 sind schreibgeschützt und haben keinen Proxy: Verwenden Sie /api/ds/query</translation>
-    </message>
-    <message>
         <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
         <comment>queries.olderNodes</comment>
         <translation>Datenquellen des Typs %1 funktionieren, sobald diese Knoten aktualisiert oder beendet sind: %2</translation>
@@ -32442,6 +32427,11 @@ Browser: %3</translation>
         <translation>%1 konnte den Alarm DatabaseUnavailable seines früheren Clusters nicht als behoben melden. Schließen Sie ihn bei seinen Empfängern.</translation>
     </message>
     <message>
+        <source>Expected a request that names only indices of the data source (%1). Others need the Editor role</source>
+        <comment>elasticsearch.otherIndices</comment>
+        <translation>Erwartet wird eine Anfrage, die nur Indizes der Datenquelle nennt (%1). Andere brauchen die Rolle Bearbeiter</translation>
+    </message>
+    <message>
         <source>Expected Flux that cannot write or call other servers, got %1. That needs the data source&apos;s allowWrites</source>
         <comment>influxdb.fluxReadOnly</comment>
         <translation>Erwartet wird Flux, das weder schreiben noch andere Server aufrufen kann, erhalten: %1. Dafür braucht die Datenquelle allowWrites</translation>
@@ -32450,6 +32440,26 @@ Browser: %3</translation>
         <source>Expected SELECT without INTO, SHOW or EXPLAIN, got %1. Other statements need the data source&apos;s allowWrites</source>
         <comment>influxdb.readOnly</comment>
         <translation>Erwartet wird SELECT ohne INTO, SHOW oder EXPLAIN, erhalten: %1. Für andere Anweisungen braucht die Datenquelle allowWrites</translation>
+    </message>
+    <message>
+        <source>A request with %1 cannot be checked for writes, so it needs the data source&apos;s allowWrites</source>
+        <comment>influxdb.uncheckedRequest</comment>
+        <translation>Eine Anfrage mit %1 lässt sich nicht auf Schreibzugriffe prüfen. Dafür braucht die Datenquelle allowWrites</translation>
+    </message>
+    <message>
+        <source>%1 is not among the reads that a Viewer may send to this data source</source>
+        <comment>queries.proxyNeedsEditor</comment>
+        <translation>%1 gehört nicht zu den Leseanfragen, die ein Betrachter an diese Datenquelle senden darf</translation>
+    </message>
+    <message>
+        <source>%1 can change data, so it needs the data source&apos;s allowWrites</source>
+        <comment>queries.proxyReadOnly</comment>
+        <translation>%1 kann Daten ändern. Dafür braucht die Datenquelle allowWrites</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 have no proxy: use /api/ds/query</source>
+        <comment>queries.typeHasNoProxy</comment>
+        <translation>Datenquellen des Typs %1 haben keinen Proxy: Verwenden Sie /api/ds/query</translation>
     </message>
 </context>
 <context>

@@ -24546,16 +24546,6 @@ IP 地址：%2
         <translation>未找到查询</translation>
     </message>
     <message>
-        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
-        <comment>queries.proxyMethodNotAllowed</comment>
-        <translation>不在允许列表中的 %1 请求不能代理到 %2 数据源</translation>
-    </message>
-    <message>
-        <source>Requests that modify a data source require the Editor role</source>
-        <comment>queries.proxyWriteNeedsEditor</comment>
-        <translation>会修改数据源的调用需要编辑者角色</translation>
-    </message>
-    <message>
         <source>The response exceeds the limit of 64 MiB</source>
         <comment>queries.responseOver64MiB</comment>
         <translation>响应超过了允许的 64 MiB</translation>
@@ -31131,11 +31121,6 @@ IP 地址：%2
         <translation>可能还有更多结果：查询的 %1 为 %2。</translation>
     </message>
     <message>
-        <source>Data sources of type %1 are read-only and have no proxy: use /api/ds/query</source>
-        <comment>queries.noProxy</comment>
-        <translation>%1 类型的数据源为只读且没有代理：请使用 /api/ds/query</translation>
-    </message>
-    <message>
         <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
         <comment>queries.olderNodes</comment>
         <translation>升级或停止以下节点后，%1 类型的数据源即可使用：%2</translation>
@@ -32381,6 +32366,11 @@ IP 地址：%2
         <translation>%1 未能解除其原集群的 DatabaseUnavailable 告警。请在其接收方手动解除。</translation>
     </message>
     <message>
+        <source>Expected a request that names only indices of the data source (%1). Others need the Editor role</source>
+        <comment>elasticsearch.otherIndices</comment>
+        <translation>请求应只指定该数据源的索引（%1）。其他请求需要编辑者角色</translation>
+    </message>
+    <message>
         <source>Expected Flux that cannot write or call other servers, got %1. That needs the data source&apos;s allowWrites</source>
         <comment>influxdb.fluxReadOnly</comment>
         <translation>应为不能写入或调用其他服务器的 Flux，实际为 %1。这需要为数据源启用 allowWrites</translation>
@@ -32389,6 +32379,26 @@ IP 地址：%2
         <source>Expected SELECT without INTO, SHOW or EXPLAIN, got %1. Other statements need the data source&apos;s allowWrites</source>
         <comment>influxdb.readOnly</comment>
         <translation>应为不含 INTO 的 SELECT、SHOW 或 EXPLAIN，实际为 %1。其他语句需要为数据源启用 allowWrites</translation>
+    </message>
+    <message>
+        <source>A request with %1 cannot be checked for writes, so it needs the data source&apos;s allowWrites</source>
+        <comment>influxdb.uncheckedRequest</comment>
+        <translation>无法检查带有 %1 的请求是否会写入，因此需要为数据源启用 allowWrites</translation>
+    </message>
+    <message>
+        <source>%1 is not among the reads that a Viewer may send to this data source</source>
+        <comment>queries.proxyNeedsEditor</comment>
+        <translation>%1 不属于查看者可以向此数据源发送的读取请求</translation>
+    </message>
+    <message>
+        <source>%1 can change data, so it needs the data source&apos;s allowWrites</source>
+        <comment>queries.proxyReadOnly</comment>
+        <translation>%1 可能修改数据，因此需要为数据源启用 allowWrites</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 have no proxy: use /api/ds/query</source>
+        <comment>queries.typeHasNoProxy</comment>
+        <translation>%1 类型的数据源没有代理：请使用 /api/ds/query</translation>
     </message>
 </context>
 <context>

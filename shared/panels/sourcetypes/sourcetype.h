@@ -44,11 +44,10 @@ struct SourceSetting
 struct SourceProxyRules
 {
     using Rewrites = std::vector<std::pair<QRegularExpression, QString>>;
-    std::optional<QRegularExpression> alsoFor, readsByPost, allowedWrites;
+    std::optional<QRegularExpression> alsoFor, reads, readsByPost, allowedWrites;
     std::optional<Rewrites> resources;
     std::optional<std::string> rulesPrefix;
     std::string databaseParameter;
-    bool isRefused = false;
 };
 
 struct SourceType

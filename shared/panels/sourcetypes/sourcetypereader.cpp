@@ -50,20 +50,24 @@ std::optional<Enum> descriptorEnum(const std::pair<std::string_view, Enum> (&tab
     return std::nullopt;
 }
 
+/// From one pattern, or a list of alternatives.
 std::optional<QRegularExpression> descriptorPattern(const JsonValue &written)
 {
-    if (!written.isString())
+    QStringList alternatives;
+    for (const JsonValue &one : written.isString() ? std::vector{written} : written.elements())
+        alternatives.append(one.text());
+    if (alternatives.isEmpty())
         return std::nullopt;
-    return QRegularExpression(QRegularExpression::anchoredPattern(written.text()), QRegularExpression::DotMatchesEverythingOption);
+    return QRegularExpression(QRegularExpression::anchoredPattern(alternatives.join(u'|')), QRegularExpression::DotMatchesEverythingOption);
 }
 
 SourceProxyRules readProxyRules(const JsonValue &json)
 {
     SourceProxyRules rules;
     rules.alsoFor = descriptorPattern(json["alsoFor"]);
+    rules.reads = descriptorPattern(json["reads"]);
     rules.readsByPost = descriptorPattern(json["readsByPost"]);
     rules.allowedWrites = descriptorPattern(json["allowedWrites"]);
-    rules.isRefused = json["isRefused"].boolean();
     rules.databaseParameter = json["databaseParameter"].string();
     if (json["rulesPrefix"].isString())
         rules.rulesPrefix = json["rulesPrefix"].string();

@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+from node import PASSWORD
 from sourceclient import BEGIN, MINUTE, SourceClient, custom_variable, ad_hoc_variable
 from sourceservers.referencesources import SearchServer
 
@@ -103,3 +104,18 @@ def test_a_rule_fires_after_a_rollover(node, server):
 
 def test_a_query_error_of_the_server_is_reported(source):
     assert "median" in source.query(metrics=[metric("median")], bucketAggs=[BY_MINUTE])["error"]
+
+
+def test_a_viewer_searches_only_the_indices_of_the_data_source(node, server, source):
+    server.load("salaries", TYPES, [{"message": "private"}])
+    source.api("POST", "/api/admin/users", json={"login": "viewer", "password": PASSWORD})
+    viewer, proxy = node.api("viewer"), f"/api/datasources/proxy/uid/{source.uid}"
+
+    def search(caller, index):
+        body = f'{{"search_type": "query_then_fetch", "ignore_unavailable": true, "index": ["{index}"]}}\n{{}}\n'
+        return caller("POST", proxy + "/_msearch", data=body, headers={"Content-Type": "application/x-ndjson"})
+
+    assert "web-1" in search(viewer, "logs").text and "load" in viewer("GET", source.path + "/resources/_mapping").text
+    assert search(viewer, "salaries").status_code == 403
+    assert source.api("DELETE", proxy + "/salaries").status_code == 403
+    assert "private" in search(source.api, "salaries").text

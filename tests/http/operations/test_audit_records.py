@@ -24,7 +24,8 @@ def source():
 def api(module_node, source):
     api = AuditedCalls(module_node(**{"server.trusted_proxies": "127.0.0.1", "auth.anonymous.enabled": "true"}))
     for kind in ("prometheus", "grafana-opensearch-datasource", "influxdb", "loki", "unknown"):
-        write(api, "POST", "/api/datasources", {"uid": kind, "name": kind, "type": kind, "access": "proxy", "url": source.url})
+        write(api, "POST", "/api/datasources",
+              {"uid": kind, "name": kind, "type": kind, "access": "proxy", "url": source.url, "jsonData": {"allowWrites": True}})
     return api
 
 
@@ -131,6 +132,7 @@ def test_policies_that_moved_are_recorded(api, order, before, after):
     ("GET", "prometheus/api/v1/admin/tsdb/delete_series", None, True),
     ("POST", "loki/loki/api/v1/push", None, True),
     ("POST", "influxdb/query", {"q": " select 1 FROM m; SHOW SERIES;"}, False),
+    ("POST", "influxdb/query", {"q": "SELECT v FROM m WHERE note = 'into; drop'"}, False),
     ("POST", "influxdb/query", {"q": "SELECT * INTO n FROM m"}, True),
     ("GET", "influxdb/query?q=SHOW+SERIES%3BDROP+DATABASE+d", None, True),
     ("POST", "influxdb/api/v2/query", 'from(bucket: "a") |> toInt()', False),
@@ -143,7 +145,7 @@ def test_a_proxied_write_is_recorded_and_needs_write_access(api, method, path, d
 
 @on_sqlite
 def test_anonymous_viewers_do_not_fill_the_log(api):
-    for path, status in (("prometheus/api/v1/query", 200), ("unknown/search", 200), ("loki/loki/api/v1/push", 403)):
+    for path, status in (("prometheus/api/v1/query", 200), ("unknown/search", 403), ("loki/loki/api/v1/push", 403)):
         response, recorded, _ = api.observe("POST", f"/api/datasources/proxy/uid/{path}", by="")
         assert (response.status_code, recorded) == (status, [])
 

@@ -176,7 +176,7 @@ def sources(call, mock):
     for place in ("uid/short", "name/Source-short", None):
         number = add("short", "loki", isDefault=True)
         call("DELETE", f"/api/datasources/{place or number}")
-    for place in (add("logs", "grafana-opensearch-datasource"), "uid/logs"):
+    for place in (add("logs", "grafana-opensearch-datasource", jsonData={"allowWrites": True}), "uid/logs"):
         call("PUT", f"/api/datasources/{place}", call.get("/api/datasources/uid/logs"))
         for root in (f"/api/datasources/proxy/{place}", f"/api/datasources/{place}/resources"):
             call.read("POST", f"{root}/logs/_search", {})

@@ -61,6 +61,7 @@ struct Fixture
         proxyRoutes.declare(router);
         caller.kind = Principal::Kind::User;
         caller.orgId = OrgId{1};
+        caller.role = OrgRole::Editor;
     }
 
     Result<Response> call(Method method, const std::string &target, const std::string &body = {}, Headers headers = {{"content-type", "application/json"}})

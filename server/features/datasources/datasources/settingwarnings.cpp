@@ -34,7 +34,7 @@ std::vector<SourceSetting> jsonDataSettingsOf(const SourceType &type)
     add(SettingForm::Any, {"manageAlerts", "alertmanagerUid", "pdcInjected"}); // these only affect Grafana's UI
     if (type.connection == SourceConnection::Http) {
         add(SettingForm::Text, {"serverName"});
-        add(SettingForm::Switch, {"oauthPassThru"});
+        add(SettingForm::Switch, {"oauthPassThru", "allowWrites"});
     }
     if (!type.sigV4Service.empty()) {
         add(SettingForm::Switch, {"sigV4Auth"});

@@ -3,7 +3,7 @@ find_package(PostgreSQL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 mdash_add_library(mdash_queries HOT
-    SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
+    SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp datasourcehttp.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
         expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
         expressions/querymath.cpp expressions/reduction.cpp
@@ -32,4 +32,5 @@ mdash_add_feature(
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp
         victorialogs/victorialogs.cpp infinity/pagination.cpp replicatedbackend.cpp
-    ROUTES postingqueries.cpp datasourceproxyroutes.cpp influxreads.cpp queriesfeature.cpp queriesroutes.cpp)
+    ROUTES postingqueries.cpp datasourceproxyroutes.cpp queriesfeature.cpp queriesroutes.cpp proxyrules.cpp
+        elastic/elasticproxy.cpp influx/influxproxy.cpp)

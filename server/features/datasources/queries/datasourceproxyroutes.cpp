@@ -4,7 +4,6 @@
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/elastic/elasticoptions.h"
-#include "features/datasources/queries/influxreads.h"
 #include "features/datasources/queries/proxyrules.h"
 #include "features/datasources/queries/queriesroutes.h"
 #include "features/datasources/queries/replicarequest.h"
@@ -192,10 +191,9 @@ bool DataSourceProxyRoutes::onlyReads(bool isResource, const Request &request, c
                request.method != Method::Delete;
     const std::string &type = (*source)->type;
     const std::string path = isResource ? resourcePath(type, resourceNameOf(request)) : std::string(proxiedPathOf(request));
-    // checkProxyCall() refuses their known writes, and their other requests must not fill the audit log.
+    // checkProxyCall() refuses all their writes, and those attempts must not fill the audit log.
     const bool isAnonymousViewer = caller.kind == Principal::Kind::Anonymous && caller.role < OrgRole::Editor;
-    return (isAnonymousViewer || isProxiedRead(type, methodName(request.method), path)) &&
-           (queryLanguageOf(type) != QueryLanguage::InfluxQl || isInfluxRead(request));
+    return isAnonymousViewer || isProxiedRead(type, request, path);
 }
 
 Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &caller)
@@ -265,14 +263,13 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
 
 Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
 {
-    const std::string_view method = methodName(request.method);
-    if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)
+    if (const auto allowed = checkProxyCall(source, request, path, caller.role); !allowed)
         return Result<Response>(tl::unexpected(allowed.error()));
     if (queryLanguageOf(source.type) == QueryLanguage::HttpRequest && QUrlQuery(fromUtf8(request.rawQuery)).hasQueryItem(u"_method"_s))
         return Result<Response>(
             fail(ErrorCode::Forbidden,
                  userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, u"_method"_s)));
-    const bool mayUseReplicas = !source.replicas.empty() && isProxiedRead(source.type, method, path);
+    const bool mayUseReplicas = !source.replicas.empty() && isProxiedRead(source.type, request, path);
     if (!source.session.isSet() && !mayUseReplicas) // saves the copy of the request
         return sendProxied(m_egress, m_executor, request, source, path);
     const auto send = [&egress = m_egress, executor = m_executor, forwarding = m_forwarding, request,

@@ -1,9 +1,14 @@
 #include "features/datasources/queries/proxyrules.h"
 
+#include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/elastic/elasticproxy.h"
+#include "features/datasources/queries/influx/influxproxy.h"
+#include "features/datasources/queries/querymodel.h"
 #include "panels/sourcetypes/sourcetype.h"
+#include "platform/http/httpmetrics.h"
 
 #include <set>
 
@@ -49,32 +54,27 @@ bool leavesBase(std::string_view path)
     return false;
 }
 
-Result<void> refuseWrite(std::string_view method, QStringView product)
+/// The type whose proxy rules apply to @p written, which can be a plugin that is not known but has a known API.
+const SourceType &proxiedTypeOf(std::string_view written)
 {
-    return fail(ErrorCode::Forbidden,
-                userText("queries.proxyMethodNotAllowed", u"non allow-listed %1s not allowed on proxied %2 datasource"_s,
-                         QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())), product));
-}
-
-/// The type whose proxy rules apply to @p id, which can be a plugin that is not known but has a known API.
-const SourceType &proxiedTypeOf(std::string_view id)
-{
+    const std::string id = lowered(written);
     const SourceType &own = sourceTypeOf(id);
     if (!own.id.empty())
         return own;
     const auto similar = std::ranges::find_if(
-        sourceTypes(), [id](const SourceType &type) { return type.proxy.alsoFor && fromUtf8(id).contains(*type.proxy.alsoFor); });
+        sourceTypes(), [&id](const SourceType &type) { return type.proxy.alsoFor && fromUtf8(id).contains(*type.proxy.alsoFor); });
     return similar == sourceTypes().end() ? own : *similar;
 }
 
-/// Loki, Mimir, VictoriaMetrics and Graphite accept these by GET too.
-bool writesByAnyMethod(std::string_view path)
+/// Loki, Mimir, Tempo, VictoriaMetrics and Graphite accept these by GET too, and some of them also below a prefix.
+bool writesByAnyMethod(std::string path)
 {
-    constexpr std::string_view starts[] = {"ingester/",       "api/v1/admin/",      "snapshot/create",  "snapshot/delete",
-                                           "internal/force_", "internal/reset",     "dashboard/delete", "delete/",
-                                           "insert/",         "internal/partition/"};
-    return path == "flush" || path == "-/reload" ||
-           std::ranges::any_of(starts, [&](std::string_view start) { return path.starts_with(start); });
+    static const QRegularExpression writes(
+        uR"(^(delete|insert)/|^(flush|shutdown)$|(^|/)(-/reload$|ingester/(flush|shutdown)|api/v1/admin/|snapshot/(create|delete))"
+        uR"(|internal/(force_|reset|partition/)|dashboard/delete|tags/(del|tag|tagMulti)Series))"_s);
+    const auto repeatedSlashes = std::ranges::unique(path, [](char one, char next) { return one == '/' && next == '/'; });
+    path.erase(repeatedSlashes.begin(), repeatedSlashes.end());
+    return fromUtf8(path).contains(writes);
 }
 
 /// As requestTo() joins it.
@@ -86,42 +86,118 @@ std::string withoutOuterSlashes(std::string path)
     return path;
 }
 
-/// Calls that look at data. Empty for a POST to a kind of source whose API is not known.
-std::optional<bool> isReading(std::string_view type, std::string_view method, std::string_view path)
+struct ProxiedPath
 {
-    if (writesByAnyMethod(path))
-        return false;
-    if (method != "POST")
-        return method == "GET" || method == "HEAD";
-    const auto &reads = proxiedTypeOf(type).proxy.readsByPost;
-    return reads ? std::optional(fromUtf8(path).contains(*reads)) : std::nullopt;
+    explicit ProxiedPath(std::string_view encoded)
+        : text(withoutOuterSlashes(decoded(encoded))),
+          hasEncodedSlash(std::ranges::count(decoded(decoded(encoded)), '/') > std::ranges::count(encoded, '/'))
+    {}
+
+    std::string text; // decoded
+    bool hasEncodedSlash;
+};
+
+/// What a method and a path say about a request.
+enum class ProxiedCall {
+    ListedRead, // open to Viewers
+    OtherRead, // can show what no panel does, such as the server's configuration
+    Unknown, // a POST to an API that is not known, which many use for queries
+    AllowedWrite, // of rules or silences
+    Write,
+};
+
+bool matchesProxyPattern(const std::optional<QRegularExpression> &pattern, std::string_view text)
+{
+    return pattern && fromUtf8(text).contains(*pattern);
+}
+
+ProxiedCall proxiedCallOf(const SourceType &type, const Request &request, const ProxiedPath &path)
+{
+    const bool isGet = request.method == Method::Get || request.method == Method::Head, isPost = request.method == Method::Post;
+    const SourceProxyRules &rules = type.proxy;
+    const bool isApiKnown = rules.reads.has_value();
+    // Elasticsearch takes an encoded slash for a part of a name, but a gateway before it may not.
+    const bool isAmbiguous = path.hasEncodedSlash && type.language == QueryLanguage::Lucene;
+    const auto isListedIn = [&](const auto &pattern) { return !isAmbiguous && matchesProxyPattern(pattern, path.text); };
+    if (writesByAnyMethod(path.text))
+        return ProxiedCall::Write;
+    if (isGet && (!isApiKnown || isListedIn(rules.reads)))
+        return ProxiedCall::ListedRead;
+    if ((isGet || isPost) && isListedIn(rules.readsByPost))
+        return ProxiedCall::ListedRead;
+    if (isGet) // VictoriaMetrics stores the samples in the body of a GET
+        return request.body.empty() ? ProxiedCall::OtherRead : ProxiedCall::Write;
+    if (isPost && !isApiKnown)
+        return ProxiedCall::Unknown;
+    const std::string call = std::string(methodName(request.method)) + ' ' + path.text;
+    return matchesProxyPattern(rules.allowedWrites, call) ? ProxiedCall::AllowedWrite : ProxiedCall::Write;
+}
+
+/// For the types whose path for queries also takes writes.
+Result<void> checkProxiedStatements(const SourceType &type, const Request &request, const ProxiedPath &path)
+{
+    return type.language == QueryLanguage::InfluxQl ? checkInfluxRequestOnlyReads(request, path.text) : Result<void>();
+}
+
+QString shownProxyCall(const Request &request, const ProxiedPath &path)
+{
+    return fromUtf8(std::string(methodName(request.method)) + " /" + path.text).left(200);
+}
+
+bool allowsProxiedWrites(const DataSourceSettings &source)
+{
+    return isSettingOn(jsonOrEmpty(source.jsonData).root()["allowWrites"]);
+}
+
+Result<void> checkCallOfViewer(const DataSourceSettings &source, const Request &request, const ProxiedPath &path)
+{
+    const auto refuse = [&] {
+        return fail(ErrorCode::Forbidden,
+                    userText("queries.proxyNeedsEditor", u"%1 is not among the reads that a Viewer may send to this data source"_s,
+                             shownProxyCall(request, path)));
+    };
+    const SourceType &type = proxiedTypeOf(source.type);
+    if (proxiedCallOf(type, request, path) != ProxiedCall::ListedRead)
+        return refuse();
+    if (auto statements = checkProxiedStatements(type, request, path); !statements) // its error advises allowWrites
+        return allowsProxiedWrites(source) ? refuse() : statements;
+    return type.language == QueryLanguage::Lucene ? checkOnlyOwnIndices(ElasticOptions(source), request, path.text) : Result<void>();
+}
+
+Result<void> checkCallOfEditor(const DataSourceSettings &source, const Request &request, const ProxiedPath &path)
+{
+    if (allowsProxiedWrites(source))
+        return {};
+    const SourceType &type = proxiedTypeOf(source.type);
+    if (proxiedCallOf(type, request, path) == ProxiedCall::Write)
+        return fail(ErrorCode::Forbidden,
+                    userText("queries.proxyReadOnly", u"%1 can change data, so it needs the data source's allowWrites"_s,
+                             shownProxyCall(request, path)),
+                    u"query.readOnly"_s);
+    return checkProxiedStatements(type, request, path);
 }
 
 } // namespace
 
-Result<void> checkProxyCall(std::string_view type, std::string_view method, std::string_view encodedPath, OrgRole role)
+Result<void> checkProxyCall(const DataSourceSettings &source, const Request &request, std::string_view encodedPath, OrgRole role)
 {
-    const std::string path = withoutOuterSlashes(decoded(encodedPath));
-    if (leavesBase(path) || leavesBase(decoded(path)) || path.find('\0') != std::string::npos)
+    const ProxiedPath path(encodedPath);
+    if (leavesBase(path.text) || leavesBase(decoded(path.text)) || path.text.find('\0') != std::string::npos)
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
-    const bool isWrite = method == "POST" || method == "PUT" || method == "DELETE" || method == "PATCH";
-    const SourceType &described = proxiedTypeOf(type);
-    if (described.proxy.isRefused)
+    if (const SourceConnection connection = proxiedTypeOf(source.type).connection;
+        connection == SourceConnection::Database || connection == SourceConnection::Own)
         return fail(ErrorCode::Forbidden,
-                    userText("queries.noProxy", u"Data sources of type %1 are read-only and have no proxy: use /api/ds/query"_s, type));
-    if (const auto &allowed = described.proxy.allowedWrites;
-        isWrite && allowed && !fromUtf8(std::string(method) + ' ' + path).contains(*allowed))
-        return refuseWrite(method, sourceTypeOf(described.family).name);
-    if (role < OrgRole::Editor && !isReading(type, method, path).value_or(true))
-        return fail(ErrorCode::Forbidden,
-                    userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
-    return {};
+                    userText("queries.typeHasNoProxy", u"Data sources of type %1 have no proxy: use /api/ds/query"_s, source.type));
+    return role < OrgRole::Editor ? checkCallOfViewer(source, request, path) : checkCallOfEditor(source, request, path);
 }
 
-bool isProxiedRead(std::string_view type, std::string_view method, std::string_view encodedPath)
+bool isProxiedRead(std::string_view type, const Request &request, std::string_view encodedPath)
 {
-    return isReading(type, method, withoutOuterSlashes(decoded(encodedPath))).value_or(false);
+    const SourceType &described = proxiedTypeOf(type);
+    const ProxiedPath path(encodedPath);
+    const ProxiedCall call = proxiedCallOf(described, request, path);
+    return (call == ProxiedCall::ListedRead || call == ProxiedCall::OtherRead) && checkProxiedStatements(described, request, path);
 }
 
 Headers forwardedHeaders(const Headers &fromClient)

@@ -2,6 +2,7 @@
 
 #include "features/datasources/queries/datasourcequery.h"
 #include "model/roles.h"
+#include "platform/http/request.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
@@ -10,12 +11,13 @@ namespace mdash {
 
 using Headers = std::vector<std::pair<std::string, std::string>>;
 
-/// Refuses paths that leave the data source's base (`..`, also encoded) with InvalidInput, and writes that a kind of
-/// source does not take through us, or not from @p role, with Forbidden.
-[[nodiscard]] Result<void> checkProxyCall(std::string_view type, std::string_view method, std::string_view encodedPath, OrgRole role);
+/// Refuses paths that leave the data source's base (`..`, also encoded) with InvalidInput. Refuses with Forbidden what is not among the
+/// reads of a Viewer, and a write that neither the type nor the data source allows.
+[[nodiscard]] Result<void> checkProxyCall(const DataSourceSettings &source, const Request &request, std::string_view encodedPath,
+                                          OrgRole role);
 
-/// Whether a source of @p type is known to only read at this method and path.
-[[nodiscard]] bool isProxiedRead(std::string_view type, std::string_view method, std::string_view encodedPath);
+/// Whether a source of @p type is known to only read when it gets @p request at this path.
+[[nodiscard]] bool isProxiedRead(std::string_view type, const Request &request, std::string_view encodedPath);
 
 /// The client's headers that go on: what the content is and what is accepted. Never cookies, credentials, where it came
 /// from, or what a proxy before us said.
