@@ -85,7 +85,8 @@ void tst_InfluxReadOnly::flux_data()
     addText(R"(import "date" import s "strings" x = date.add(d: 1h, to: now()) y = {to: 4 / 2, in: "${string(v: x)} to ${"to"}"})");
     addText(R"(import "experimental" import "influxdata/influxdb/monitor" monitor.from(start: -1h) |> experimental.unpivot())");
     addText("to = 2024-01-01T00:00:00Z\nfrom(bucket: \"a\") |> range(start: -1h, stop: to)");
-    addText(R"(x = "^a$" y = "$$" z = "total")");
+    addText(R"(x = "^a$" y = "$$" z = "total" proto = "auto")");
+    addText(R"(import "experimental" x = r.in / r.empty / r.test / 8 y = experimental.addDuration(d: 1h, to: now()))");
 
     addText(R"(from(bucket: "a") |> to (bucket: "b"))", "to()");
     addText("t |> wideTo // comment\n()", "wideTo()");
@@ -97,6 +98,8 @@ void tst_InfluxReadOnly::flux_data()
     for (const char *number : {"1.", "1h", "1µs", "2024-01-01T00:00:00Z"})
         addText("x = "_ba + number + "to(tables: t)", "to()");
     addText("x = <- / f(w: to) / 2", "to()");
+    addText(R"(x = "$$" y = 1hto(tables: t))", "to");
+    addText("x = r.in / f(w: to) / 2", "to()");
     addText("x = [.to]", "to()");
     addText("x = 4 / f(w: to) / 2", "to()");
     addText(R"(x = /"/ w = to //")", "to()");

@@ -2,6 +2,7 @@
 #include "base/utf8.h"
 #include "features/datasources/queries/influx/fluxscanner.h"
 #include "features/datasources/queries/influx/influxreadonly.h"
+#include "features/datasources/queries/influx/influxtokens.h"
 
 #include <QRegularExpression>
 
@@ -36,6 +37,16 @@ bool isWritingMemberOfMixedPackage(std::string_view name)
     return isFluxWriteFunction(name) || name == "scrape" || name == "check" || name == "notify" || name == "write" || name == "log";
 }
 
+/// As before the `to` of `auto`. Letters after a digit can be a unit, as in `1hto`, and after a backslash an escape.
+bool endsInsideFluxName(std::string_view text)
+{
+    const auto isLetter = [](char c) { return isWord(c) && (c < '0' || c > '9'); };
+    const auto before = std::find_if_not(text.rbegin(), text.rend(), isLetter);
+    if (before == text.rbegin())
+        return false;
+    return before == text.rend() || (!isInfluxNameByte(*before) && *before != '\\');
+}
+
 /// Functions and packages are values in Flux, so any use of their names counts, and not only a call.
 class FluxWriteFinder
 {
@@ -60,7 +71,6 @@ private:
 
     void advance()
     {
-        m_secondBefore = m_before;
         m_before = m_token;
         m_token = m_after;
         m_after = m_secondAfter;
@@ -71,10 +81,8 @@ private:
     [[nodiscard]] bool startsStatement() const { return m_token.bracket == '\0' && (m_before.text.empty() || m_before.endsOperand()); }
 
     /// Looks at both sides, because old parsers skip a stray token.
-    [[nodiscard]] bool isMemberOrKey() const
+    [[nodiscard]] bool isKey() const
     {
-        if (m_before.text == ".")
-            return m_secondBefore.endsOperand();
         const bool startsProperty = m_before.text == "(" || m_before.text == "{" || m_before.text == "," || m_before.text == "with";
         return startsProperty && m_after.text == ":" && (m_token.bracket == '(' || m_token.bracket == '{');
     }
@@ -101,7 +109,7 @@ private:
             m_ownTo = OwnTo::Defined;
         if (isFluxWriteFunction(m_token.text) && m_after.text == "(")
             return std::string(m_token.text) + "()";
-        if (isMemberOrKey())
+        if (m_token.isMember || isKey())
             return {};
         if (m_mixedPackages.contains(m_token.text))
             return inUseOfMixedPackage();
@@ -122,7 +130,7 @@ private:
         return {};
     }
 
-    /// Strings and comments cannot be told from code there, so any occurrence counts.
+    /// The scanner has not separated strings and comments from code there, so a name counts in them too.
     [[nodiscard]] std::string inUnclearRest() const
     {
         std::set<std::string_view> names = m_mixedPackages;
@@ -130,7 +138,7 @@ private:
         const std::string_view rest = m_scanner.rest();
         for (const std::string_view name : names) {
             for (std::size_t at = rest.find(name); at != std::string_view::npos; at = rest.find(name, at + 1)) {
-                if (!startsWithWord(rest.substr(at + name.size())))
+                if (!startsWithWord(rest.substr(at + name.size())) && !endsInsideFluxName(rest.substr(0, at)))
                     return std::string(name);
             }
         }
@@ -138,7 +146,7 @@ private:
     }
 
     FluxScanner m_scanner;
-    FluxToken m_secondBefore, m_before, m_token, m_after, m_secondAfter;
+    FluxToken m_before, m_token, m_after, m_secondAfter;
     std::set<std::string_view> m_mixedPackages; // by the names that the script uses for them
     OwnTo m_ownTo = OwnTo::None;
 };

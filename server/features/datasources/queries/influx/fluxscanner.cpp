@@ -47,7 +47,10 @@ FluxToken FluxScanner::next()
     if (m_hasEnded)
         return {};
     skipBlanksAndComments();
+    const bool followsOperand = m_last.endsOperand();
     m_last = m_rest.empty() ? FluxToken() : scan();
+    m_last.isMember = m_expectsMember;
+    m_expectsMember = followsOperand && m_last.text == ".";
     m_hasEnded = m_last.kind == FluxToken::Kind::End;
     return m_last;
 }
@@ -70,7 +73,7 @@ FluxToken FluxScanner::scan()
     const auto isDigit = [this](std::size_t at) { return at < m_rest.size() && m_rest[at] >= '0' && m_rest[at] <= '9'; };
     const char first = m_rest.front();
     const std::string_view name = isInfluxNameByte(first) && !isDigit(0) ? m_rest.substr(0, influxNameLength(m_rest)) : "";
-    const bool isKeyword = keywords.contains(name) || isFormerFluxKeyword(name);
+    const bool isKeyword = keywords.contains(name) || (isFormerFluxKeyword(name) && !m_expectsMember);
     if (m_last.text == "option" && (name.empty() || isKeyword)) // old parsers skip whatever stands there
         return {};
     if (first == '"' || (first == '}' && m_brackets.ends_with('"')))
@@ -112,7 +115,7 @@ FluxToken FluxScanner::scanSlash()
 {
     if (m_isInHeader) // the operand before it may be the end of that clause, so it need not divide
         return {};
-    if (isFormerFluxKeyword(m_last.text))
+    if (isFormerFluxKeyword(m_last.text) && !m_last.isMember)
         return {};
     if (m_last.endsOperand())
         return take(FluxToken::Kind::Punctuation, 1);
@@ -147,7 +150,7 @@ FluxToken FluxScanner::take(FluxToken::Kind kind, std::size_t length)
     const FluxToken token{kind, m_rest.substr(0, length), m_brackets.empty() ? '\0' : m_brackets.back()};
     m_rest.remove_prefix(length);
     const bool startsHeader = token.text == "import" || token.text == "package" || token.text == "option" || token.text == "test";
-    m_isInHeader = startsHeader || (m_isInHeader && token.kind != FluxToken::Kind::Punctuation);
+    m_isInHeader = (startsHeader && !m_expectsMember) || (m_isInHeader && token.kind != FluxToken::Kind::Punctuation);
     return token;
 }
 

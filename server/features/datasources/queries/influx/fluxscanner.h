@@ -12,6 +12,7 @@ struct FluxToken
     Kind kind = Kind::End;
     std::string_view text;
     char bracket = '\0'; // the innermost one around it, or `"` in a string's `${…}`
+    bool isMember = false; // as `b` in `a.b`
 
     [[nodiscard]] bool endsOperand() const;
 };
@@ -39,6 +40,7 @@ private:
     std::string m_brackets; // that are open
     FluxToken m_last;
     bool m_isInHeader = false; // from a word such as `import` until the next punctuation
+    bool m_expectsMember = false;
     bool m_hasEnded = false;
 };
 
