@@ -248,6 +248,8 @@ private Q_SLOTS:
         m_rule.pendingFor = 20s;
         insert(database);
         node.keep();
+        // The database's clock does not advance here, so its present must lie well between the first and the last evaluation.
+        node.time.set(*node.time.now() - 20s, node.clock.now());
         node.pass(0s);
         node.shared.isDatabaseAvoided = true;
         const qint64 before = node.context.database->statementCount();
@@ -256,8 +258,10 @@ private Q_SLOTS:
         QCOMPARE(node.context.database->statementCount(), before);
         QVERIFY(database->execute(u"UPDATE alert_shard SET lease_until = DBNOW - 45000"_s));
         QVERIFY(OutageRecovery(database).isInProgress(false).value());
-        node.keep();
+        node.keep(); // finds results that are not stored, and stores them afterwards
         QCOMPARE(history(database), (std::vector{u"Pending"_s, u"Alerting"_s}));
+        QVERIFY(OutageRecovery(database).isInProgress(false).value());
+        node.keep();
         QVERIFY(!OutageRecovery(database).isInProgress(false).value());
     }
 
