@@ -48,6 +48,8 @@ qtTrId("sharing.deleteSnapshot");
 qtTrId("sharing.snapshotDeleted");
 //% "Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved variable values, and cannot see the query text."
 qtTrId("sharing.publicIs");
+//% "Some panels use a guessed substitute for a missing data source. Visitors get no data there until an editor confirms it."
+qtTrId("sharing.unconfirmedSources");
 //% "Make public"
 qtTrId("sharing.publish");
 //% "Visitors can change the time range"

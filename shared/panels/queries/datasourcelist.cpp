@@ -38,23 +38,30 @@ void DataSourceList::standIn(const SourceRef &ref, const std::string &uid)
 std::vector<DataSourceEntry> DataSourceList::ofType(std::string_view type) const
 {
     std::vector<DataSourceEntry> found;
-    std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(found),
-                 [type](const auto &entry) { return plainSourceType(entry.type) == plainSourceType(type); });
+    const auto isOfType = [type](const auto &entry) { return plainSourceType(entry.type) == plainSourceType(type); };
+    std::ranges::copy_if(m_entries, std::back_inserter(found), isOfType);
+    std::ranges::copy_if(m_former, std::back_inserter(found), isOfType);
+    if (!m_former.empty())
+        std::ranges::stable_sort(found, {}, &DataSourceEntry::name);
     return found;
 }
 
 const DataSourceEntry *DataSourceList::defaultOf(std::string_view type) const
 {
+    const auto isOfType = [type](const auto &entry) { return type.empty() || plainSourceType(entry.type) == plainSourceType(type); };
     const DataSourceEntry *first = nullptr;
     for (const DataSourceEntry &entry : m_entries) {
-        if (!type.empty() && plainSourceType(entry.type) != plainSourceType(type))
+        if (!isOfType(entry))
             continue;
         if (entry.isDefault)
             return &entry;
         if (!first && !type.empty())
             first = &entry;
     }
-    return first;
+    const auto cameFirst = [&](const DataSourceEntry &former) {
+        return isOfType(former) && former.uid != first->uid && former.name != first->name && (former.isDefault || former.name < first->name);
+    };
+    return first && std::ranges::none_of(m_former, cameFirst) ? first : nullptr;
 }
 
 Error sourceNotFound(const SourceRef &ref)

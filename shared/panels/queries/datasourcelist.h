@@ -31,16 +31,19 @@ public:
     /// The source that @p ref means once its variables are replaced: by uid, else by name. An empty uid, and a variable that
     /// nobody could replace, mean the default source of its type. nullptr if there is none.
     [[nodiscard]] const DataSourceEntry *find(const SourceRef &ref) const;
+    /// With those of reserve().
     [[nodiscard]] std::vector<DataSourceEntry> ofType(std::string_view type) const;
     [[nodiscard]] const std::vector<DataSourceEntry> &all() const { return m_entries; }
 
     /// From now on @p ref means the source with @p uid, if there is one.
     void standIn(const SourceRef &ref, const std::string &uid);
+    /// Keeps the places of data sources that are gone. What would have chosen one of them then finds nothing, instead of the next one.
+    void reserve(std::vector<DataSourceEntry> former) { m_former = std::move(former); }
 
 private:
     [[nodiscard]] const DataSourceEntry *defaultOf(std::string_view type) const;
 
-    std::vector<DataSourceEntry> m_entries;
+    std::vector<DataSourceEntry> m_entries, m_former;
     std::map<std::pair<std::string, std::string>, std::size_t> m_standIns; // uid and type of a reference -> index of an entry
 };
 

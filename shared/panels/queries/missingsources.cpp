@@ -120,8 +120,11 @@ private:
     std::map<std::string, LanguageHint> m_hints; // by uid
 };
 
-MissingSource withSubstitute(MissingSource missing, const DataSourceList &sources, const std::optional<std::vector<SourceChoice>> &choices)
+MissingSource withSubstitute(MissingSource missing, const DataSourceList &sources, const SubstituteRules &rules)
 {
+    const auto &choices = rules.choices;
+    const auto hadName = [&](const DataSourceEntry &former) { return former.uid == missing.name || former.name == missing.name; };
+    const bool guesses = rules.guesses && !missing.type.empty() && std::ranges::none_of(rules.former, hadName);
     std::ranges::copy_if(sources.all(), std::back_inserter(missing.candidates), [&](const DataSourceEntry &entry) {
         return missing.type.empty() ? entry.type != "datasource" : sourceFamilyOf(entry.type) == missing.type;
     });
@@ -129,7 +132,7 @@ MissingSource withSubstitute(MissingSource missing, const DataSourceList &source
         missing.isChosen = choices && std::ranges::any_of(*choices, [&](const SourceChoice &choice) {
                                return choice.name == missing.name && choice.type == missing.type && choice.uid == candidate.uid;
                            });
-        const bool isObvious = !missing.type.empty() && (missing.candidates.size() == 1 || (candidate.isDefault && choices));
+        const bool isObvious = guesses && (missing.candidates.size() == 1 || (candidate.isDefault && choices));
         if (missing.isChosen || isObvious)
             missing.uid = candidate.uid;
         if (missing.isChosen)
@@ -156,8 +159,7 @@ std::vector<NamedSource> namedSources(const DashboardModel &dashboard)
     return census.result();
 }
 
-std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named,
-                                          const std::optional<std::vector<SourceChoice>> &choices)
+std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named, const SubstituteRules &rules)
 {
     std::map<std::pair<std::string, std::string>, std::vector<const NamedSource *>> lacking; // by name and type
     for (const NamedSource &each : named) {
@@ -166,7 +168,7 @@ std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::ve
     }
     std::vector<MissingSource> all;
     for (const auto &[key, formats] : lacking) {
-        MissingSource &missing = all.emplace_back(withSubstitute({.name = key.first, .type = key.second}, sources, choices));
+        MissingSource &missing = all.emplace_back(withSubstitute({.name = key.first, .type = key.second}, sources, rules));
         std::set<qint64> panels;
         for (const NamedSource *each : formats) {
             panels.insert(each->panels.begin(), each->panels.end());

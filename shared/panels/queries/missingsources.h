@@ -33,9 +33,17 @@ struct SourceChoice
 /// Returns the distinct data sources of the queries, variables and annotations of @p dashboard, except those selected by a variable.
 [[nodiscard]] std::vector<NamedSource> namedSources(const DashboardModel &dashboard);
 
-/// Adds a substitute to @p sources for each of @p named that is missing. It is the chosen data source, or else the only one of the type, or
-/// else the default one of the type. If @p choices are unknown, the default is not used, because it might contradict a choice.
-std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named,
-                                          const std::optional<std::vector<SourceChoice>> &choices);
+/// What decides about substitutes.
+struct SubstituteRules
+{
+    /// If they are unknown, the default data source is not guessed, because it might contradict a choice.
+    std::optional<std::vector<SourceChoice>> choices;
+    std::vector<DataSourceEntry> former{}; // nothing is guessed for the uid or name of one of these
+    bool guesses = true;
+};
+
+/// Adds a substitute to @p sources for each of @p named that is missing. It is the chosen data source, or else a guess: the only one of the
+/// type, or else the default one of the type.
+std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named, const SubstituteRules &rules);
 
 } // namespace mdash

@@ -148,6 +148,18 @@ std::string oneOf(std::string_view value, std::initializer_list<std::string_view
     return std::string(std::ranges::find(known, value) == known.end() ? fallback : value);
 }
 
+Frames transformedForPanel(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context, std::vector<Notice> &notices)
+{
+    const auto interpolate = [&context](std::string_view text) { return context.withValues(text); };
+    const auto hasRows = [](const Frame &frame) { return frame.rows() > 0; };
+    const bool hadRows = std::ranges::any_of(frames, hasRows);
+    frames = transformed(std::move(frames), steps, interpolate, context.zone, notices);
+    if (hadRows && std::ranges::none_of(frames, hasRows))
+        notices.push_back(
+            {"info", userText("panels.transformedToNothing", u"The queries returned data, but none is left after the transformations."_s)});
+    return frames;
+}
+
 static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
 {
     PanelView view = emptyView(panel, context);
@@ -159,13 +171,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
     }
     addFrameNotices(frames, view.notices);
     const Frames exemplars = takeExemplarFrames(frames);
-    const auto interpolate = [&context](std::string_view text) { return context.withValues(text); };
-    const auto hasRows = [](const Frame &frame) { return frame.rows() > 0; };
-    const bool hadRows = std::ranges::any_of(frames, hasRows);
-    frames = transformed(std::move(frames), panel.transformations, interpolate, context.zone, view.notices);
-    if (hadRows && std::ranges::none_of(frames, hasRows))
-        view.notices.push_back(
-            {"info", userText("panels.transformedToNothing", u"The queries returned data, but none is left after the transformations."_s)});
+    frames = transformedForPanel(std::move(frames), panel.transformations, context, view.notices);
     const FieldDefaults defaults{kind ? kind->colourMode : "thresholds"};
     const PanelFrames fields = resolveFieldOptions(std::move(frames), panel.fieldConfig, defaults, context, view.notices);
     if (kind) {

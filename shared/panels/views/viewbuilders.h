@@ -51,6 +51,10 @@ void buildCanvas(const ViewInput &input, PanelView &view);
 /// For data that the panel's kind cannot draw: a table under @p reason, the start of a sentence. "No data" if there are no rows.
 void showUnfitAsTable(const ViewInput &input, const UserText &reason, PanelView &view);
 
+/// Applies a panel's transformations, and says so if they leave no rows.
+[[nodiscard]] Frames transformedForPanel(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context,
+                                         std::vector<Notice> &notices);
+
 /// What data sources had to say, each sentence once.
 void addFrameNotices(const Frames &frames, std::vector<Notice> &notices);
 

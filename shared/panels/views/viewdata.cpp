@@ -5,6 +5,7 @@
 #include "panels/fields/viewlong.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/combinedframe.h"
+#include "panels/views/viewlegend.h"
 #include "panels/views/viewtable.h"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ namespace mdash {
 namespace {
 
 /// Leaves the time axis and the series of a time series panel.
-void keepDrawnSeries(PanelFrames &frames)
+void keepDrawnSeries(PanelFrames &frames, bool hasLegend)
 {
     std::erase_if(frames, [](const PanelFrame &frame) { return !frame.first(FieldType::Time); });
     for (PanelFrame &frame : frames) {
@@ -25,6 +26,8 @@ void keepDrawnSeries(PanelFrames &frames)
         drawn.fields.emplace_back(*frame.first(FieldType::Time)).name = "Time";
         for (const PanelField &field : frame.fields) {
             if (!field.isNumber() && field.field.type() != FieldType::Boolean)
+                continue;
+            if (const view::Hidden hidden = readHidden(field.options.custom); hidden.viz && hidden.tooltip && (hidden.legend || !hasLegend))
                 continue;
             drawn.fields.push_back(field);
             if (field.options.custom["transform"].string() == "constant") // the panel shows only the first value
@@ -50,7 +53,7 @@ PanelFrames dataFramesOf(const PanelModel &panel, Frames frames, const DataChoic
     } else if (choice.isRestricted) {
         if (PanelFrames split = splitLongFrames(fields, panel.fieldConfig, context, notices); !split.empty())
             fields = std::move(split);
-        keepDrawnSeries(fields);
+        keepDrawnSeries(fields, panel.options["legend"]["showLegend"].boolean(true));
     }
     return fields;
 }

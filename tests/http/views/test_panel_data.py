@@ -115,6 +115,7 @@ def test_callers_who_may_not_query_get_only_what_the_panels_show(node, api):
     save(api, *map(staff_panel, ["table", "timeseries", "stat", "gauge", "heatmap", "unknown-plugin"]))
     assert api("POST", "/api/admin/users", json={"login": "viewer", "password": "a-long-password-7"}).ok
     viewer = node.api("viewer", "a-long-password-7")
+    assert api("PUT", "/api/org/access", json={"viewersMayQuery": True}).ok
     assert "dropped" in columns(ask(viewer, data={"stage": "query"}, panels=[{"id": 1}]))
     assert not any(line["kind"] == "response" or "queries" in line.get("view", {}) for line in ask(viewer, data={"stage": "response"}))
     assert api("PUT", "/api/org/access", json={"viewersMayQuery": False}).ok

@@ -92,8 +92,10 @@ it('a public dashboard is visible until it is paused', async () => {
   assert.equal(await page.locator('.time-button:visible').count(), 1)
   assert.deepEqual([...errors, ...owner.errors], [])
   await switchOn('Pause sharing')
-  await page.reload()
+  await page.keyboard.press('d')
+  await page.keyboard.press('r')
   await page.getByText('Sharing is paused').waitFor()
+  assert.equal(await page.locator('[data-panel-id]').count(), 0, 'the refresh takes the data off the screen')
   await context.close()
 })
 

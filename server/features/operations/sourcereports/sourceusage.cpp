@@ -33,7 +33,7 @@ bool dashboardUses(const SourceUsageStore::Candidate &candidate, DataSourceList 
     if (!model)
         return false;
     std::vector<NamedSource> named = namedSources(**model);
-    addSubstitutes(sources, named, readResponse<SourceChoiceList>(candidate.choices).value_or(SourceChoiceList()).choices);
+    addSubstitutes(sources, named, {readResponse<SourceChoiceList>(candidate.choices).value_or(SourceChoiceList()).choices});
     for (const VariableModel &variable : (*model)->variables) {
         if (variable.kind == VariableKind::DataSource) {
             const SourceRef saved{variable.currentValues.empty() ? std::string() : variable.currentValues.front(), variable.query};

@@ -87,6 +87,18 @@ Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
         .map([](SourceChoiceList list) { return std::move(list.choices); });
 }
 
+Result<std::vector<DataSourceEntry>> FeatureSources::formerSources(OrgId orgId, qint64 since)
+{
+    auto found = m_choices.formerSources(orgId, since);
+    if (found && since == 0) {
+        m_seen.putFormer(orgId, *found);
+    } else if (!found && found.error().code == ErrorCode::Unavailable) {
+        if (auto seen = m_seen.former(orgId))
+            return *std::move(seen);
+    }
+    return found;
+}
+
 Result<void> FeatureSources::keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices)
 {
     return m_choices.put(orgId, id, QString::fromStdString(jsonOf(SourceChoiceList{choices})));

@@ -14,6 +14,7 @@
 #include "panels/views/viewexemplars.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
 
 using namespace Qt::Literals::StringLiterals;
@@ -274,16 +275,26 @@ void writeStage(JsonWriter &json, JsonWriter &counts, const Frames &frames)
     counts.endArray();
 }
 
-/// For callers who may not query, and so have no other way to read these values.
+} // namespace
+
 void withholdHiddenSeries(view::Body &body)
 {
     if (auto *slices = std::get_if<view::SlicesBody>(&body))
         slices->hiddenItems.clear();
     if (auto *bars = std::get_if<view::BarsBody>(&body))
         bars->hiddenSeries.clear();
+    auto *graph = std::get_if<view::TimeSeriesBody>(&body);
+    if (!graph || graph->candles) // candles refer to series by index
+        return;
+    std::set<std::string> edgesOfFills;
+    for (const view::Series &series : graph->series)
+        edgesOfFills.insert(series.fillBelowTo);
+    const auto isNeverShown = [&](const view::Series &series) {
+        return series.hidden.viz && series.hidden.tooltip && (series.hidden.legend || !graph->legend.shown) &&
+               !edgesOfFills.contains(series.name);
+    };
+    graph->series.erase(std::remove_if(graph->series.begin(), graph->series.end(), isNeverShown), graph->series.end());
 }
-
-} // namespace
 
 view::PanelError panelErrorOf(const Error &error)
 {

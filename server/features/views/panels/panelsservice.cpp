@@ -136,20 +136,37 @@ Result<PanelsService::Loaded> PanelsService::load(const Principal &caller, const
 }
 
 /// Asks the database only for a dashboard that lacks something.
-std::vector<MissingSource> PanelsService::addStandInsOf(const Loaded &loaded, DataSourceList &sources)
+std::vector<MissingSource> PanelsService::addStandInsOf(OrgId orgId, const Loaded &loaded, DataSourceList &sources, bool guesses)
 {
     const std::vector<NamedSource> &named = loaded.dashboard->sources;
     if (std::ranges::all_of(named, [&](const NamedSource &each) { return sources.find(each.ref) != nullptr; }))
         return {};
     const auto choices = loaded.stored.id.isSet() ? m_parts.sources.sourceChoices(loaded.stored.id) : std::vector<SourceChoice>();
-    return addSubstitutes(sources, named, choices ? std::optional(*choices) : std::nullopt);
+    const auto former = guesses ? m_parts.sources.formerSources(orgId, 0) : std::vector<DataSourceEntry>();
+    return addSubstitutes(sources, named,
+                          {.choices = choices ? std::optional(*choices) : std::nullopt,
+                           .former = former.value_or(std::vector<DataSourceEntry>()),
+                           .guesses = guesses && former.has_value()});
+}
+
+Result<void> PanelsService::keepGuessedSources(OrgId orgId, const Loaded &loaded)
+{
+    DataSourceList sources = TRY(m_parts.sources.dataSources(orgId));
+    std::vector<SourceChoice> choices = TRY(m_parts.sources.sourceChoices(loaded.stored.id));
+    const std::vector<DataSourceEntry> former = TRY(m_parts.sources.formerSources(orgId, 0));
+    const std::size_t chosen = choices.size();
+    for (const MissingSource &missing : addSubstitutes(sources, loaded.dashboard->sources, {choices, former})) {
+        if (!missing.isChosen && !missing.uid.empty())
+            choices.push_back({missing.name, missing.type, missing.uid});
+    }
+    return choices.size() == chosen ? Result<void>() : m_parts.sources.keepSourceChoices(orgId, loaded.stored.id, choices);
 }
 
 Result<std::vector<MissingSource>> PanelsService::missingSources(const Principal &caller, std::string_view dashboard)
 {
     return m_models.load({}, 0, dashboard).and_then([&](const LoadedDashboardPtr &upgraded) {
         return m_parts.sources.dataSources(caller.orgId).map([&](DataSourceList sources) {
-            return addStandInsOf({{}, upgraded}, sources);
+            return addStandInsOf(caller.orgId, {{}, upgraded}, sources);
         });
     });
 }
@@ -164,7 +181,7 @@ Result<void> PanelsService::chooseSources(const Principal &caller, const QString
     auto sources = m_parts.sources.dataSources(caller.orgId);
     if (!sources)
         return tl::unexpected(sources.error());
-    const auto missing = addSubstitutes(*sources, loaded->dashboard->sources, choices);
+    const auto missing = addSubstitutes(*sources, loaded->dashboard->sources, {choices});
     for (const SourceChoice &choice : choices) {
         const auto isTaken = [&](const MissingSource &one) {
             return one.isChosen && one.name == choice.name && one.type == choice.type && one.uid == choice.uid;
@@ -229,7 +246,11 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
     if (!sources)
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
-    auto missing = addStandInsOf(loaded, *sources);
+    if (terms.publishedAt) {
+        std::vector<DataSourceEntry> former = TRY(m_parts.sources.formerSources(caller.orgId, *terms.publishedAt));
+        sources->reserve(std::move(former));
+    }
+    auto missing = addStandInsOf(caller.orgId, loaded, *sources, !terms.isPublished());
     if (request.shownVersion == loaded.stored.version) // another version may have other defaults
         request.variables.merge(request.shownVariables);
     if (request.data && trusted)
@@ -276,7 +297,7 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
         finish(tl::unexpected(!time ? time.error() : sources.error()));
         return future;
     }
-    addStandInsOf(*loaded, *sources);
+    addStandInsOf(caller.orgId, *loaded, *sources);
     const ViewSubject subject{caller, std::move(loaded->stored), loaded->dashboard, request.view, time->range, time->zone, time->rawFrom, time->rawTo, mayQuery(caller), {}};
     const auto builtIns = std::make_shared<Scope>(); // lives as long as the run's callback
     setBuiltIns(*builtIns, builtInsOf(subject));

@@ -66,6 +66,8 @@ public:
     /// The two halves of view(), for those who show a dashboard on other terms. The second asks for no right.
     [[nodiscard]] Result<Loaded> load(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<std::shared_ptr<BodyStream>> view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms);
+    /// Stores the guessed substitutes for the dashboard's missing data sources as choices. Asks for no right.
+    Result<void> keepGuessedSources(OrgId orgId, const Loaded &loaded);
     /// As view(), but shares what is computed with other viewers. `terms.onAnswers` is not called for cached panels, and must do the
     /// same for all visitors.
     [[nodiscard]] Result<ViewBody> sharedView(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms = {});
@@ -76,7 +78,7 @@ public:
     }
 
 private:
-    std::vector<MissingSource> addStandInsOf(const Loaded &loaded, DataSourceList &sources);
+    std::vector<MissingSource> addStandInsOf(OrgId orgId, const Loaded &loaded, DataSourceList &sources, bool guesses = true);
     Result<LoadedDashboardPtr> modelFor(const Principal &caller, DashboardId id, int version, std::string_view json);
     struct Prepared
     {

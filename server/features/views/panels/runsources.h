@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/datasources/queries/tokenforwarding.h"
 #include "features/views/panels/panelsources.h"
 
 #include <map>
@@ -17,7 +18,7 @@ struct AskableSource
 class RunSources
 {
 public:
-    RunSources(PanelSources &sources, const Principal &caller) : m_sources(sources), m_orgId(caller.orgId), m_session(caller.sessionId) {}
+    RunSources(PanelSources &sources, const Principal &caller) : m_sources(sources), m_orgId(caller.orgId), m_session(forwardedSessionOf(caller)) {}
 
     /// Fails with NotFound, or with NotImplemented and messageId "panels.unsupportedSource" if nobody can ask its type.
     [[nodiscard]] Result<AskableSource> find(const std::string &uid);

@@ -22,6 +22,21 @@ std::optional<DataSourceList> SeenSources::list(OrgId orgId)
     return found == m_lists.end() ? std::nullopt : std::optional(found->second);
 }
 
+void SeenSources::putFormer(OrgId orgId, const std::vector<DataSourceEntry> &former)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_former.size() >= mostSources)
+        m_former.clear();
+    m_former.insert_or_assign(orgId.value, former);
+}
+
+std::optional<std::vector<DataSourceEntry>> SeenSources::former(OrgId orgId)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_former.find(orgId.value);
+    return found == m_former.end() ? std::nullopt : std::optional(found->second);
+}
+
 void SeenSources::putSettings(OrgId orgId, const std::string &uid, const Settings &settings)
 {
     const std::lock_guard lock(m_mutex);
@@ -41,6 +56,7 @@ void SeenSources::clear()
 {
     const std::lock_guard lock(m_mutex);
     m_lists.clear();
+    m_former.clear();
     m_settings.clear();
 }
 

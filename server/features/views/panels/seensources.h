@@ -19,6 +19,8 @@ public:
 
     void putList(OrgId orgId, const DataSourceList &list);
     [[nodiscard]] std::optional<DataSourceList> list(OrgId orgId);
+    void putFormer(OrgId orgId, const std::vector<DataSourceEntry> &former);
+    [[nodiscard]] std::optional<std::vector<DataSourceEntry>> former(OrgId orgId);
     void putSettings(OrgId orgId, const std::string &uid, const Settings &settings);
     [[nodiscard]] Settings settings(OrgId orgId, const std::string &uid); // nullptr if unknown
     void clear();
@@ -26,6 +28,7 @@ public:
 private:
     std::mutex m_mutex; // guards the rest
     std::map<qint64, DataSourceList> m_lists;
+    std::map<qint64, std::vector<DataSourceEntry>> m_former;
     std::map<std::pair<qint64, std::string>, Settings> m_settings;
 };
 

@@ -59,6 +59,11 @@ void hideNamesIn(Frame &frame, const HiddenNames &names, bool isTransformed)
     }
 }
 
+std::string filledPanelObject(const JsonValue &value, const Scope &scope)
+{
+    return value.isObject() ? interpolateJson(value, scope, QueryLanguage::None).value_or("{}") : std::string("{}");
+}
+
 } // namespace
 
 Error sharedPanelError()
@@ -124,7 +129,10 @@ std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, cons
     std::string text;
     JsonWriter json(text);
     writePanelStyle(json.beginObject(), panel, scope);
-    json.endObject();
+    json.key("transformations").beginArray();
+    for (const JsonValue &step : panel.transformations)
+        json.raw(filledPanelObject(step, scope));
+    json.endArray().endObject();
     const auto style = JsonDocument::parse(text).and_then(
         [&names](const JsonDocument &own) { return JsonDocument::parse(styleWithAliases(own.root(), names)); });
     if (!style)
@@ -136,9 +144,21 @@ std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, cons
     return {rewritten, &rewritten->panel};
 }
 
+bool keepVisibleData(QueryResult &data, const PanelModel &panel, const PanelPlan &plan, const Scope &scope)
+{
+    BuiltInValues values;
+    values.range = plan.time.range;
+    Scope display(&scope);
+    setDisplayBuiltIns(display, values, plan.interval);
+    const ViewContext context{.range = plan.time.range, .zone = plan.zone, .now = plan.time.range.to, .scope = &display, .timeInfo = {}};
+    VisibleData visible = visibleDataOf(panel, std::move(data.frames), context);
+    data.frames = std::move(visible.frames);
+    return visible.isChanged;
+}
+
 void replacePanelData(PanelPlan &plan, QueryResults &results, QueryResult data)
 {
-    plan = {.time = plan.time, .interval = plan.interval};
+    plan = {.time = plan.time, .interval = plan.interval, .zone = plan.zone};
     results.clear();
     for (Frame &frame : data.frames) {
         if (!results.contains(frame.refId))
@@ -153,18 +173,10 @@ void replacePanelData(PanelPlan &plan, QueryResults &results, QueryResult data)
 
 void writePanelStyle(JsonWriter &json, const PanelModel &panel, const Scope &scope)
 {
-    const auto filled = [&](const JsonValue &value) {
-        return value.isObject() ? interpolateJson(value, scope, QueryLanguage::None).value_or("{}") : std::string("{}");
-    };
     json.member("type", panel.type).member("title", interpolate(panel.title, scope, "text"));
     json.member("description", interpolate(panel.description, scope, "text")).member("transparent", panel.transparent);
-    json.rawMember("options", filled(panel.options))
-        .rawMember("fieldConfig", filled(panel.fieldConfig))
-        .key("transformations")
-        .beginArray();
-    for (const JsonValue &step : panel.transformations)
-        json.raw(filled(step));
-    json.endArray();
+    json.rawMember("options", filledPanelObject(panel.options, scope));
+    json.rawMember("fieldConfig", filledPanelObject(panel.fieldConfig, scope));
 }
 
 void writePanelPosition(JsonWriter &json, qint64 id, const GridPos &grid)

@@ -2,6 +2,7 @@
 
 #include "features/views/panels/hiddennames.h"
 #include "features/views/panels/queryplanner.h"
+#include "features/views/panels/visibledata.h"
 
 namespace mdash {
 
@@ -15,9 +16,11 @@ namespace mdash {
 [[nodiscard]] QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const Scope &scope, const HiddenNames &names);
 /// Returns @p panel with options, overrides and transformations that refer to the aliases of @p names. Null if there are none.
 [[nodiscard]] std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, const Scope &scope, const HiddenNames &names);
+/// Reduces the frames of sharedPanelData() to those that may leave the node as data. Returns whether that changed them.
+bool keepVisibleData(QueryResult &data, const PanelModel &panel, const PanelPlan &plan, const Scope &scope);
 /// Makes the panel render from @p data only.
 void replacePanelData(PanelPlan &plan, QueryResults &results, QueryResult data);
-/// Writes the classic panel JSON fields except id, position and queries, with the variables of @p scope interpolated.
+/// Writes the classic panel JSON fields except id, position, queries and transformations, with the variables of @p scope interpolated.
 void writePanelStyle(JsonWriter &json, const PanelModel &panel, const Scope &scope);
 void writePanelPosition(JsonWriter &json, qint64 id, const GridPos &grid);
 /// For ViewRequest::openRows.

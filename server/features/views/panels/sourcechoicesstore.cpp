@@ -23,4 +23,13 @@ Result<void> SourceChoicesStore::put(OrgId orgId, DashboardId id, const QString 
     return {};
 }
 
+Result<std::vector<DataSourceEntry>> SourceChoicesStore::formerSources(OrgId orgId, qint64 since)
+{
+    return m_database.select(u"SELECT DISTINCT uid, name, type, is_default FROM former_source WHERE org_id = ? AND removed_at >= ?"_s,
+                             {orgId, since}, [](const Row &row) {
+                                 return DataSourceEntry{row.text(0).toStdString(), row.text(1).toStdString(), row.text(2).toStdString(),
+                                                        row.truth(3)};
+                             });
+}
+
 } // namespace mdash

@@ -22,6 +22,10 @@ struct ViewTerms
     std::function<void(const PanelInstance &, const Scope &, PanelPlan &, QueryResults &)> onAnswers{};
     bool needsEachPanel = false; // the view fails if onAnswers may have missed one
     std::optional<TimePoint> snapshotTakenAt{};
+    std::optional<qint64> publishedAt{}; // database ms; of a public dashboard
+
+    /// Whether this is a public dashboard or a snapshot, or becomes one.
+    [[nodiscard]] bool isPublished() const { return isForVisitor || onAnswers; }
 };
 
 /// Who looks at what.
@@ -46,8 +50,7 @@ struct ViewSubject
     {
         return isMoving() ? MovingEnds{followsClock(rawFrom), followsClock(rawTo)} : MovingEnds();
     }
-    /// Whether this is a public dashboard or a snapshot, or becomes one.
-    [[nodiscard]] bool isPublished() const { return terms.isForVisitor || terms.onAnswers; }
+    [[nodiscard]] bool isPublished() const { return terms.isPublished(); }
     /// Why a data source could not be reached. Not in views that are published, stored or mailed.
     [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !isPublished() && !request.isForRecipients; }
 };

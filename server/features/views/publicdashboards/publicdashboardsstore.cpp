@@ -24,7 +24,8 @@ constexpr Columns publicDashboardColumns({{"dashboard_id", "d.id"},
                                           "p.created_at",
                                           "p.updated_at",
                                           "p.created_by",
-                                          "p.updated_by"});
+                                          "p.updated_by",
+                                          "p.has_choices"});
 const QString selectPublic = publicDashboardColumns.select(u"FROM public_dashboard p"
                                                            " JOIN dashboard d ON d.id = p.dashboard_id AND d.org_id = p.org_id WHERE "_s);
 
@@ -42,7 +43,8 @@ PublicDashboard readPublicRow(const Row &row)
             .createdAt = row.integer(publicDashboardColumns["created_at"]),
             .updatedAt = row.integer(publicDashboardColumns["updated_at"]),
             .createdBy = row.id<UserId>(publicDashboardColumns["created_by"]),
-            .updatedBy = row.id<UserId>(publicDashboardColumns["updated_by"])};
+            .updatedBy = row.id<UserId>(publicDashboardColumns["updated_by"]),
+            .hasChoices = row.truth(publicDashboardColumns["has_choices"])};
 }
 
 ClusterEvent publicLinkEvent(qint64 dashboardId)
@@ -80,6 +82,7 @@ Result<void> PublicDashboardsStore::insert(const PublicDashboard &shared, const 
         {"is_enabled", switches.isEnabled.value_or(false)},
         {"shows_annotations", switches.showsAnnotations.value_or(false)},
         {"selects_time", switches.selectsTime.value_or(false)},
+        {"has_choices", true},
         {"created_by", shared.createdBy},
         {"updated_by", shared.createdBy},
         {"created_at", SqlExpression("SCANNOW")},
@@ -101,6 +104,16 @@ Result<void> PublicDashboardsStore::remove(qint64 dashboardId)
 {
     return m_database.executePublishing(publicLinkEvent(dashboardId), u"DELETE FROM public_dashboard WHERE dashboard_id = ?"_s,
                                         {dashboardId});
+}
+
+Result<std::vector<PublicDashboard>> PublicDashboardsStore::withoutChoices()
+{
+    return m_database.select(selectPublic + u"p.has_choices = 0"_s, {}, readPublicRow);
+}
+
+Result<void> PublicDashboardsStore::noteChoices(qint64 dashboardId)
+{
+    return m_database.execute(u"UPDATE public_dashboard SET has_choices = 1 WHERE dashboard_id = ?"_s, {dashboardId}).map([](qint64) {});
 }
 
 } // namespace mdash

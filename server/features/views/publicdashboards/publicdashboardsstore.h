@@ -14,6 +14,7 @@ struct PublicDashboard
     bool isEnabled = false, showsAnnotations = false, selectsTime = false;
     qint64 createdAt = 0, updatedAt = 0; // database ms
     UserId createdBy, updatedBy;
+    bool hasChoices = true; // see VisitorsRoutes::storeGuessedSources()
     QString token{}; // not stored
 };
 
@@ -37,6 +38,8 @@ public:
     Result<void> insert(const PublicDashboard &shared, const QString &tokenHash, const PublicSwitches &switches);
     Result<void> update(qint64 dashboardId, const PublicSwitches &switches, UserId by);
     Result<void> remove(qint64 dashboardId);
+    [[nodiscard]] Result<std::vector<PublicDashboard>> withoutChoices();
+    Result<void> noteChoices(qint64 dashboardId);
 
 private:
     Database &m_database;

@@ -7,6 +7,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/dashboards/content/slug.h"
+#include "features/datasources/queries/prometheus/promframes.h"
 #include "features/datasources/queries/queryjson.h"
 #include "features/views/panels/sharedpanels.h"
 #include "features/views/panels/viewresponses.h"
@@ -23,7 +24,7 @@ void writePublicPanels(JsonWriter &json, const std::vector<PanelModel> &panels)
     for (const PanelModel &panel : panels) {
         writePanelPosition(json.beginObject(), panel.id, panel.grid);
         writePanelStyle(json, panel, Scope());
-        json.key("targets").beginArray();
+        json.rawMember("transformations", "[]").key("targets").beginArray(); // the data has been through them
         for (const Target &target : panel.targets)
             json.beginObject().member("refId", target.refId).endObject();
         json.endArray();
@@ -104,24 +105,38 @@ ViewRequest allowedRequest(const PublicDashboard &shared, ViewRequest wanted)
     return wanted;
 }
 
+/// A transformation may give a frame a refId of its own. That frame is listed under the first query.
+QueryResults resultsByQuery(QueryResult data, const std::vector<std::string> &refIds)
+{
+    const std::string first = refIds.empty() ? "A" : refIds.front();
+    QueryResults results;
+    for (Frame &frame : data.frames) {
+        const bool isOfQuery = std::ranges::count(refIds, frame.refId) > 0 || frame.refId.ends_with(instantRefIdSuffix);
+        results[isOfQuery ? frame.refId : first].frames.push_back(std::move(frame));
+    }
+    if (results.empty() || data.error)
+        results[first].error = data.error;
+    return results;
+}
+
 ViewTerms publicViewTerms(const PublicDashboard &shared, const std::shared_ptr<QueryResults> &seen)
 {
     const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results) {
         const HiddenNames names = hiddenNamesOf(plan, results);
-        const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
-        const std::string first = plan.order.empty() ? "A" : plan.order.front();
-        replacePanelData(plan, results, data);
-        plan.shownAs = panelWithAliases(*instance.panel, scope, names);
+        QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
+        const auto aliased = panelWithAliases(*instance.panel, scope, names);
         if (seen) {
-            *seen = std::exchange(results, {});
-            if (seen->empty() || data.error)
-                (*seen)[first].error = data.error;
+            keepVisibleData(data, aliased ? *aliased : *instance.panel, plan, scope);
+            *seen = resultsByQuery(std::exchange(data, {}), plan.order);
         }
+        replacePanelData(plan, results, std::move(data));
+        plan.shownAs = aliased;
     };
     return {.isForVisitor = true,
             .showsAnnotations = shared.showsAnnotations && !seen,
             .onAnswers = withoutQueries,
-            .needsEachPanel = seen != nullptr};
+            .needsEachPanel = seen != nullptr,
+            .publishedAt = shared.createdAt};
 }
 
 } // namespace
@@ -137,15 +152,26 @@ void VisitorsRoutes::declare(Router &router)
     router.add(forViewers({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)}));
 }
 
-/// The dashboard is read with the permissions of the administrator who published it. Everything else runs without permissions.
 Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request)
 {
-    const PublicDashboard shared = TRY(m_shared.open(request.param("code")));
+    return m_shared.open(request.param("code")).and_then([this](const PublicDashboard &shared) { return load(shared); });
+}
+
+/// The dashboard is read with the permissions of the administrator who published it. Everything else runs without permissions.
+Result<VisitorsRoutes::Visit> VisitorsRoutes::load(const PublicDashboard &shared)
+{
     // Uses an id that no real caller has, because reads are cached by id for use during a database outage.
     const Principal publisher{.kind = Principal::Kind::ApiKey, .userId = {-1}, .orgId = shared.orgId, .role = OrgRole::Admin};
-    return m_panels.load(publisher, shared.dashboardUid).map([&](const PanelsService::Loaded &loaded) {
-        return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
-    });
+    const PanelsService::Loaded loaded = TRY(m_panels.load(publisher, shared.dashboardUid));
+    if (!shared.hasChoices && m_panels.keepGuessedSources(shared.orgId, loaded)) // otherwise the next visit tries again
+        static_cast<void>(m_store.noteChoices(shared.dashboardId));
+    return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
+}
+
+void VisitorsRoutes::storeGuessedSources()
+{
+    for (const PublicDashboard &shared : m_store.withoutChoices().value_or(std::vector<PublicDashboard>()))
+        static_cast<void>(load(shared));
 }
 
 Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen)

@@ -10,8 +10,12 @@ namespace mdash {
 class VisitorsRoutes
 {
 public:
-    VisitorsRoutes(PublicDashboardsService &shared, PanelsService &panels) : m_shared(shared), m_panels(panels) {}
+    VisitorsRoutes(Database &database, PublicDashboardsService &shared, PanelsService &panels)
+        : m_store(database), m_shared(shared), m_panels(panels)
+    {}
     void declare(Router &router);
+    /// Links of schema release 4 showed guessed data sources. This stores those guesses, as a link's first visit also does.
+    void storeGuessedSources();
 
 private:
     struct Visit
@@ -20,6 +24,7 @@ private:
         PanelsService::Loaded loaded;
     };
     Result<Visit> open(const Request &request);
+    Result<Visit> load(const PublicDashboard &shared);
     /// If given, @p seen receives the panels' data.
     Result<std::shared_ptr<BodyStream>> show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen = {});
 
@@ -28,6 +33,7 @@ private:
     Reply query(const Request &request, const Principal &);
     Reply annotations(const Request &request, const Principal &);
 
+    PublicDashboardsStore m_store;
     PublicDashboardsService &m_shared;
     PanelsService &m_panels;
 };

@@ -1,6 +1,7 @@
 #include "features/views/snapshots/snapshotdata.h"
 
 #include "api/framejson.h"
+#include "base/try.h"
 #include "features/views/panels/sharedpanels.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/upgrade/jsontree.h"
@@ -117,11 +118,38 @@ Result<std::string> drawableSnapshot(std::string_view json)
     });
 }
 
+void writeSnapshotFrame(JsonWriter &json, const Frame &frame)
+{
+    if (std::ranges::none_of(frame.fields, [](const Field &field) { return field.values.hasNested(); }))
+        return writeFrame(json, frame);
+    std::string own, nested;
+    JsonWriter plain(own), list(nested);
+    writeFrame(plain, frame);
+    list.beginArray();
+    for (std::size_t field = 0; field < frame.fields.size(); ++field) {
+        for (std::size_t row = 0; row < frame.rows(); ++row) {
+            if (const Frame *inner = frame.fields[field].values.nested(row)) {
+                writeFrame(list.beginObject().member("field", field).member("row", row).key("frame"), *inner);
+                list.endObject();
+            }
+        }
+    }
+    list.endArray();
+    json.raw(withMembersOfObject(own, {{"nested", nested}}));
+}
+
 Result<Frame> readSnapshotFrame(const JsonValue &json)
 {
-    if (json["schema"].exists())
-        return readFrame(json);
-    return JsonDocument::parse(asWireFrame(json)).and_then([](const JsonDocument &wire) { return readFrame(wire.root()); });
+    if (!json["schema"].exists())
+        return JsonDocument::parse(asWireFrame(json)).and_then([](const JsonDocument &wire) { return readFrame(wire.root()); });
+    Frame frame = TRY(readFrame(json));
+    for (const JsonValue &nested : json["nested"].elements()) {
+        const auto field = static_cast<std::size_t>(nested["field"].integer()), row = static_cast<std::size_t>(nested["row"].integer());
+        Frame inner = TRY(readFrame(nested["frame"]));
+        if (field < frame.fields.size() && row < frame.rows())
+            frame.fields[field].values.setNested(row, std::make_shared<const Frame>(std::move(inner)));
+    }
+    return frame;
 }
 
 ViewTerms snapshotTerms(const DashboardModelPtr &snapshot, TimePoint takenAt)

@@ -1,7 +1,7 @@
 #include "features/views/snapshots/snapshotrecorder.h"
 
-#include "api/framejson.h"
 #include "features/views/panels/sharedpanels.h"
+#include "features/views/snapshots/snapshotdata.h"
 #include "features/views/snapshots/snapshotsservice.h"
 
 #include <QDateTime>
@@ -38,21 +38,24 @@ void writeSnapshotVariables(JsonWriter &json, const std::vector<std::string> &li
 void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results)
 {
     const HiddenNames names = hiddenNamesOf(plan, results);
-    const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
+    QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
     replacePanelData(plan, results, {});
     if (m_bytes > SnapshotsService::maxBytes)
         return;
+    const auto withoutNames = panelWithAliases(*instance.panel, scope, names);
+    const PanelModel &panel = withoutNames ? *withoutNames : *instance.panel;
+    if (keepVisibleData(data, panel, plan, scope))
+        m_hasWithheld = true;
     std::string text;
     JsonWriter json(text);
-    const auto withoutNames = panelWithAliases(*instance.panel, scope, names);
-    writePanelStyle(json, withoutNames ? *withoutNames : *instance.panel, scope);
+    writePanelStyle(json, panel, scope);
     json.rawMember("datasource", R"({"type":"datasource","uid":"grafana"})").key("targets").beginArray().beginObject();
     json.member("refId", "A").member("queryType", "snapshot").member("failed", data.error.has_value()).key("time").beginObject();
     json.member<qint64>("from", plan.time.range.from.time_since_epoch().count());
     json.member<qint64>("to", plan.time.range.to.time_since_epoch().count());
     json.member("info", plan.time.info).endObject().key("snapshot").beginArray();
     for (const Frame &frame : data.frames)
-        writeFrame(json, frame);
+        writeSnapshotFrame(json, frame);
     json.endArray().endObject().endArray();
     m_bytes += text.size();
     const std::lock_guard lock(m_mutex);

@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// Builds a snapshot's JSON from one view. Each panel is recorded as displayed, with variables interpolated and its data in place of its
-/// queries.
+/// Builds a snapshot's JSON from one view. Each panel is recorded as displayed, with variables interpolated and its visible data in place of
+/// its queries and transformations.
 class SnapshotRecorder
 {
 public:
@@ -17,6 +17,8 @@ public:
     void record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results);
     /// Fails with TooLarge.
     [[nodiscard]] Result<std::string> dashboard(const ViewOutline &outline) const;
+    /// Whether the data of any panel had more than the panel shows.
+    [[nodiscard]] bool hasWithheld() const { return m_hasWithheld; }
 
 private:
     void writePanels(JsonWriter &json, const std::vector<JsonValue> &layout) const;
@@ -28,6 +30,7 @@ private:
     std::map<std::pair<qint64, qint64>, std::string> m_members; // JSON fields of each panel, by id and repeat index
     std::mutex m_mutex; // guards m_members while panels are recorded
     std::atomic<std::size_t> m_bytes = 0;
+    std::atomic<bool> m_hasWithheld = false;
 };
 
 } // namespace mdash

@@ -9,7 +9,6 @@
 #include "features/views/panels/sharedpanels.h"
 #include "features/views/panels/viewresponses.h"
 #include "features/views/snapshots/snapshotdata.h"
-#include "features/views/snapshots/snapshotrecorder.h"
 #include "platform/http/paging.h"
 #include "platform/work/knowncrashes.h"
 
@@ -57,7 +56,7 @@ void SnapshotsRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"snapshot", "id"});
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
-    router.add({Method::Post, "/api/snapshots", members, changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
+    router.add({Method::Post, "/api/snapshots", Access::to("snapshots:create"), changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
     router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
                            handler(this, &SnapshotsRoutes::takeSnapshot)}));
     router.add(forViewers({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)}));
@@ -100,38 +99,62 @@ Result<Response> SnapshotsRoutes::list(const Request &request, const Principal &
     });
 }
 
-Result<Response> SnapshotsRoutes::read(const Request &request, const Principal &)
+/// An uploaded or older snapshot can hold data that its panels do not show. It is then recorded again, as a new one would be.
+Reply SnapshotsRoutes::read(const Request &request, const Principal &)
 {
     const DashboardSnapshot snapshot = TRY(m_snapshots.open(request.param("code")));
     DashboardMeta meta;
     meta.type = u"snapshot"_s;
     meta.expires = fromUtf8(formatTimestamp(snapshot.expiresAt));
     meta.created = meta.updated = fromUtf8(formatTimestamp(snapshot.createdAt));
-    return m_snapshots.dashboardOf(snapshot).map([&](const std::string &dashboard) {
-        return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" + dashboard +
-                              '}');
-    });
+    const auto response = [head = withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}})](const std::string &dashboard) {
+        return Response::json(R"({"meta":)" + head + R"(,"dashboard":)" + dashboard + '}');
+    };
+    const LoadedDashboardPtr loaded = TRY(load(snapshot));
+    const auto recorder = std::make_shared<SnapshotRecorder>(loaded->model, false);
+    ViewRequest everything;
+    everything.openRows = allRowsOpen(*loaded->model);
+    everything.everyTab = true;
+    return responseAfterView(m_panels, show(snapshot, loaded, everything, recorder),
+                             [this, snapshot, recorder, response](const ViewOutline &outline) {
+                                 return (recorder->hasWithheld() ? recorder->dashboard(outline) : m_snapshots.dashboardOf(snapshot)).map(response);
+                             });
 }
 
 Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &)
 {
     const auto snapshot = TRY(m_snapshots.open(request.param("code")));
-    auto wanted = TRY(visitorsViewRequestIn(request));
+    const auto wanted = TRY(visitorsViewRequestIn(request));
+    const LoadedDashboardPtr loaded = TRY(load(snapshot));
+    return show(snapshot, loaded, wanted, nullptr).map(viewLinesResponse);
+}
+
+Result<LoadedDashboardPtr> SnapshotsRoutes::load(const DashboardSnapshot &snapshot)
+{
     const auto source = [&] {
         return m_snapshots.dashboardOf(snapshot).and_then(drawableSnapshot).map([](std::string json) {
             return ModelCache::Source{std::move(json)};
         });
     };
-    const LoadedDashboardPtr loaded =
-        TRY(m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot.id).arg(snapshot.keyHash).toStdString()}, source));
+    return m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot.id).arg(snapshot.keyHash).toStdString()}, source);
+}
+
+Result<std::shared_ptr<BodyStream>> SnapshotsRoutes::show(const DashboardSnapshot &snapshot, const LoadedDashboardPtr &loaded,
+                                                          ViewRequest wanted, const std::shared_ptr<SnapshotRecorder> &recorder)
+{
     fixSnapshotRange(wanted, loaded->model->time, snapshot.createdAt);
+    ViewTerms terms = snapshotTerms(loaded->model, TimePoint(Millis(snapshot.createdAt)));
+    if (recorder) {
+        terms.needsEachPanel = true;
+        terms.onAnswers = [recorder, draw = terms.onAnswers](const auto &instance, const Scope &scope, auto &plan, auto &results) {
+            draw(instance, scope, plan, results);
+            recorder->record(instance, scope, plan, results);
+        };
+    }
     WorkLabel label = Work::current().label();
     label.caller = "snapshot:" + std::to_string(snapshot.id); // it has no UID that a crash report could name
-    return containedUnlessRefused(makeLabel(std::move(label)), [&] {
-        return m_panels
-            .view(Principal(), {{}, loaded}, std::move(wanted), snapshotTerms(loaded->model, TimePoint(Millis(snapshot.createdAt))))
-            .map(viewLinesResponse);
-    });
+    return containedUnlessRefused(makeLabel(std::move(label)),
+                                  [&] { return m_panels.view(Principal(), {{}, loaded}, std::move(wanted), std::move(terms)); });
 }
 
 Result<Response> SnapshotsRoutes::create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard)

@@ -10,6 +10,7 @@ import { place, url, type PageProps } from '../app/router'
 import { mayOpen, organisationId, settings, user } from '../app/session'
 import { statusLate, statusLeft, statusRight, statusZone } from '../app/statusline'
 import type { News } from '../live/dashboardnews'
+import { visited } from '../live/viewstream'
 import { PanelContext } from '../panels/environment'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
@@ -97,7 +98,8 @@ function useDialogs(model: DashboardModel): JSX.Element | null {
 
 function refusalError(model: DashboardModel): ApiError | null {
   const refusal = model.session.refusal.value
-  if (!refusal || model.session.dashboard.value) return null
+  // What the reader may no longer see must not stay on the screen.
+  if (!refusal || (model.session.dashboard.value && refusal.status !== 403 && refusal.status !== 404)) return null
   return { kind: kindOf(refusal.status), status: refusal.status, message: refusal.message, ...(refusal.messageId ? { messageId: refusal.messageId } : {}) }
 }
 
@@ -137,7 +139,7 @@ function Body({ model }: { model: DashboardModel }): JSX.Element {
       </Pinned>
       {mode !== 'full' && <Notices />}
       {mode !== 'full' && <FailingSources />}
-      {mode !== 'full' && <MissingSources />}
+      <MissingSources />
       {bars && <Links />}
       {bars && showsTimeControls(model) && <TimeRail />}
       <Grid />
@@ -188,6 +190,7 @@ function Dashboard({ uid }: { uid: string }): JSX.Element {
   const error = refusalError(model)
   const ready = model.session.ready.value || error !== null
   useLayoutEffect(() => { if (ready && !error) markReady() }, [ready])
+  useEffect(() => { if (error && visited.path) visited.onRefused() }, [error?.status])
   const title = model.session.dashboard.value?.title ?? ''
   return (
     <DashboardContext.Provider value={model}>

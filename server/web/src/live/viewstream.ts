@@ -61,7 +61,7 @@ function parseLine(text: string): Line | null {
 }
 
 /** Where views are asked for while a snapshot or a public dashboard is shown. */
-export const visited = { path: '' }
+export const visited = { path: '', onRefused: (): void => {} }
 
 export const viewPath = (uid: string) => visited.path || `api/dashboards/uid/${encodeURIComponent(uid)}/view`
 

@@ -75,7 +75,10 @@ function AccessError({ error }: { error: ApiError }): JSX.Element {
 
 function SharedDashboard({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX.Element {
   const Dashboard = useDashboardPage(true)
-  const { value, error } = useData(path, (signal) => (isSnapshot ? snapshotViewOptions : publicViewOptions)(path, signal))
+  const { value, error, again } = useData(path, (signal) => (isSnapshot ? snapshotViewOptions : publicViewOptions)(path, signal))
+  useEffect(() => {
+    visited.onRefused = again
+  })
   useEffect(() => {
     // Read the path immediately: the next page requests its view before this one is unmounted.
     const here = place.peek().path
@@ -103,7 +106,7 @@ function SharedDashboard({ path, isSnapshot }: { path: string; isSnapshot: boole
         </header>
       )}
       {/* Like the configured home dashboard, it is not stored, so it cannot be watched, starred or exported. */}
-      {value && Dashboard ? (
+      {value && !error && Dashboard ? (
         <Dashboard params={{ uid: HOME_UID }} />
       ) : (
         <Placeholder name="visit" title={what}>

@@ -6,12 +6,26 @@ import { ShareEmbed } from '../../sharing/embed'
 import { ShareLink } from '../../sharing/link'
 import { SharePublic } from '../../sharing/public'
 import { ShareSnapshot } from '../../sharing/snapshot'
+import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { t } from '../../ui/i18n'
 import type { DashboardModel } from '../dashboardmodel'
+import { openDialog } from '../dialogs'
 import { HOME_UID } from '../model'
 import '../../sharing/sharing.css'
+
+/** Visitors get no data from a substitute that was only guessed. */
+function UnconfirmedSources({ model }: { model: DashboardModel }): JSX.Element | null {
+  const dashboard = model.session.dashboard.value
+  if (!dashboard?.missingSources?.some((source) => source.uid && !source.isChosen)) return null
+  const choose = dashboard.canEdit && <Button small label={t('sources.choose')} onClick={() => openDialog(model, 'sources')} />
+  return (
+    <Banner state="warning" word={t('sources.word')} act={choose}>
+      {t('sharing.unconfirmedSources')}
+    </Banner>
+  )
+}
 
 /** The ways in which this person may give others what is on the screen. */
 export default function ShareDialog({ model, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
@@ -31,6 +45,7 @@ export default function ShareDialog({ model, onClose }: { model: DashboardModel;
           {ways.map(({ label }, i) => <Button key={label} label={label} aria-pressed={i === chosen} onClick={() => setChosen(i)} />)}
         </div>
       )}
+      {(Part === ShareSnapshot || Part === SharePublic) && <UnconfirmedSources model={model} />}
       <Part model={model} onClose={onClose} />
     </Dialog>
   )

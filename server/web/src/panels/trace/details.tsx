@@ -4,7 +4,7 @@ import { request } from '../../api/client'
 import { array, object, optional, string } from '../../api/decode'
 import type { Link, Trace, TraceSpan } from '../../api/panelview'
 import { url } from '../../app/router'
-import { organisationId } from '../../app/session'
+import { may, organisationId } from '../../app/session'
 import { listAt, objectAt, objectsAt, parseJson, textAt, type Json } from '../../editor/json'
 import { Button } from '../../ui/button'
 import { copyText } from '../../ui/clipboard'
@@ -40,6 +40,7 @@ function SpanLinks({ trace, span, tags }: SpanProps & { tags: Tags }): JSX.Eleme
   const [links, setLinks] = useState<Link[]>([])
   const [note, setNote] = useState('')
   useEffect(() => {
+    if (!may('datasources:query')) return undefined // the links lead to Explore
     const control = new AbortController()
     const { id: spanId, name, duration } = span
     const body = {
