@@ -35,6 +35,8 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
         advanceLaggingSequences(database);
     MigrationOptions migration = clusterMigration(node.name(), nodeId);
     migration.patience = patience;
+    if (hasTables && !*hasTables) // there is no earlier release to go back to
+        migration.until = MigrationPhase::Contract;
     migration.report = [&, logged = QString()](const MigrationProgress &progress) mutable {
         onMigration();
         if (std::exchange(logged, progress.waitingFor) != progress.waitingFor && !logged.isEmpty())

@@ -16,7 +16,8 @@ Result<QByteArray> SecretBox::seal(const SecretPlace &place, const Secret &plain
     const auto wrapped = keyForNewSecrets(place.orgId);
     if (!wrapped)
         return tl::unexpected(wrapped.error());
-    return unwrapped(*wrapped).map([&](const Secret &key) { return sealSecret(key, wrapped->id, place, plaintext); });
+    // Not the cached key of that id, which may be from a transaction that was rolled back.
+    return m_keys.unwrap(*wrapped).map([&](const Secret &key) { return sealSecret(key, wrapped->id, place, plaintext); });
 }
 
 Result<Secret> SecretBox::open(const SecretPlace &place, const QByteArray &sealed)

@@ -168,7 +168,7 @@ def test_a_key_in_the_body_is_not_redirected_to_another_origin(node):
 
 
 def test_credentials_in_urls_are_shown_only_with_the_edit_permission(node, users):
-    url, shown = "http://bot:canary@127.0.0.1:9/in?team=db&token=canary", "http://[REDACTED]@127.0.0.1:9/in?team=db&token=[REDACTED]"
+    url, shown = "http://bot:canary@127.0.0.1:9/in?team=db&token=canary", "http://127.0.0.1:9/[REDACTED]"
     stored = saved(node, webhook(url))
     name = stored["name"]
     assert stored["settings"]["url"] == node.api()("GET", f"{POINTS}?name={name}").json()[0]["settings"]["url"] == url
@@ -179,7 +179,7 @@ def test_credentials_in_urls_are_shown_only_with_the_edit_permission(node, users
     for path in "/api/audit", "/api/alertmanager/grafana/api/v2/status":
         assert "canary" not in node.api()("GET", path).text
     assert edit(users["Editor"], name, url=shown, title="new").status_code == 202 and exported(node, name, "true")["url"] == url
-    assert edit(users["Editor"], name, url=shown.replace("/in", "/out")).status_code == 400
+    assert edit(users["Editor"], name, url=shown.replace(":9", ":10")).status_code == 400
     with HttpMock(lambda request: (400, f"no such path: {request.target}")) as echo:
         assert "canary" not in send_test(node.api(), {"type": "teams", "settings": {"url": echo.url + "/canary?sig=canary"}})["error"]
 
@@ -189,6 +189,33 @@ def test_credentials_in_urls_are_shown_only_with_the_edit_permission(node, users
 def test_viewers_see_no_key_in_a_path_or_in_an_address_without_a_scheme(node, users, kind, settings):
     name = saved(node, {"type": kind, "settings": settings})["name"]
     assert ["hidden-key" in str(integration_in(users[role]("GET", CONFIG).json(), name)) for role in ("Editor", "Viewer")] == [True, False]
+
+
+def test_redacted_values_keep_the_stored_ones_and_are_refused_without_them(node):
+    settings = {"url": "http://127.0.0.1:9/key?token=key", "headers": {"X-Gotify": "key", "X-Team": "db"}}
+    name = saved(node, {"type": "webhook", "settings": settings})["name"]
+    shown = exported(node, name, "false")
+    assert shown == {"url": "http://127.0.0.1:9/[REDACTED]", "headers": {"X-Gotify": "[REDACTED]", "X-Team": "[REDACTED]"}}
+    as_earlier_releases_redacted = {"url": "http://127.0.0.1:9/key?token=[REDACTED]", "headers": {"X-Gotify": "[REDACTED]", "X-Team": "db"}}
+    for sent in shown, as_earlier_releases_redacted:
+        assert node.api()("PUT", f"{POINTS}/{name}", json={"name": name, "type": "webhook", "settings": sent}).status_code == 202
+        assert exported(node, name, "true") == settings
+    refused = node.api()("POST", POINTS, json={"name": "new", "type": "webhook", "settings": shown})
+    assert refused.status_code == 400 and "replace [REDACTED]" in refused.text
+
+
+@pytest.mark.parametrize("url, status", [("http://127.0.0.1:9/other", 202), ("http://127.0.0.1:10/", 400)])
+def test_a_form_keeps_a_secret_only_on_the_same_host(node, url, status):
+    name = saved(node, webhook("http://127.0.0.1:9/", username="bot", password="a-password"))["name"]
+    config = node.api()("GET", CONFIG).json()
+    integration_in(config, name).update(edited=True, settings={"url": url, "username": "bot"})
+    assert node.api()("POST", CONFIG, json=config).status_code == status
+
+
+def test_only_server_administrators_see_the_body_of_an_error(node, users):
+    with HttpMock(lambda _: (400, "an internal page")) as service:
+        errors = [send_test(api, webhook(service.url))["error"] for api in (users["Admin"], node.api())]
+    assert errors == ["the receiver returned 400", "the receiver returned 400: an internal page"]
 
 
 def test_unused_members_of_lists_cause_a_warning(node):

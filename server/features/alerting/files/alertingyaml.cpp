@@ -254,6 +254,7 @@ Result<IntegrationDraft> readIntegrationText(const std::string &json)
     BodyReader body(document.root());
     IntegrationDraft draft = readIntegrationDraft(body, false);
     draft.mayHaveAnyType = true;
+    draft.source = IntegrationDraft::Source::File; // imports count as files
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());
     return draft;

@@ -159,7 +159,7 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
         uid = m_origin.uidOf({point.name, uid, QString::number(number)});
     draft.integration.isShadowed = m_isShadowed;
     draft.integration.origin = IntegrationOrigin::Imported;
-    const StoredIntegration *stored = m_document.integration(uid).second;
+    const StoredIntegration *stored = m_document.integration(uid).second; // it supplies what the file has redacted
     TRY(m_encrypt(draft, stored));
     if (auto integration = completed(draft, stored, {.isAdministrator = true}))
         point.integrations.push_back(*std::move(integration));

@@ -24,6 +24,7 @@ void IntegrationsNode::follow(EventBus &bus)
 {
     for (const QString &topic : {u"datasource"_s, u"alert_config"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { m_forwarder.wake(); });
+    bus.subscribe(u"schema"_s, [this](const ReceivedEvent &) { encryptStoredSettings(); });
 }
 
 void IntegrationsNode::attach(PostTo<Worker> post)
@@ -34,13 +35,18 @@ void IntegrationsNode::attach(PostTo<Worker> post)
 
 Result<void> IntegrationsNode::start()
 {
+    encryptStoredSettings();
+    return {};
+}
+
+void IntegrationsNode::encryptStoredSettings()
+{
     if (m_node.outage.isOnCopy())
-        return {};
+        return;
     m_workers->run([](Worker &worker) {
         if (const auto done = encryptPlainSecrets(worker.deps.database, worker.configs); !done)
             qWarning().noquote() << "secrets of contact points may stay unencrypted until the next start:" << done.error().detail;
     });
-    return {};
 }
 
 bool IntegrationsNode::Workers::run(std::function<void(Worker &)> job)

@@ -45,6 +45,8 @@ private:
         PostTo<Worker> post; // guarded by mutex; empty while there are no workers
     };
 
+    void encryptStoredSettings();
+
     NodeBase &m_node;
     const bool m_isEnabled;
     const std::shared_ptr<Workers> m_workers = std::make_shared<Workers>();

@@ -95,10 +95,10 @@ SendOutcome outcomeOfResponse(const OutgoingNotification &message, const Result<
         read({message, response->body, json, response->status, hasStarted, *response}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
-    if (const QString text = responseExcerpt(message, response->body); outcome.report.detail.isEmpty())
-        outcome.report.detail =
-            text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
-                           : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
+    if (outcome.report.detail.isEmpty())
+        outcome.report.detail = userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status);
+    if (outcome.report.reason.isEmpty() && outcome.report.detail.id() == "integrations.receiverStatus"_L1)
+        outcome.report.reason = responseExcerpt(message, response->body); // it may quote the URL, or come from a private host
     if (outcome.report.result != DeliveryResult::Rejected)
         outcome.pause = std::max(outcome.pause, retryAfterOf(*response, json, message.claim.claimedAt));
     outcome.report.retryAfter = std::max(outcome.report.retryAfter, outcome.pause);

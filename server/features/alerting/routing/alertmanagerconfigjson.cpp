@@ -15,6 +15,13 @@ namespace {
 /// Further fields of a configuration, which are returned unchanged.
 constexpr std::string_view otherMembers[] = {"global", "inhibit_rules"};
 
+/// The others are defaults for receivers, such as `slack_api_url`.
+std::string harmlessGlobalsOf(const JsonValue &global)
+{
+    const JsonValue timeout = global["resolve_timeout"];
+    return timeout.exists() ? R"({"resolve_timeout":)" + timeout.json() + '}' : "{}";
+}
+
 void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsView view, TemplateLibrary &templates)
 {
     json.beginObject().member("name", point.name).key("grafana_managed_receiver_configs").beginArray();
@@ -43,7 +50,9 @@ Result<std::vector<IntegrationDraft>> readReceiver(const JsonValue &receiver, co
     const auto integrations = receiver.member("grafana_managed_receiver_configs").elements();
     for (std::size_t i = 0; i < integrations.size(); ++i) {
         BodyReader body(integrations[i], u"%1.grafana_managed_receiver_configs[%2]"_s.arg(place).arg(i));
-        drafts.emplace_back(readIntegrationDraft(body, true)).isOneOfAll = !body.boolean("edited");
+        IntegrationDraft &draft = drafts.emplace_back(readIntegrationDraft(body, true));
+        draft.isOneOfAll = !body.boolean("edited");
+        draft.source = draft.isOneOfAll ? IntegrationDraft::Source::Api : IntegrationDraft::Source::Form;
         if (!body.problem().isEmpty())
             return fail(ErrorCode::InvalidInput, userText("routing.invalidConfiguration", u"invalid configuration: %1"_s, body.problem()));
     }
@@ -109,7 +118,7 @@ void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &docu
     writeArray(json, "mute_time_intervals", document.muteTimings, writeMuteTiming);
     const auto others = JsonDocument::parse(document.otherSettings);
     for (const JsonMember &each : others ? others->root().members() : std::vector<JsonMember>())
-        json.rawMember(each.key, each.value.json());
+        json.rawMember(each.key, each.key == "global" && view == SettingsView::Reader ? harmlessGlobalsOf(each.value) : each.value.json());
     json.endObject();
 }
 

@@ -80,7 +80,9 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
 {
     constexpr qint64 maxVersions = 100;
     const qint64 limit = request.queryInteger("limit", 0);
-    const auto entries = TRY(m_history.list(caller.orgId, limit > 0 ? std::min(limit, maxVersions) : maxVersions));
+    auto entries = TRY(m_history.list(caller.orgId, limit > 0 ? std::min(limit, maxVersions) : maxVersions));
+    for (ConfigHistoryStore::Entry &each : entries)
+        TRY(m_notifications.unseal(caller.orgId, each.document));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
         for (const ConfigHistoryStore::Entry &each : entries) {
@@ -95,9 +97,10 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
 Result<Response> AlertmanagerConfigRoutes::activate(const Request &request, const Principal &caller)
 {
     const auto version = TRY(request.idParam("id"));
-    const auto entries = TRY(m_history.list(caller.orgId, 1, version));
+    auto entries = TRY(m_history.list(caller.orgId, 1, version));
     if (entries.empty() || entries.front().document.version != version)
         return fail(ErrorCode::NotFound, userText("routing.versionNotFound", u"the configuration has no version %1"_s, version));
+    TRY(m_notifications.unseal(caller.orgId, entries.front().document));
     const QStringList left = TRY(m_notifications.rollBackTo(caller, entries.front().document, namedTreesOf(request)));
     UserTextList warnings;
     if (!left.isEmpty())

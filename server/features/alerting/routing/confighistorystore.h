@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Reads the versions stored in alert_config. Their secrets stay encrypted.
+/// Reads the versions stored in alert_config. Their secrets and private settings stay encrypted.
 class ConfigHistoryStore
 {
 public:

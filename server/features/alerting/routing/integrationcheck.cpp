@@ -93,6 +93,8 @@ UserText problemOfOption(const IntegrationSettings &settings, const IntegrationO
     if (text.empty())
         return option.isRequired && !settings.isPresent(option.name) ? userText("validation.valueMissing", u"expected a value, got none"_s)
                                                                      : UserText();
+    if ((option.isUrl() || option.kind == IntegrationOption::Kind::Pairs) && text.find(redacted) != text.npos)
+        return userText("routing.redactedCredentials", u"replace [REDACTED] with the credentials"_s);
     if (option.name == "httpMethod" && text != "POST" && text != "PUT")
         return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
     const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);

@@ -3,10 +3,12 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/urlcredentials.h"
+#include "base/urlorigin.h"
 #include "base/utf8.h"
 #include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationview.h"
+#include "features/alerting/routing/privatesettings.h"
 #include "features/dashboards/content/slug.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -79,15 +81,27 @@ bool usesSameProxyAndTokenUrl(const StoredIntegration &now, const StoredIntegrat
            settingsOfStored(now).text(tokenUrl) == settingsOfStored(stored).text(tokenUrl);
 }
 
+/// An address without a fixed host is returned whole.
+std::set<std::string> originsOfAddresses(const IntegrationSettings &settings, const std::string &name)
+{
+    const std::string text = settings.text(name);
+    std::set<std::string> origins;
+    for (const std::string &address : settings.type().isAlertmanager ? commaSeparated(text) : std::vector{text})
+        origins.insert(originOfUrl(address).empty() ? address : originOfUrl(address));
+    return origins;
+}
+
 /// Whether @p now, the result of @p draft, sends its requests to the same destination as @p stored.
-bool hasSameDestination(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
+bool hasSameDestination(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored, bool mayChangePath)
 {
     const std::string addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
     return now.type == stored.type && std::ranges::all_of(addresses, [&](const std::string &name) {
                const bool keepsSecret =
                    draft.kept.contains(name) || draft.integration.secrets.contains(name) || !stored.secrets.contains(name);
-               return keepsSecret && !draft.secrets.contains(name) && after.text(name) == before.text(name);
+               const bool isSame = mayChangePath ? std::ranges::includes(originsOfAddresses(before, name), originsOfAddresses(after, name))
+                                                 : after.text(name) == before.text(name);
+               return keepsSecret && !draft.secrets.contains(name) && isSame;
            });
 }
 
@@ -104,10 +118,13 @@ Result<std::set<std::string>> restoreRedactedValues(StoredIntegration &integrati
         const IntegrationOption *option = type.option(name);
         if (json.find(redacted) == json.npos || (option && option->isTemplate() && !type.wasOnlyStored()) || json == whole[name])
             return json;
-        if (json != shown[name])
+        const auto known = JsonDocument::parse(whole[name]);
+        const auto complete =
+            json == shown[name] ? std::optional(whole[name]) : restoredSetting(type, name, value, known ? known->root() : JsonValue());
+        if (!complete)
             lost = name;
         restored.insert(name);
-        return whole[name];
+        return complete.value_or(json);
     });
     if (!lost.empty())
         return badIntegration(integration, withLabel(fromUtf8(lost).left(100), userText("routing.redactedCredentials",
@@ -144,11 +161,15 @@ Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationD
     auto restored = TRY(restoreRedactedValues(integration, stored));
     if (!stored)
         return {};
-    std::set<std::string> kept = addKeptSecrets(integration, draft, *stored);
-    if (!permissions.isAdministrator)
-        std::ranges::copy_if(restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
-    const bool mayKeep =
-        usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || hasSameDestination(draft, integration, *stored));
+    const bool mayChangeHost = permissions.mayMoveSecrets && draft.source == IntegrationDraft::Source::Api;
+    const bool mayKeep = usesSameProxyAndTokenUrl(integration, *stored) &&
+                         (mayChangeHost || hasSameDestination(draft, integration, *stored, permissions.mayMoveSecrets));
+    const bool losesSecrets = !mayKeep && draft.source == IntegrationDraft::Source::File;
+    std::set<std::string> kept = losesSecrets ? std::set<std::string>() : addKeptSecrets(integration, draft, *stored);
+    if (!mayChangeHost)
+        std::ranges::copy_if(restored, std::inserter(kept, kept.end()), [&](const std::string &name) {
+            return !isProxySetting(name) || !usesSameProxyAndTokenUrl(integration, *stored);
+        });
     if (!kept.empty() && !mayKeep)
         return badIntegration(
             integration, withLabel(*kept.begin(), userText("routing.secretRequired", u"re-enter the secret, because the URL changed"_s)));
@@ -306,8 +327,10 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
     if (!permissions.isAdministrator)
         TRY(checkProxyIsKept(integration, isSameType ? stored : nullptr));
     const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
-    if (!isChanged)
+    if (!isChanged) {
         integration.settings = stored->settings;
+        integration.sealedSettings = stored->sealedSettings;
+    }
     integration.keepsEmptyTexts =
         (isSameType && stored->keepsEmptyTexts) || changesOptionalText(integration, isSameType ? stored : nullptr);
     integration.linksAlertPages =

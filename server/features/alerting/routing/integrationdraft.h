@@ -10,12 +10,15 @@ namespace mdash {
 /// An integration as a client sends it, with the secrets separated from the settings.
 struct IntegrationDraft
 {
+    enum class Source { Api, Form, File };
+
     StoredIntegration integration; // without secrets
     std::map<std::string, Secret> secrets;
     std::set<std::string> kept; // secrets that keep their stored value
     bool mayHaveAnyType = false; // for files, which must not fail over a type that only a newer Grafana has
     bool isOneOfAll = false; // sent with the whole configuration, so the user may not have looked at it
     std::set<std::string> redacted{}; // those of `kept` of which the sender says that they are set
+    Source source = Source::Api; // only the API may send kept secrets to another host: a form is refused, and a file loses them
 };
 
 /// The permissions of the user who saves or tests an integration.

@@ -1,16 +1,14 @@
 #include "features/alerting/routing/integrationview.h"
 
 #include "api/codec/describedjson.h"
-#include "base/asciitext.h"
 #include "base/commontexts.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationsettings.h"
+#include "features/alerting/routing/privatesettings.h"
 #include "model/principal.h"
-
-#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -48,13 +46,11 @@ std::string settingWithoutCredentials(const IntegrationType &type, const std::st
     const IntegrationOption *option = type.option(name);
     if (option && !type.wasOnlyStored() && (option->isTemplate() || option->kind == TemplatePairs))
         return value.json();
-    static const QRegularExpression userWithoutScheme(uR"(^[^/@:]*:[^/]*(?=@))"_s);
-    if (lowered(name).ends_with("url") && value.text().contains(userWithoutScheme))
-        return jsonOf(fromUtf8(withoutUrlCredentials(value.string())).replace(userWithoutScheme, fromUtf8(redacted)));
-    const bool isPairsInText = option && option->kind == Pairs && value.isString();
+    if (std::string concealed = concealedSetting(type, name, value); concealed != value.json())
+        return concealed;
     std::string text;
     JsonWriter json(text);
-    writeWithoutCredentials(json, value, isPairsInText ? hasCredentialPair(settingPairsIn(value)) : !option && isCredentialName(name));
+    writeWithoutCredentials(json, value, !option && isCredentialName(name));
     return text;
 }
 
@@ -119,14 +115,11 @@ std::set<std::string> secretNamesOf(const StoredIntegration &integration)
 std::string shownSettings(const StoredIntegration &integration, SettingsView view)
 {
     const IntegrationType &type = integrationTypeOf(integration.type);
-    const bool hidesPath = view == SettingsView::Reader && type.hasSecretInPath && type.wasOnlyStored();
     if (view == SettingsView::Editor && !integration.provenance.isEmpty())
         view = SettingsView::Reader;
     return changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
         if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !type.isShownToViewers(name)))
             return std::nullopt;
-        if (const QString url = fromUtf8(withoutUrlCredentials(value.string())); hidesPath && name == "url" && url.count(u'/') > 2)
-            return jsonOf(QString(url.section(u'/', 0, 2) + u'/' + fromUtf8(redacted)));
         const bool isFull = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
         return isFull ? value.json() : settingWithoutCredentials(type, name, value);
     });
@@ -147,6 +140,8 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     if (!type.isDeliverable())
         return {userText("routing.integrationSendsNothing", u"integrations of type %1 are stored, but send no notifications"_s,
                          integration.type)};
+    if (!integration.sealedSettings.isEmpty())
+        return {userText("routing.settingsUnreadable", u"its URLs and headers cannot be decrypted: enter them again"_s)};
     auto leaves = settingLeaves(type, integration.settings);
     Integration checked{.type = integration.type, .settings = integration.settings, .isProxyApproved = integration.isProxyApproved};
     for (const auto &[name, encrypted] : integration.secrets) {

@@ -15,7 +15,7 @@ struct Principal;
 enum class SettingsView {
     Whole,
     Editor, // without proxy credentials; like Reader if the integration is provisioned
-    Export, // without credentials in URLs and headers
+    Export, // only the harmless parts of private settings: see privatesettings.h
     Reader, // also without unknown settings
 };
 [[nodiscard]] SettingsView settingsViewOf(const Principal &caller);

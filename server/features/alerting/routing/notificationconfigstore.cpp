@@ -10,8 +10,10 @@
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
+#include "features/alerting/routing/privatesettings.h"
 #include "features/alerting/routing/routingproblems.h"
 #include "platform/cluster/featurelevel.h"
+#include "platform/storage/schemastore.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -38,6 +40,24 @@ const QString outdated =
 SecretPlace placeOf(OrgId orgId, const QString &integrationUid, std::string_view setting)
 {
     return {orgId, u"alert_config"_s, integrationUid, QString::fromUtf8(setting.data(), static_cast<qsizetype>(setting.size()))};
+}
+
+SecretPlace placeOfSettings(OrgId orgId, const StoredIntegration &integration)
+{
+    return {orgId, u"alert_config.settings"_s, integration.uid, {}};
+}
+
+/// Nullopt if the settings have no private parts.
+std::optional<std::string> harmlessSettingsOf(const StoredIntegration &integration)
+{
+    const IntegrationType &type = integrationTypeOf(integration.type);
+    bool isConcealed = false;
+    std::string harmless = changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) {
+        std::string json = concealedSetting(type, name, value);
+        isConcealed |= json != value.json();
+        return json;
+    });
+    return isConcealed ? std::optional(std::move(harmless)) : std::nullopt;
 }
 
 Integration integrationWithoutSecrets(const StoredIntegration &stored)
@@ -146,7 +166,12 @@ Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
     auto config = std::make_shared<NotificationConfig>(configOf(orgId, stored));
     for (std::size_t point = 0; point < stored.contactPoints.size(); ++point) {
         for (std::size_t i = 0; Integration & integration : config->contactPoints[point].integrations) {
-            for (const auto &[name, encrypted] : stored.contactPoints[point].integrations[i++].secrets) {
+            const StoredIntegration &each = stored.contactPoints[point].integrations[i++];
+            if (!each.sealedSettings.isEmpty()) { // fails like a secret whose key is missing
+                const Secret settings = TRY(m_secrets.open(placeOfSettings(orgId, each), each.sealedSettings));
+                integration.settings = settings.reveal().toStdString();
+            }
+            for (const auto &[name, encrypted] : each.secrets) {
                 auto secret = TRY(open(orgId, integration.uid, name, encrypted));
                 integration.secrets.emplace(name, std::move(secret));
             }
@@ -163,7 +188,54 @@ Result<NotificationConfigStore::StoredText> NotificationConfigStore::newest(OrgI
 
 Result<NotificationDocument> NotificationConfigStore::document(OrgId orgId)
 {
-    return newest(orgId).and_then(documentOfStoredText);
+    NotificationDocument document = TRY(newest(orgId).and_then(documentOfStoredText));
+    TRY(unseal(orgId, document));
+    return document;
+}
+
+Result<void> NotificationConfigStore::unseal(OrgId orgId, NotificationDocument &document)
+{
+    return unsealed(orgId, document).map([](const SealedSettings &) {});
+}
+
+Result<NotificationConfigStore::SealedSettings> NotificationConfigStore::unsealed(OrgId orgId, NotificationDocument &document)
+{
+    SealedSettings known;
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations) {
+            if (each.sealedSettings.isEmpty())
+                continue;
+            const auto settings = m_secrets.open(placeOfSettings(orgId, each), each.sealedSettings);
+            if (!settings && settings.error().code != ErrorCode::Internal)
+                return tl::unexpected(settings.error());
+            if (!settings)
+                continue;
+            each.settings = settings->reveal().toStdString();
+            known[{each.uid, each.settings}] = std::exchange(each.sealedSettings, {});
+        }
+    }
+    return known;
+}
+
+/// Settings that are @p known keep their ciphertext.
+Result<void> NotificationConfigStore::seal(OrgId orgId, NotificationDocument &document, const SealedSettings &known)
+{
+    const SchemaState schema = TRY(SchemaStore(m_database).state());
+    if (schema.contracted < firstSealingRelease)
+        return {};
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations) {
+            const auto harmless = each.sealedSettings.isEmpty() ? harmlessSettingsOf(each) : std::nullopt;
+            if (!harmless)
+                continue;
+            if (const auto found = known.find({each.uid, each.settings}); found != known.end())
+                each.sealedSettings = found->second;
+            else
+                each.sealedSettings = TRY(m_secrets.seal(placeOfSettings(orgId, each), Secret(QByteArray::fromStdString(each.settings))));
+            each.settings = *harmless;
+        }
+    }
+    return {};
 }
 
 Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
@@ -178,6 +250,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             document = salvagedNotifications((*stored)->second, (*stored)->first);
         if (!document)
             return tl::unexpected(document.error());
+        const SealedSettings known = TRY(unsealed(orgId, *document));
         const std::string before = notificationsText(*document);
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
         const QStringList previousTrees = treeNamesIn(document->policies);
@@ -193,8 +266,9 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
             return {};
         if (auto shallow = checkNotificationsDepth(after); !shallow && checkNotificationsDepth(before))
             return shallow;
+        TRY(seal(orgId, *document, known));
         TRY(m_database.execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
-                               {orgId, number, SqlValue::text(after), by}));
+                               {orgId, number, SqlValue::text(notificationsText(*document)), by}));
         TRY(m_database.execute(outdated, {orgId, orgId, qint64{versionsRetention.count()}}));
         return noteAffectedRouting(m_database, before, after);
     });

@@ -13,6 +13,9 @@ namespace mdash {
 /// Converts @p stored to the form that flush decisions need, without secrets.
 [[nodiscard]] NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored);
 
+/// The schema release from whose contract phase on private settings are encrypted.
+inline constexpr int firstSealingRelease = 5;
+
 /// How a change handles an unreadable stored document. A reset must always work, so it edits salvagedNotifications().
 enum class OnCorruption { Fail, Salvage };
 
@@ -36,7 +39,11 @@ public:
     /// Encrypts a value for StoredIntegration::secrets. Call it before change(), because it may create the organisation's first data key.
     [[nodiscard]] Result<QByteArray> encrypt(OrgId orgId, const QString &integrationUid, std::string_view setting, const Secret &secret);
     [[nodiscard]] Result<Secret> open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &encrypted);
-    /// The latest document of each organisation that has saved one.
+    /// Decrypts the settings in a stored @p document. Those whose key is lost stay sealed, so that they can be entered again.
+    Result<void> unseal(OrgId orgId, NotificationDocument &document);
+    /// Encrypts the settings that have private parts, unless nodes that could not send with them may still run.
+    Result<void> seal(OrgId orgId, NotificationDocument &document) { return seal(orgId, document, {}); }
+    /// The latest document of each organisation that has saved one. Its settings stay sealed.
     [[nodiscard]] static Result<std::map<OrgId, NotificationDocument>> allDocuments(Database &database);
     /// The organisations that have saved a configuration.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
@@ -46,6 +53,9 @@ public:
 private:
     using StoredText = std::optional<std::pair<qint64, std::string>>; // with its version
     [[nodiscard]] Result<StoredText> newest(OrgId orgId);
+    using SealedSettings = std::map<std::pair<QString, std::string>, QByteArray>; // by the integration's UID and its plain settings
+    Result<void> seal(OrgId orgId, NotificationDocument &document, const SealedSettings &known);
+    Result<SealedSettings> unsealed(OrgId orgId, NotificationDocument &document);
 
     Database &m_database;
     SecretBox &m_secrets;

@@ -17,6 +17,8 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
     for (const auto &[name, encrypted] : integration.secrets)
         json.member(name, encrypted.toBase64().toStdString());
     json.endObject().member("tellsResolved", integration.sendResolved).member("provenance", integration.provenance);
+    if (!integration.sealedSettings.isEmpty())
+        json.member("sealedSettings", integration.sealedSettings.toBase64().toStdString());
     if (integration.isShadowed)
         json.member("withheld", true);
     if (integration.isProxyApproved)
@@ -39,6 +41,7 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.settings = object["settings"].json();
     for (const JsonMember &secret : object["secrets"].members())
         integration.secrets.emplace(secret.key, QByteArray::fromBase64(secret.value.text().toLatin1()));
+    integration.sealedSettings = QByteArray::fromBase64(object["sealedSettings"].text().toLatin1());
     integration.sendResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
     integration.isShadowed = object["withheld"].boolean();

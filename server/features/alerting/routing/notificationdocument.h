@@ -37,6 +37,8 @@ struct StoredIntegration
     bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
     bool linksAlertPages = false; // in its default message; not if it is older than those pages, or comes from a file
     std::set<std::string> lostSecrets{}; // they were redacted where it came from
+    /// The encrypted `settings`, which then hold only their harmless parts. Empty once NotificationConfigStore has decrypted them.
+    QByteArray sealedSettings{};
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
 };

@@ -35,6 +35,7 @@ public:
 
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId) { return m_store.document(orgId); }
     /// The organisations that have saved a configuration.
+    Result<void> unseal(OrgId orgId, NotificationDocument &earlier) { return m_store.unseal(orgId, earlier); }
     [[nodiscard]] Result<std::vector<OrgId>> organisations() { return m_store.organisations(); }
     [[nodiscard]] Result<Behaviour> behaviour() { return m_store.behaviour(); }
 

@@ -128,6 +128,7 @@ Result<std::vector<IntegrationDraft>> readReceiverDrafts(const SentSpec &sent)
         IntegrationDraft draft = TRY(readYamlIntegration(each));
         keepListedSecrets(draft, each);
         draft.mayHaveAnyType = false;
+        draft.source = IntegrationDraft::Source::Api;
         draft.integration.provenance = sent.provenance();
         drafts.push_back(std::move(draft));
     }

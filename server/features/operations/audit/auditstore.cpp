@@ -5,6 +5,7 @@
 #include "base/urlcredentials.h"
 #include "features/operations/audit/affectedstore.h"
 #include "features/operations/audit/auditnamesstore.h"
+#include "features/operations/audit/receiversettings.h"
 #include "features/operations/audit/statecredentials.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"
@@ -25,8 +26,9 @@ SqlValue auditStateValue(const std::optional<RawJson> &state)
     return state ? SqlValue::text(state->text) : SqlValue(std::nullopt);
 }
 
-ColumnValues auditOutcomeValues(const AuditEvent &event)
+ColumnValues auditOutcomeValues(AuditEvent event)
 {
+    hideReceiverSettings(event);
     return {
         {"object_key", fittedToColumn(event.object, 190)},
         {"object_name", fittedToColumn(event.objectName, 255)},
@@ -96,7 +98,7 @@ AuditEvent readAuditEvent(const Row &row)
 bool hideStoredCredentials(AuditEvent &event)
 {
     event.message = QString::fromStdString(withoutUrlCredentials(event.message.toStdString(), hiddenInAudit));
-    bool hasAny = false;
+    bool hasAny = hideReceiverSettings(event);
     for (std::optional<RawJson> *state : {&event.before, &event.after}) {
         if (!*state)
             continue;

@@ -325,7 +325,7 @@ private:
             outcome.report.result = DeliveryResult::NotDelivered;
         if (outcome.report.result == DeliveryResult::Rejected && !m_transition.empty()) // a workflow may forbid edits of closed issues
             m_note = userText("integrations.issueNotEdited", u"the status was changed, but not the text: %1"_s,
-                              responseExcerpt(m_message, result.body));
+                              userText("integrations.receiverStatus", u"the receiver returned %1"_s, result.status));
         else if (!isAccepted(outcome))
             return;
         if (!m_note.isEmpty())

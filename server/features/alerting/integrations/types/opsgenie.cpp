@@ -130,7 +130,8 @@ DeliveryReport reportOfOpsgenieStatus(const OutgoingNotification &message, const
     if (success.boolean() || wasClosed)
         return {.result = DeliveryResult::Delivered};
     return {.result = DeliveryResult::Rejected,
-            .detail = userText("integrations.requestFailed", u"the receiver queued the request, but could not process it: %1"_s, status)};
+            .detail = userText("integrations.requestFailed", u"the receiver queued the request, but could not process it"_s),
+            .reason = status};
 }
 
 /// The status is 404 until the request has been processed.

@@ -132,8 +132,7 @@ void readSnsResponse(const ServiceResponse &result, SendOutcome &outcome)
     if (result.status < 500 && isTemporaryAwsError(result.whole)) // after a server's error, the message may have been published
         outcome.report.result = DeliveryResult::NotDelivered;
     if (!code.isEmpty())
-        outcome.report.detail = userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, result.status,
-                                         responseExcerpt(result.message, code.toStdString() + ": " + element(u"Message"_s).toStdString()));
+        outcome.report.reason = responseExcerpt(result.message, code.toStdString() + ": " + element(u"Message"_s).toStdString());
 }
 
 } // namespace

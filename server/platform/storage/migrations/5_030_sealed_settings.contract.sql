@@ -1,0 +1,1 @@
+-- Drops nothing. Once release 4 is shut out, the nodes encrypt the URLs and headers of contact points, with which it could not send.
