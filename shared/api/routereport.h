@@ -16,6 +16,7 @@ struct RouteReport
     QString effect = {};
     QString auditKind = {}; // empty if its requests are not recorded
     QString aliasOf = {}; // the path that metrics and the audit log use instead
+    bool mayWidenAccess = false; // a request can let more people read an existing object
 };
 template<>
 inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteReport::method),
@@ -24,6 +25,7 @@ inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteR
                                                         member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves"),
                                                         sparse("effect", &RouteReport::effect, "read|write|per-request"),
                                                         sparse("auditKind", &RouteReport::auditKind),
-                                                        sparse("aliasOf", &RouteReport::aliasOf)};
+                                                        sparse("aliasOf", &RouteReport::aliasOf),
+                                                        sparse("mayWidenAccess", &RouteReport::mayWidenAccess)};
 
 } // namespace mdash

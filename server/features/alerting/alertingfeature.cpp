@@ -14,7 +14,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
-      ruleFiles(worker.database, rulesStore, rules, groups, deps.get<FoldersWorker>().service), notificationFiles(notifications),
+      ruleFiles(worker.database, rulesStore, rules, groups, deps.get<ProvisioningWorker>().folders), notificationFiles(notifications),
       m_compatibility(worker.database, *worker.node.settings),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))

@@ -37,6 +37,13 @@ Effect Effect::unless(Predicate onlyReads) const
     return effect;
 }
 
+Effect Effect::wideningAccess() const
+{
+    Effect effect = *this;
+    effect.m_mayWidenAccess = true;
+    return effect;
+}
+
 Effect Effect::evenIfReadOnly() const
 {
     Effect effect = *this;

@@ -58,6 +58,9 @@ public:
     [[nodiscard]] Effect unless(Predicate onlyReads) const;
     /// For writes that a read-only session needs to keep reading, to enable writes or to end.
     [[nodiscard]] Effect evenIfReadOnly() const;
+    /// For requests that can let more people read an existing object, because they name its permissions, a membership or its new folder.
+    /// tests/http/identity/test_widening_sequences.py fails if any other route does that.
+    [[nodiscard]] Effect wideningAccess() const;
     /// Adds an AuditedObject::Wording. Without one, the log says that the object was created, changed or deleted.
     [[nodiscard]] Effect worded(UserText text, std::string field = {}, std::optional<std::string> value = {}) const;
     [[nodiscard]] Effect wordedAttempt(UserText text) const;
@@ -65,6 +68,7 @@ public:
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] bool isWrite(const Request &request, const Principal &caller) const;
     [[nodiscard]] bool isAllowedIfReadOnly() const { return m_isAllowedIfReadOnly; }
+    [[nodiscard]] bool mayWidenAccess() const { return m_mayWidenAccess; }
     /// Null if requests are not recorded.
     [[nodiscard]] const AuditedObject *audited() const { return m_audited.get(); }
 
@@ -74,6 +78,7 @@ private:
 
     Kind m_kind;
     bool m_isAllowedIfReadOnly = false;
+    bool m_mayWidenAccess = false;
     std::shared_ptr<const AuditedObject> m_audited;
     Predicate m_onlyReads;
 };

@@ -111,9 +111,8 @@ def test_each_caller_reaches_the_data_source_with_their_own_credentials(node, so
         assert use(visitor, source, kind).status == 200
         assert received(upstream) == {tokens_of(grant)}
     use(Person(node.url).sign_in("admin", PASSWORD), source, kind)
-    assert received(upstream) == {STORED}
     use(Person(node.url), source, kind, auth=("admin", PASSWORD))
-    assert received(upstream) == {STORED}
+    assert not upstream.requests  # people without a token are refused
 
 
 def test_a_query_over_the_live_socket_has_the_tokens_of_its_session(source, upstream, sign_in):

@@ -260,7 +260,8 @@ def test_the_preview_of_a_move_agrees_with_the_move(admin):
 
 
 def test_the_preview_of_a_move_has_names_only_for_admins(admin, salaries):
-    path, move, editor = "content/move/preview", {"folderUid": "", "dashboards": ["pay"]}, Client(admin.node, "editor")
+    admin("POST", "folders", {"uid": "everybody", "title": "Everybody"})
+    path, move, editor = "content/move/preview", {"folderUid": "everybody", "dashboards": ["pay"]}, Client(admin.node, "editor")
     assert "viewer" in admin("POST", path, move)["gain"]["names"]
     assert editor("POST", path, move)["gain"] == {"count": admin("POST", path, move)["gain"]["count"]}
     editor("POST", path, move | {"folderUid": "salaries"}, status=403)

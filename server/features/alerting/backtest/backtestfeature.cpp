@@ -8,6 +8,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/rules/bulkedit.h"
 #include "features/alerting/rules/metriccheck.h"
+#include "features/datasources/queries/tokenforwarding.h"
 
 using namespace Qt::StringLiterals;
 
@@ -158,7 +159,7 @@ Result<void> BacktestWorker::findSources(BacktestPlan &plan, const Principal &ca
         for (const AlertQuery &query : rule.data) {
             if (query.datasourceUid == "__expr__" || plan.sources.contains(query.datasourceUid))
                 continue;
-            const auto source = m_queries.source(caller.orgId, {{}, query.datasourceUid}, caller.sessionId);
+            const auto source = m_queries.source(caller.orgId, {{}, query.datasourceUid}, forwardedSessionOf(caller));
             if (!source)
                 return fail(source.error().code, userText("backtest.dataSourceFailed", u"query %1 on data source \"%2\": %3"_s, query.refId,
                                                           query.datasourceUid, source.error().detail));

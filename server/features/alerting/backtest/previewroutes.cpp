@@ -19,6 +19,7 @@
 #include "features/datasources/queries/queryjson.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "model/failurereason.h"
 
 using namespace Qt::StringLiterals;
@@ -184,7 +185,7 @@ Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &c
 Result<QFuture<QueryResults>> PreviewRoutes::withUnknownMetrics(const QFuture<QueryResults> &results, const AlertRule &rule, TimePoint now,
                                                                 const Principal &caller)
 {
-    const auto check = std::make_shared<MetricCheck>(m_queries, caller.orgId, caller.sessionId, MetricCheck::patienceOfUser);
+    const auto check = std::make_shared<MetricCheck>(m_queries, caller.orgId, forwardedSessionOf(caller), MetricCheck::patienceOfUser);
     TRY(check->addRecorded(m_alerting.rulesStore));
     check->add(rule);
     const auto promise = std::make_shared<QPromise<QueryResults>>();
@@ -226,7 +227,7 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }
-    QFuture<QueryResults> pending = m_queries.run(caller.orgId, std::move(queries), caller.sessionId);
+    QFuture<QueryResults> pending = m_queries.run(caller.orgId, std::move(queries), forwardedSessionOf(caller));
     if (form == Form::Preview && m_checksMetrics)
         pending = TRY(withUnknownMetrics(pending, drafted, tick, caller));
     return thenOn(m_executor, pending,

@@ -75,7 +75,7 @@ void RuleEditorRoutes::declare(Router &router)
     router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)}, OnCopy::AlertStates);
     router.add({Method::Post, rules, create, changes, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &RuleEditorRoutes::get)});
-    router.add({Method::Put, rules + "/:uid", write, changes, 2_MiB, handler(this, &RuleEditorRoutes::save)});
+    router.add({Method::Put, rules + "/:uid", write, changes.wideningAccess(), 2_MiB, handler(this, &RuleEditorRoutes::save)});
     router.add({Method::Delete, rules + "/:uid", erase, changes, 1_KiB, handler(this, &RuleEditorRoutes::remove)});
     router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)}, OnCopy::Never);
     router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)},
@@ -84,13 +84,13 @@ void RuleEditorRoutes::declare(Router &router)
                 changes.worded(userText("auditAction.restoredEarlierVersion", u"{actor} restored {object} to an earlier version"_s)), 1_KiB,
                 handler(this, &RuleEditorRoutes::restore)});
     router.add({Method::Post, "/api/alerting/bulk-edit", write,
-                Effect::command("alert-rule")
+                Effect::command("alert-rule").wideningAccess()
                     .unless(hasDryRunField)
                     .worded(userText("auditAction.changedSeveralAlertRules", u"{actor} changed several alert rules"_s)),
                 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
     router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
     router.add({Method::Post, deleted + "/:uid/restore", create,
-                changes.worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
+                changes.wideningAccess().worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
                 handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Delete, deleted + "/:uid", erase,
                 Effect::writes({"alert-rule", "uid"})

@@ -23,6 +23,12 @@ struct AlertRuleFiles::Group
     OrgId orgId;
     QString path, folder, folderUid;
     AlertRuleGroup group;
+    Behaviour behaviour = Behaviour::Current; // decides how `folder` is read
+
+    [[nodiscard]] FolderName folderName() const
+    {
+        return {{behaviour == Behaviour::Current ? u"path"_s : u"title"_s, folder}, folderUid, true};
+    }
 };
 
 /// Collects the contents of the files.
@@ -62,6 +68,7 @@ private:
         const QString folderUid = m_behaviour == Behaviour::Current ? fields.text("folderUid") : QString();
         Group group{
             OrgId{fields.orgId()}, path, folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid), folderUid, {}};
+        group.behaviour = m_behaviour;
         group.group.name = fields.required("name");
         const Millis interval = fields.take(readYamlDuration(yaml["interval"], std::chrono::minutes(1)), Millis(0));
         group.group.interval = std::chrono::duration_cast<std::chrono::seconds>(interval);
@@ -125,6 +132,7 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, U
     Reader wanted(&m_groups, behaviour, unread, rules);
     for (const ProvisioningFile &file : files)
         wanted.read(file);
+    TRY(adoptFolders(wanted.groups));
     bool isComplete = true;
     const auto note = [&](const UserText &what, const Result<void> &done) {
         if (!done)
@@ -146,22 +154,67 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, U
     return isComplete;
 }
 
+Result<void> AlertRuleFiles::adopt(const std::function<std::vector<ProvisioningFile>()> &read)
+{
+    const bool hasRules = TRY(hasProvisioned());
+    if (!hasRules)
+        return {};
+    const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
+    UnreadItems unread;
+    Reader wanted(nullptr, behaviour, unread, unread.rules());
+    for (const ProvisioningFile &file : read())
+        wanted.read(file);
+    return adoptFolders(wanted.groups);
+}
+
+/// Remembers the folders in which release 4 left the rules.
+Result<void> AlertRuleFiles::adoptFolders(const std::vector<Group> &groups)
+{
+    for (const Group &group : groups) {
+        const auto remembered = TRY(PlacesStore(m_database).folder(group.orgId, group.folderName()));
+        if (!remembered)
+            TRY(adoptFolder(group));
+    }
+    return {};
+}
+
+Result<void> AlertRuleFiles::adoptFolder(const Group &group)
+{
+    QStringList uids;
+    for (const AlertRule &rule : group.group.rules)
+        uids.append(rule.uid);
+    const auto stored = TRY(m_store.findEach(group.orgId, uids));
+    const auto rule = std::ranges::find_if(stored, [](const AlertRule &each) { return each.provenance == "file"_L1; });
+    const auto path = TRY(FoldersStore(m_database).path(group.orgId, rule == stored.end() ? QString() : rule->folderUid));
+    if (path.empty())
+        return {};
+    const FolderPlace place = TRY(m_groups.placeOf(group.orgId, group.folder));
+    const bool isNamed = group.folderUid.isEmpty() ? place.missing.isEmpty() && place.uid == rule->folderUid : group.folderUid == rule->folderUid;
+    // Otherwise either the file names another folder than before, or the folder was renamed or moved.
+    const bool hasFormerName = TRY(PlacesStore(m_database).isRememberedForRules(group.orgId, path.back().id));
+    const bool isEdited = std::ranges::any_of(path, [](const FolderEntry &each) { return each.version > 1; });
+    return isNamed || (isEdited && !hasFormerName) ? m_folders.remember(group.orgId, group.folderName(), rule->folderUid) : Result<void>();
+}
+
 /// Returns the UID of the group's folder, creating the folder if necessary.
 Result<QString> AlertRuleFiles::folderOf(const Group &group)
 {
-    const Principal caller = provisioner(group.orgId);
-    if (!group.folderUid.isEmpty()) {
-        const auto given = m_folders.get(caller, group.folderUid);
-        if (given || given.error().code != ErrorCode::NotFound)
-            return given.map([&](const FolderView &) { return group.folderUid; });
-    }
+    auto folder = TRY(FoldersStore(m_database).find(group.orgId, group.folderUid));
+    if (!folder)
+        folder = TRY(m_folders.recall(group.orgId, group.folderName()));
+    if (folder)
+        return folder->uid;
     const FolderPlace place = TRY(m_groups.placeOf(group.orgId, group.folder));
-    return createMissingFolders(m_folders, caller, place, group.folderUid);
+    if (place.missing.isEmpty())
+        return place.uid;
+    const QStringList titles = group.behaviour == Behaviour::Current ? splitFolderPath(group.folder) : QStringList();
+    return m_folders.obtain(group.orgId, {titles.isEmpty() ? place.missing : titles, group.folderUid});
 }
 
 Result<void> AlertRuleFiles::applyGroup(const Group &group)
 {
     const QString folderUid = TRY(folderOf(group));
+    TRY(m_folders.remember(group.orgId, group.folderName(), folderUid));
     AlertRuleGroup wanted = group.group;
     wanted.folderUid = folderUid;
     return m_groups.replace(provisioner(group.orgId), std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create)

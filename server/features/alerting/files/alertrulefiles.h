@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/rules/alertgroupsservice.h"
-#include "features/dashboards/folders/foldersservice.h"
+#include "features/operations/provisioning/provisionedfolders.h"
 #include "features/operations/provisioning/provisionedkind.h"
 
 namespace mdash {
@@ -12,7 +12,7 @@ class AlertRuleFiles final : public ProvisionedKind
 {
 public:
     AlertRuleFiles(Database &database, AlertRulesStore &store, AlertRulesService &rules, AlertGroupsService &groups,
-                   FoldersService &folders)
+                   ProvisionedFolders &folders)
         : m_database(database), m_store(store), m_rules(rules), m_groups(groups), m_folders(folders)
     {}
 
@@ -23,10 +23,13 @@ public:
     static std::map<OrgId, std::vector<AlertRule>> check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
     [[nodiscard]] Result<bool> hasProvisioned() override;
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
+    Result<void> adopt(const std::function<std::vector<ProvisioningFile>()> &read) override;
 
 private:
     struct Group;
     class Reader;
+    Result<void> adoptFolders(const std::vector<Group> &groups);
+    Result<void> adoptFolder(const Group &group);
     Result<QString> folderOf(const Group &group);
     Result<void> applyGroup(const Group &group);
     Result<void> releaseOthers(const std::vector<Group> &groups);
@@ -35,7 +38,7 @@ private:
     AlertRulesStore &m_store;
     AlertRulesService &m_rules;
     AlertGroupsService &m_groups;
-    FoldersService &m_folders;
+    ProvisionedFolders &m_folders;
 };
 
 } // namespace mdash

@@ -9,6 +9,7 @@
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/rules/metriccheck.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 
 #include <algorithm>
@@ -136,7 +137,7 @@ Result<QFuture<AlertImportReport>> AlertImportService::importAndCheck(const Prin
 {
     if (!m_deps.metricQueries || (request.dryRun && !request.replicas.isEmpty())) // replicas that are not stored cannot be asked
         return import(caller, request, purpose).map(&readyFuture<AlertImportReport>);
-    const auto check = std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, caller.sessionId, MetricCheck::patienceOfUser);
+    const auto check = std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, forwardedSessionOf(caller), MetricCheck::patienceOfUser);
     AlertRulesStore stored(m_deps.database);
     TRY(check->addRecorded(stored));
     const auto now = TRY(SilencesStore(m_deps.database).now());

@@ -10,6 +10,7 @@
 #include "features/datasources/queries/expressions/classicconditions.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "model/failurereason.h"
 #include "panels/upgrade/upgrade.h"
 
@@ -146,7 +147,7 @@ Reply PanelAlertTest::run(const Request &request, const Principal &caller)
     }
     QElapsedTimer timer;
     timer.start();
-    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries), caller.sessionId),
+    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries), forwardedSessionOf(caller)),
                   [tested = rule, timer, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
                       return Result<Response>(Response::json(
                           jsonBody([&](JsonWriter &json) { writePanelAlertTest(json, tested, results, timer.elapsed(), isServerAdmin); })));

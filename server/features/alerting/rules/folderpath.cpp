@@ -3,21 +3,9 @@
 #include "base/try.h"
 #include "features/dashboards/folders/foldersservice.h"
 
-#include <QRegularExpression>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-
-QStringList splitFolderPath(const QString &path)
-{
-    static const QRegularExpression separator(uR"((?<!\\)/)"_s);
-    QStringList titles = path.split(separator);
-    for (QString &title : titles)
-        title = title.replace("\\/"_L1, "/"_L1).trimmed();
-    titles.removeAll(QString());
-    return titles;
-}
 
 QString joinFolderPath(QStringList titles)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "features/dashboards/folders/folderrules.h"
 #include "model/principal.h"
 
 #include <QStringList>
@@ -9,8 +10,7 @@ namespace mdash {
 
 class FoldersService;
 
-/// Splits a folder path such as `Teams/Payments`, as files give it, into titles. `\/` is a slash within a title.
-[[nodiscard]] QStringList splitFolderPath(const QString &path);
+/// The reverse of splitFolderPath().
 [[nodiscard]] QString joinFolderPath(QStringList titles);
 
 /// The existing or future location of a folder that a file names.

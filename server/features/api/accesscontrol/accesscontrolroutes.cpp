@@ -61,7 +61,7 @@ void AccessControlRoutes::declare(Router &router)
     router.add({Method::Get, root + "/user/permissions", anyone, 0, handler(this, &AccessControlRoutes::ownPermissions)});
     router.add({Method::Get, root + "/:resource/description", anyone, 0, handler(this, &AccessControlRoutes::describe)});
     // Who may is decided on the object: its administrators.
-    const Effect changes = Effect::writes({"permissions", "id", root + "/:resource/:id"});
+    const Effect changes = Effect::writes({"permissions", "id", root + "/:resource/:id"}).wideningAccess();
     const Effect changesOne = changes.worded(
         userText("auditAction.changedPermission", u"{actor} changed the permission of {related} on {name} from {old} to {new}"_s),
         "permission");

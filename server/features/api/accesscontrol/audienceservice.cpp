@@ -15,15 +15,6 @@ const ReferenceTargets::ById &targetsOfKind(const ReferenceTargets &targets, Sec
     return targets.of(kind == SecuredObject::Kind::Folder ? Referent::Folder : Referent::Dashboard);
 }
 
-/// What PermissionsService::keepRoles() will store. It changes nothing in the folder's present place.
-void addKeptRoles(AudienceBuilder &builder, const SecuredObject &folder)
-{
-    for (const OrgRole role : {OrgRole::Viewer, OrgRole::Editor}) {
-        const Right right = builder.rightsOf({.role = role}).on(folder);
-        builder.addGrant({.grantee = {.role = role}, .right = right, .holderKind = folder.kind, .holderId = folder.id});
-    }
-}
-
 using MovedObjects = std::vector<std::pair<SecuredObject, SecuredObject>>; // before and after
 
 void addToPreview(MovePreview &preview, const MovedObjects &moved, const CallerRights &rights, const AudienceMember &caller,
@@ -124,6 +115,8 @@ Result<MovePreview> AudienceService::previewMove(const Principal &caller, const 
     MovedObjects moved;
     std::set<std::pair<SecuredObject::Kind, qint64>> holders;
     for (const SecuredObject &object : objects) {
+        if (destination.empty())
+            continue; // see PermissionsService::keepAccess()
         moved.emplace_back(object, SecuredObject{object.kind, object.id, destination});
         holders.emplace(object.kind, object.id);
         for (const auto *folders : {&object.folders, &destination}) {
@@ -137,10 +130,6 @@ Result<MovePreview> AudienceService::previewMove(const Principal &caller, const 
         if (holders.contains({grant.holderKind, grant.holderId}))
             builder.addGrant(grant);
     }));
-    for (const SecuredObject &object : objects) {
-        if (destination.empty() && object.kind == SecuredObject::Kind::Folder)
-            addKeptRoles(builder, object);
-    }
     MovePreview preview;
     preview.notes = TRY(effectsOfMoving(caller, objects, destination));
     for (const References::FindCallers &find : m_references.callers()) {

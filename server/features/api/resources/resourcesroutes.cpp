@@ -155,7 +155,9 @@ void addResourceRoute(Router &router, const ResourceGroup &kind, const AuditedOb
     };
     const bool hasObject = method != Method::Get && method != Method::Delete;
     const std::size_t maxBytes = kind.content == ContentKind::Dashboard ? 16_MiB : 1_MiB;
-    const Effect effect = method == Method::Get ? Effect::reads() : Effect::writes(audited).unless(isResourceDryRun);
+    Effect effect = method == Method::Get ? Effect::reads() : Effect::writes(audited).unless(isResourceDryRun);
+    if (method == Method::Put || method == Method::Patch) // they name the folder
+        effect = effect.wideningAccess();
     router.add({method, "/apis/" + kind.name + "/:version" + route.path, std::move(route.access), effect, hasObject ? maxBytes : 0, serve});
 }
 

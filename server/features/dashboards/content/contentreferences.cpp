@@ -23,6 +23,7 @@ Result<QStringList> undeletableDashboards(Database &database, const ReferenceTar
 void ContentWorker::declareReferences(References &references)
 {
     references.addColumns(References::Handling::Reported, {"dashboard_provisioning.dashboard_id"});
+    references.addColumns(References::Handling::History, {"provisioned_folder.folder_id"});
     references.addColumns(References::Handling::Internal,
                           {"folder.parent_uid", "dashboard.folder_uid", "dashboard_version.dashboard_id", "source_choice.dashboard_id",
                            "star.user_id", "star.dashboard_id", "annotation.dashboard_id", "annotation_tag.dashboard_id",

@@ -222,8 +222,8 @@ Result<void> TrashStore::forget(ContentKind kind, qint64 id)
 Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, qint64 id)
 {
     TRY(forget(kind, id));
-    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
-                           {orgId, ContentColumns::of(kind).table, id}));
+    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind IN (?, ?) AND object_id = ?"_s,
+                           {orgId, ContentColumns::of(kind).table, kind == ContentKind::Folder ? u"ex-folder"_s : u"ex-board"_s, id}));
     if (kind != ContentKind::Dashboard)
         return {};
     for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})

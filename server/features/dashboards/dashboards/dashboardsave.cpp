@@ -320,6 +320,11 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
         done = done.and_then(lock).and_then([&] { return m_dashboards.update(caller.orgId, entry); });
         if (done && entry.uid != former.uid) // lists and searches know it by its uid
             done = m_content.sequence(caller.orgId).and_then([&](qint64 now) { return m_content.noteDeleted(caller.orgId, now, former); });
+        if (done && entry.folderUid.isEmpty() && !draft.existing->entry.folderUid.isEmpty()) {
+            done = m_folders.path(caller.orgId, draft.existing->entry.folderUid).and_then([&](std::vector<FolderEntry> path) {
+                return m_permissions.keepAccess(caller.orgId, secured({.record = *draft.existing, .folders = std::move(path)}));
+            });
+        }
         return done;
     }
     if (auto fits = command.isProvisioning ? Result<void>() : m_settings.requireRoom(caller); !fits)

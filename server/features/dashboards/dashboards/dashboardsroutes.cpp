@@ -97,9 +97,9 @@ void DashboardsRoutes::declare(Router &router)
     const Access writes = Access::to("dashboards:create|dashboards:write");
     const Effect saves = Effect::writes({"dashboard", "uid id", {}, AuditedObject::Recording::DashboardSave});
     const Effect changes = Effect::writes({"dashboard", "uid id"});
-    router.add({Method::Post, "/api/dashboards/db", writes, saves, 16_MiB, handler(this, &DashboardsRoutes::save)});
+    router.add({Method::Post, "/api/dashboards/db", writes, saves.wideningAccess(), 16_MiB, handler(this, &DashboardsRoutes::save)});
     router.add({Method::Post, "/api/dashboards/import", writes,
-                changes.worded(userText("auditAction.imported", u"{actor} imported {object}"_s)), 32_MiB,
+                changes.worded(userText("auditAction.imported", u"{actor} imported {object}"_s)).wideningAccess(), 32_MiB,
                 handler(this, &DashboardsRoutes::import)});
     router.add({Method::Post, "/api/dashboards/convert", reads, Effect::reads(), 32_MiB, handler(this, &DashboardsRoutes::convert)});
     router.add({Method::Post, "/api/dashboards/validate", writes, Effect::reads(), 16_MiB, validateDashboardText});

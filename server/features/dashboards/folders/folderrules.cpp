@@ -2,6 +2,8 @@
 
 #include "features/dashboards/content/slug.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -35,6 +37,16 @@ tl::unexpected<Error> folderUidTaken()
 {
     return fail(ErrorCode::Conflict, userText("folders.uidExists", u"a folder/dashboard with the same uid already exists"_s),
                 u"folders.uidTaken"_s);
+}
+
+QStringList splitFolderPath(const QString &path)
+{
+    static const QRegularExpression separator(uR"((?<!\\)/)"_s);
+    QStringList titles = path.split(separator);
+    for (QString &title : titles)
+        title = title.replace("\\/"_L1, "/"_L1).trimmed();
+    titles.removeAll(QString());
+    return titles;
 }
 
 Result<QString> checkedFolderTitle(const QString &title)

@@ -32,4 +32,7 @@ template<class T>
 /// How many levels the tree has whose top is @p top; @p beneath are all folders in it, parents first.
 [[nodiscard]] std::size_t folderLevels(const FolderEntry &top, const std::vector<FolderEntry> &beneath);
 
+/// Splits a folder path such as `Teams/Payments`, as files give it, into titles. `\/` is a slash within a title.
+[[nodiscard]] QStringList splitFolderPath(const QString &path);
+
 } // namespace mdash

@@ -281,7 +281,7 @@ Result<FolderView> FoldersService::write(const Principal &caller, const Found &f
         });
         transaction.publish(u"folder"_s, folder.uid);
         if (done && isMoved && folder.parentUid.isEmpty())
-            done = m_permissions.keepRoles(caller.orgId, found.secured());
+            done = m_permissions.keepAccess(caller.orgId, found.secured());
         if (done && m_alertRules && (hasNewTitle || isMoved || folder.uid != former.uid))
             done = m_alertRules->rename(transaction, caller.orgId, former.uid, folder.uid);
         return done && last ? last() : done;

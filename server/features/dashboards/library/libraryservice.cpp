@@ -168,7 +168,10 @@ Result<LibraryElement> LibraryService::change(const Principal &caller, const QSt
     auto element = TRY(get(caller, uid));
     if (element.folder.permission < Right::Edit)
         return tl::unexpected(accessDenied(u"library.panels:write"_s));
-    element.folder = TRY(draft.folderUid || draft.folderId ? targetFolder(caller, draft) : element.folder);
+    const ContentPermission target = TRY(draft.folderUid || draft.folderId ? targetFolder(caller, draft) : element.folder);
+    if (target.id == 0 && element.folder.id != 0)
+        TRY(requireOpenToViewers(caller.orgId, element));
+    element.folder = target;
     const bool keepsUid = draft.uid.isEmpty() || draft.uid == uid;
     const auto isWritten = (keepsUid ? Result<void>() : requireUnused(caller, element))
                                .and_then([&] { return applyLibraryDraft(draft, element); })
@@ -180,6 +183,19 @@ Result<LibraryElement> LibraryService::change(const Principal &caller, const QSt
                     userText("library.versionConflict", u"the library element has been changed by someone else"_s),
                     u"library.versionMismatch"_s);
     return get(caller, element.uid);
+}
+
+/// An element has no permissions of its own, so at the top level it cannot keep those of its folder.
+Result<void> LibraryService::requireOpenToViewers(OrgId orgId, const LibraryElement &element)
+{
+    const auto folders = TRY(m_permissions.folders({.orgId = orgId, .role = OrgRole::Viewer}));
+    if (libraryFolderIn(folders, element.folder.id).permission >= Right::View)
+        return {};
+    return fail(ErrorCode::Conflict,
+                userText("library.moveWidensAccess",
+                         u"\"%1\" is in a restricted folder, and every viewer could read it at the top level: move it to a folder instead"_s,
+                         element.name),
+                u"library.moreOpen"_s);
 }
 
 Result<void> LibraryService::requireUnused(const Principal &caller, const LibraryElement &element)

@@ -44,6 +44,7 @@ public:
     Result<qint64> remove(const Principal &caller, const QString &uid);
 
 private:
+    Result<void> requireOpenToViewers(OrgId orgId, const LibraryElement &element);
     Result<ContentPermission> targetFolder(const Principal &caller, const LibraryDraft &draft);
     Result<void> requireUnused(const Principal &caller, const LibraryElement &element);
 

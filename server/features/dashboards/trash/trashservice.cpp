@@ -45,7 +45,21 @@ Result<void> TrashService::restoreProvisioned(const Principal &provisioner, Dash
             return done.map([](const UserTextList &) {});
     }
     const QString uid = TRY(folderOfFile());
-    return restore(provisioner, {item}, {.folderUid = uid, .isProvisioning = true}).map([](const UserTextList &) {});
+    auto done = restore(provisioner, {item}, {.folderUid = uid, .isProvisioning = true});
+    if (!done && done.error().messageId == "trash.moreOpen"_L1)
+        done = restore(provisioner, {item}, {.folderUid = QString(), .isProvisioning = true});
+    return done.map([](const UserTextList &) {});
+}
+
+Result<void> TrashService::restoreProvisioned(const Principal &provisioner, FolderId id)
+{
+    const auto item = TRY(m_services.list.find(provisioner, ContentKind::Folder, id.value));
+    auto items = TRY(m_services.list.restoredWith(provisioner, item, true));
+    items.erase(std::next(std::ranges::find(items, item.id, &TrashItem::id)), items.end()); // only folders precede it
+    auto done = restore(provisioner, items, {.isProvisioning = true});
+    if (!done && done.error().code == ErrorCode::Conflict) // another folder has the name of a deleted one above it
+        done = restore(provisioner, {item}, {.isProvisioning = true});
+    return done.map([](const UserTextList &) {});
 }
 
 Result<void> TrashService::remove(OrgId orgId, const std::vector<TrashItem> &items)
@@ -84,12 +98,12 @@ Result<void> TrashService::restorePermissions(const Principal &caller, const Tra
 {
     PermissionsService &permissions = m_services.permissions;
     const SecuredObject object{item.isFolder() ? SecuredObject::Kind::Folder : SecuredObject::Kind::Dashboard, item.id, idsOf(place.path)};
-    TRY(permissions.resume(caller.orgId, object));
+    const ObjectAccess inherited = TRY(permissions.resume(caller.orgId, object));
     if (place.keepsPermissions)
         return permissions.require(caller, object, Right::Edit, item.isFolder() ? u"folders:delete"_s : u"dashboards:delete"_s);
     TRY(m_services.folders.requireCreateIn(caller, place.folderUid()));
     if (place.path.empty())
-        return permissions.restoreRoles(caller, object, item.roles);
+        return permissions.restoreAccess(caller, object, item.roles, inherited);
     const bool isMoreOpen = TRY(permissions.inheritsMoreThan(caller, object, item.roles));
     if (!isMoreOpen)
         return {};

@@ -37,9 +37,12 @@ public:
     /// with them. Fails with Conflict if a name is in use, or if a different target folder would widen access to an item.
     Result<UserTextList> restore(const Principal &caller, const std::vector<TrashItem> &items, const Options &options);
     /// Restores a dashboard whose provisioning file has reappeared, together with its deleted ancestors. If those cannot be restored, it
-    /// uses the folder whose uid @p folderOfFile returns. Fails with Conflict if that folder would widen access, and with NotFound if the
-    /// dashboard's uid is in use again.
+    /// uses the folder whose uid @p folderOfFile returns, or the top level if that folder would widen access. Fails with NotFound if
+    /// the dashboard's uid is in use again.
     Result<void> restoreProvisioned(const Principal &provisioner, DashboardId id, const std::function<Result<QString>()> &folderOfFile);
+    /// Restores a folder that a provisioning file still names, with its deleted ancestors, but without its dashboards and subfolders. Fails
+    /// with NotFound if it is not in the trash, and with Conflict if its title is in use.
+    Result<void> restoreProvisioned(const Principal &provisioner, FolderId id);
     /// Permanently deletes all of @p items or none. Their alert rules stay in the trash for rules.
     Result<void> remove(OrgId orgId, const std::vector<TrashItem> &items);
 

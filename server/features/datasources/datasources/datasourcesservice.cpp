@@ -4,11 +4,13 @@
 #include "base/badrequest.h"
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "base/urlcredentials.h"
 #include "features/dashboards/content/slug.h"
 #include "features/datasources/datasources/builtinsources.h"
 #include "features/datasources/datasources/datasourcecheck.h"
 #include "features/datasources/datasources/replicaurls.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "features/datasources/datasources/sourceorigins.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/cluster/featurelevel.h"
 #include "platform/crypto/random.h"
@@ -101,6 +103,18 @@ Result<void> checkReplicas(const DataSource &source)
     for (const QString &url : urls)
         TRY(checkSourceUrl(field, url));
     return {};
+}
+
+void resolveRedactedSecrets(QMap<QString, Secret> &secrets, bool keepsStored)
+{
+    for (const QString &name : secrets.keys()) {
+        if (secrets.value(name).reveal().toStdString() != redacted)
+            continue;
+        if (keepsStored)
+            secrets.remove(name);
+        else
+            secrets.insert(name, Secret());
+    }
 }
 
 } // namespace
@@ -202,9 +216,10 @@ Result<QMap<QString, QByteArray>> DataSourcesService::seal(OrgId orgId, const QS
     return sealed;
 }
 
-Result<void> DataSourcesService::write(OrgId orgId, DataSource &source, const QMap<QString, QByteArray> &sealed,
+Result<void> DataSourcesService::write(OrgId orgId, DataSourceDraft &draft, const QMap<QString, QByteArray> &sealed,
                                        std::optional<int> expectedVersion)
 {
+    DataSource &source = draft.source;
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         if (source.isDefault) {
             if (auto done = m_store.clearDefault(orgId); !done)
@@ -225,6 +240,8 @@ Result<void> DataSourcesService::write(OrgId orgId, DataSource &source, const QM
         for (auto it = sealed.begin(); it != sealed.end(); ++it) {
             if (auto done = m_store.putSecret(source.id, it.key(), it.value()); !done)
                 return done;
+            if (expectedVersion && draft.secrets.contains(it.key()))
+                TRY(m_store.setSecretFromFile(source.id, it.key(), false));
         }
         transaction.publish(u"datasource"_s, source.uid);
         return {};
@@ -238,10 +255,11 @@ Result<DataSource> DataSourcesService::create(OrgId orgId, DataSourceDraft draft
         return tl::unexpected(good.error());
     if (source.uid.isEmpty())
         source.uid = randomUid();
+    resolveRedactedSecrets(draft.secrets, false);
     const auto sealed = seal(orgId, source.uid, draft.secrets);
     if (!sealed)
         return tl::unexpected(sealed.error());
-    const auto done = write(orgId, source, *sealed, std::nullopt);
+    const auto done = write(orgId, draft, *sealed, std::nullopt);
     if (!done && done.error().code == ErrorCode::Conflict)
         return taken(source, m_store.findByName(orgId, source.name));
     if (!done)
@@ -264,6 +282,7 @@ Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &exi
         source.isReadOnly = existing.isReadOnly;
     if (auto good = checkDataSource(source); !good)
         return tl::unexpected(good.error());
+    resolveRedactedSecrets(draft.secrets, !hasNewOrigin(source, existing));
     auto secrets = source.uid == existing.uid ? Result<QMap<QString, Secret>>() : opened(orgId, existing);
     if (!secrets)
         return tl::unexpected(secrets.error());
@@ -271,7 +290,7 @@ Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &exi
     const auto sealed = seal(orgId, source.uid, *secrets);
     if (!sealed)
         return tl::unexpected(sealed.error());
-    const auto done = write(orgId, source, *sealed, existing.version);
+    const auto done = write(orgId, draft, *sealed, existing.version);
     if (!done && done.error().code == ErrorCode::PreconditionFailed)
         return staleVersion();
     if (!done && done.error().code == ErrorCode::Conflict)

@@ -40,8 +40,8 @@ public:
     [[nodiscard]] Result<DataSource> byId(OrgId orgId, DataSourceId id);
 
     [[nodiscard]] Result<DataSource> create(OrgId orgId, DataSourceDraft draft);
-    /// Everything that the draft leaves out becomes its zero value, except secrets and the uid, which stay.
-    /// @p byProvisioning may change read-only ones.
+    /// Everything that the draft leaves out becomes its zero value, except secrets and the uid, which stay. A secret that is given as
+    /// `[REDACTED]` stays only without a new origin. @p byProvisioning may change read-only ones.
     [[nodiscard]] Result<DataSource> update(OrgId orgId, const DataSource &existing, DataSourceDraft draft, bool byProvisioning = false);
     Result<void> remove(OrgId orgId, const DataSource &source, bool byProvisioning = false);
 
@@ -54,7 +54,7 @@ private:
     /// All secrets of @p source. They are sealed for its uid, so another uid needs them sealed anew.
     Result<QMap<QString, Secret>> opened(OrgId orgId, const DataSource &source);
     Result<Settings> open(OrgId orgId, const Result<std::optional<DataSource>> &source);
-    Result<void> write(OrgId orgId, DataSource &source, const QMap<QString, QByteArray> &sealed, std::optional<int> expectedVersion);
+    Result<void> write(OrgId orgId, DataSourceDraft &draft, const QMap<QString, QByteArray> &sealed, std::optional<int> expectedVersion);
 
     Database &m_database;
     DataSourcesStore &m_store;

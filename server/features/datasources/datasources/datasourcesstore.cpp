@@ -16,6 +16,7 @@ const DeclaredTables dataSourceTables{
      .audited = {{"data-source"_L1, "uid"_L1, "name"_L1}},
      .isAwaitedInRestore = true},
     {u"data_source_secret"_s, Copied::ReadOnly, AlertingUse::Definitions},
+    {u"former_source"_s, Copied::ReadOnly},
 };
 
 namespace {
@@ -124,8 +125,19 @@ Result<DataSourceId> DataSourcesStore::insert(OrgId orgId, const DataSource &sou
         .map([](qint64 id) { return DataSourceId{id}; });
 }
 
+/// Records the data source's name and uid as former ones, unless they are those of @p next.
+static Result<void> noteFormerSource(Database &database, OrgId orgId, DataSourceId id, const DataSource &next)
+{
+    TRY(database.execute(u"INSERT INTO former_source (org_id, uid, name, type, is_default, removed_at)"
+                         " SELECT org_id, uid, name, type, is_default, DBNOW FROM data_source"
+                         " WHERE org_id = ? AND id = ? AND NOT (uid = ? AND name = ?)"_s,
+                         {orgId, id, next.uid, next.name}));
+    return {};
+}
+
 Result<bool> DataSourcesStore::update(OrgId orgId, const DataSource &source, int expectedVersion)
 {
+    TRY(noteFormerSource(m_database, orgId, source.id, source));
     TRY(noteAffectedObject(m_database, "data-source", ObjectChange::Changed, source.uid, source.name));
     SqlValues values = valuesOf(source);
     values.insert(values.end(), {source.uid, orgId, source.id, expectedVersion});
@@ -140,6 +152,7 @@ Result<bool> DataSourcesStore::update(OrgId orgId, const DataSource &source, int
 Result<void> DataSourcesStore::remove(OrgId orgId, DataSourceId id)
 {
     TRY(noteAffected(m_database, "data-source", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
+    TRY(noteFormerSource(m_database, orgId, id, {.uid = u""_s, .name = u""_s}));
     return m_database.execute(u"DELETE FROM data_source_secret WHERE data_source_id = ?"_s, {id})
         .and_then([&](qint64) { return m_database.execute(u"DELETE FROM correlation WHERE source_id = ? OR target_id = ?"_s, {id, id}); })
         .and_then([&](qint64) { return m_database.execute(u"DELETE FROM data_source WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
@@ -154,6 +167,20 @@ Result<void> DataSourcesStore::clearDefault(OrgId orgId)
             [&] { return noteAffected(m_database, "data-source", ObjectChange::Changed, u"org_id = ? AND is_default = 1"_s, {orgId}); })
         .and_then(
             [&] { return m_database.execute(u"UPDATE data_source SET is_default = 0 WHERE org_id = ? AND is_default = 1"_s, {orgId}); })
+        .map([](qint64) {});
+}
+
+Result<QStringList> DataSourcesStore::secretsFromFile(DataSourceId id)
+{
+    return m_database
+        .select(u"SELECT name FROM data_source_secret WHERE data_source_id = ? AND from_file <> 0"_s, {id},
+                [](const Row &row) { return row.text(0); })
+        .map([](const std::vector<QString> &names) { return QStringList(names.begin(), names.end()); });
+}
+
+Result<void> DataSourcesStore::setSecretFromFile(DataSourceId id, const QString &name, bool isFromFile)
+{
+    return m_database.execute(u"UPDATE data_source_secret SET from_file = ? WHERE data_source_id = ? AND name = ?"_s, {isFromFile, id, name})
         .map([](qint64) {});
 }
 

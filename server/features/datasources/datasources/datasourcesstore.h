@@ -29,6 +29,9 @@ public:
     Result<void> clearDefault(OrgId orgId);
     /// Stores a sealed secret; empty bytes remove it.
     Result<void> putSecret(DataSourceId id, const QString &name, const QByteArray &sealed);
+    /// The names of the secrets whose present value came from a provisioning file.
+    [[nodiscard]] Result<QStringList> secretsFromFile(DataSourceId id);
+    Result<void> setSecretFromFile(DataSourceId id, const QString &name, bool isFromFile);
 
 private:
     Result<std::optional<DataSource>> findWhere(const QString &condition, const SqlValues &values);

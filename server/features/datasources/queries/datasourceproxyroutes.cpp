@@ -8,6 +8,7 @@
 #include "features/datasources/queries/queriesroutes.h"
 #include "features/datasources/queries/replicarequest.h"
 #include "features/datasources/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "panels/queries/datasourcelist.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/http/httpmetrics.h"
@@ -185,7 +186,7 @@ void DataSourceProxyRoutes::declare(Router &router)
 bool DataSourceProxyRoutes::onlyReads(bool isResource, const Request &request, const Principal &caller)
 {
     const auto source =
-        dataSourceRefOf(request).and_then([&](const auto &ref) { return m_queries.source(caller.orgId, ref, caller.sessionId); });
+        dataSourceRefOf(request).and_then([&](const auto &ref) { return m_queries.source(caller.orgId, ref, forwardedSessionOf(caller)); });
     if (!source) // the handler will not find it either, unless the database has recovered by then
         return source.error().code != ErrorCode::Unavailable && request.method != Method::Put && request.method != Method::Patch &&
                request.method != Method::Delete;
@@ -201,7 +202,7 @@ Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &call
     const auto ref = dataSourceRefOf(request);
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
-    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
+    const auto source = m_queries.source(caller.orgId, *ref, forwardedSessionOf(caller));
     if (!source) {
         Error error = source.error();
         if (error.code == ErrorCode::NotFound)
@@ -216,7 +217,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     const auto ref = dataSourceRefOf(request);
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
-    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
+    const auto source = m_queries.source(caller.orgId, *ref, forwardedSessionOf(caller));
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
     const std::string rest = resourceNameOf(request);
@@ -235,7 +236,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
 /// The rules or alerts that a Prometheus or a Loki evaluates itself.
 Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal &caller)
 {
-    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()}, caller.sessionId);
+    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()}, forwardedSessionOf(caller));
     if (!source)
         return Result<Response>(tl::unexpected(source.error()));
     const std::string &type = (*source)->type;
@@ -270,7 +271,7 @@ Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &ca
             fail(ErrorCode::Forbidden,
                  userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, u"_method"_s)));
     const bool mayUseReplicas = !source.replicas.empty() && isProxiedRead(source.type, request, path);
-    if (!source.session.isSet() && !mayUseReplicas) // saves the copy of the request
+    if (source.session == SessionId{} && !mayUseReplicas) // saves the copy of the request
         return sendProxied(m_egress, m_executor, request, source, path);
     const auto send = [&egress = m_egress, executor = m_executor, forwarding = m_forwarding, request,
                        rest = std::string(path)](const DataSourceSettings &server, std::shared_ptr<const std::atomic<bool>> isUnwanted) {

@@ -8,6 +8,7 @@
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "model/failurereason.h"
 #include "panels/queries/namedvalue.h"
 
@@ -81,7 +82,7 @@ Reply QueriesRoutes::query(const Request &request, const Principal &caller)
     for (DataQuery &query : *queries)
         query.isUnwanted = request.isUnwanted;
     const int statusOfFailure = m_answersMultiStatus ? 207 : 400;
-    const auto results = m_queries.run(caller.orgId, std::move(*queries), caller.sessionId);
+    const auto results = m_queries.run(caller.orgId, std::move(*queries), forwardedSessionOf(caller));
     if (results.isFinished()) // nothing to wait for: no way over another thread
         return toAnswer(takeResultOf(results), statusOfFailure, caller.isServerAdmin);
     return thenOn(m_executor, results, [statusOfFailure, isServerAdmin = caller.isServerAdmin](const QueryResults &done) {
@@ -95,9 +96,9 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
-    const auto source = m_queries.source(caller.orgId, *ref, caller.sessionId);
+    const auto source = m_queries.source(caller.orgId, *ref, forwardedSessionOf(caller));
     const UserTextList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : UserTextList();
-    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref, caller.sessionId),
+    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref, forwardedSessionOf(caller)),
                   [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<UserText> &health) {
                       return healthAnswer(health, warnings, statusOfFailure, isServerAdmin);
                   });
@@ -114,7 +115,7 @@ Reply QueriesRoutes::options(const Request &request, const Principal &caller)
     if (hasPostingQuery(query.root()))
         return refusePostingQuery();
     const auto values =
-        m_queries.variableValues(caller.orgId, {{}, request.param("uid").toStdString()}, query.root().json(), range, caller.sessionId);
+        m_queries.variableValues(caller.orgId, {{}, request.param("uid").toStdString()}, query.root().json(), range, forwardedSessionOf(caller));
     return thenOn(m_executor, values, [](const Result<std::vector<std::string>> &found) -> Result<Response> {
         if (!found)
             return tl::unexpected(found.error());

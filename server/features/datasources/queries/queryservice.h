@@ -11,7 +11,7 @@ inline constexpr SessionId withoutSession{};
 
 /// Runs queries of one organisation: finds their data sources, asks them in parallel, then evaluates expressions on what
 /// came. One per worker; call it on that worker, whose database connection finds the sources. The futures finish on any
-/// thread and hold no worker while they wait. Data sources with `oauthPassThru` get the tokens of `session`, which must be the caller's.
+/// thread and hold no worker while they wait. Data sources with `oauthPassThru` get the tokens of `session`: see forwardedSessionOf().
 class QueryService
 {
 public:

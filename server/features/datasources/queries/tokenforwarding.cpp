@@ -1,7 +1,18 @@
 #include "features/datasources/queries/tokenforwarding.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
+
+constexpr SessionId sessionWithoutTokens{-1};
+
+tl::unexpected<Error> noTokenToForward(const DataSourceSettings &source)
+{
+    return fail(ErrorCode::Forbidden,
+                userText("query.oauthRequired", u"The data source \"%1\" needs your OAuth token: sign in with OAuth"_s, source.name),
+                u"query.oauthRequired"_s);
+}
 
 class TokenForwardingBackend final : public DataSourceBackend
 {
@@ -12,7 +23,7 @@ public:
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override
     {
-        if (!source.session.isSet()) // saves the copies below
+        if (source.session == SessionId{}) // saves the copies below
             return m_inner->query(source, std::move(queries));
         const auto failAll = [queries](const Error &error) {
             QueryResults results;
@@ -43,9 +54,17 @@ private:
 
 } // namespace
 
+SessionId forwardedSessionOf(const Principal &caller)
+{
+    if (caller.sessionId == scheduledSession)
+        return {};
+    const bool isPerson = caller.isUser() || caller.kind == Principal::Kind::Anonymous;
+    return isPerson && !caller.sessionId.isSet() ? sessionWithoutTokens : caller.sessionId;
+}
+
 DataSourceRegistry::Settings forSession(DataSourceRegistry::Settings source, SessionId session)
 {
-    if (!source->forwardsOAuth || !session.isSet())
+    if (!source->forwardsOAuth || session == SessionId{})
         return source;
     auto own = std::make_shared<DataSourceSettings>(*source);
     own->session = session;
@@ -59,14 +78,20 @@ std::shared_ptr<DataSourceBackend> TokenForwarding::wrap(std::shared_ptr<DataSou
 
 void TokenForwarding::resolve(const DataSourceSettings &source, std::function<void(const Result<DataSourceSettings> &)> next) const
 {
+    if (source.session == sessionWithoutTokens) {
+        next(noTokenToForward(source));
+        return;
+    }
     whenFinished(m_tokens(source.session), [source, next = std::move(next), executor = m_executor](const Result<ForwardedTokens> &tokens) {
-        const auto withTokens = [&](const ForwardedTokens &found) {
+        const auto withTokens = [&](const ForwardedTokens &found) -> Result<DataSourceSettings> {
+            if (found.accessToken.isEmpty())
+                return noTokenToForward(source);
             DataSourceSettings own = source;
             own.accessToken = found.accessToken;
             own.idToken = found.idToken;
             return own;
         };
-        executor([next, own = tokens.map(withTokens)] { next(own); });
+        executor([next, own = tokens.and_then(withTokens)] { next(own); });
     });
 }
 

@@ -2,9 +2,17 @@
 
 #include "features/datasources/queries/datasourcequery.h"
 #include "features/identity/people/forwardedtokens.h"
+#include "model/principal.h"
 #include "platform/work/executor.h"
 
 namespace mdash {
+
+/// The session of a principal for whom the server acts on a schedule, such as a report's owner. It uses the stored credentials.
+inline constexpr SessionId scheduledSession{-2};
+
+/// The session whose tokens a data source with `oauthPassThru` gets for @p caller. A person without a session gets one that has no tokens,
+/// and is refused. Service accounts and API keys get none, and so use the stored credentials.
+[[nodiscard]] SessionId forwardedSessionOf(const Principal &caller);
 
 /// Returns a copy of @p source for @p session if it has `oauthPassThru`, and otherwise @p source itself.
 [[nodiscard]] DataSourceRegistry::Settings forSession(DataSourceRegistry::Settings source, SessionId session);
@@ -20,7 +28,7 @@ public:
     template<class Send, class ToResult>
     auto run(const DataSourceSettings &source, Send send, ToResult toResult) const -> decltype(send(source))
     {
-        if (!source.session.isSet())
+        if (source.session == SessionId{})
             return send(source);
         using Out = decltype(send(source).result());
         const auto promise = std::make_shared<QPromise<Out>>();

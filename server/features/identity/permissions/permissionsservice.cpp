@@ -1,5 +1,6 @@
 #include "features/identity/permissions/permissionsservice.h"
 
+#include "base/try.h"
 #include "model/accessdenied.h"
 
 #include <set>
@@ -40,7 +41,23 @@ bool canBeReached(const Action &action)
     return action.grantedWith != Right::None || action.team != Action::Team::No;
 }
 
+Right rightIn(const ObjectAccess &access, const Grantee &grantee)
+{
+    const auto found = access.find(grantee);
+    return found == access.end() ? Right::None : found->second;
+}
+
+RolePermissions rolesIn(const ObjectAccess &access)
+{
+    return {rightIn(access, granteeOf(OrgRole::Viewer)), rightIn(access, granteeOf(OrgRole::Editor))};
+}
+
 } // namespace
+
+bool isWithin(const ObjectAccess &access, const ObjectAccess &limit)
+{
+    return std::ranges::all_of(access, [&](const auto &each) { return each.second <= rightIn(limit, each.first); });
+}
 
 Result<Right> PermissionsService::rightOn(const Principal &caller, const SecuredObject &object)
 {
@@ -81,8 +98,10 @@ Result<bool> PermissionsService::keepsQuerying(const Principal &caller)
 {
     if (caller.role != OrgRole::Viewer)
         return true;
-    if (auto all = m_store.viewersMayQuery(caller.orgId); !all || *all)
-        return all;
+    const ViewerQueries allowed = TRY(m_store.viewerQueries(caller.orgId));
+    const bool isToken = caller.kind == Principal::Kind::ServiceAccount || caller.kind == Principal::Kind::ApiKey;
+    if (allowed == ViewerQueries::Everyone || (allowed == ViewerQueries::Tokens && (isToken || m_viewersCanEdit)))
+        return true;
     return m_store.reachOf(caller.orgId, caller.userId, caller.role).map([](const Reach &reach) { return reach.highest >= Right::Edit; });
 }
 
@@ -213,18 +232,13 @@ Result<void> PermissionsService::grantCreator(const Principal &creator, const Se
     return m_store.insert(creator.orgId, object.kind, object.id, {creator.userId, TeamId{}, OrgRole::None}, Right::Admin);
 }
 
-Result<RolePermissions> PermissionsService::roleRightsOn(OrgId orgId, const SecuredObject &object)
+Result<ObjectAccess> PermissionsService::accessTo(OrgId orgId, const SecuredObject &object)
 {
-    return grantsOn(orgId, object).map([](const std::vector<ObjectGrant> &grants) {
-        RolePermissions roles;
-        for (const ObjectGrant &grant : grants) {
-            if (grant.grantee.role == OrgRole::Viewer)
-                roles.viewer = std::max(roles.viewer, grant.right);
-            else if (grant.grantee.role == OrgRole::Editor)
-                roles.editor = std::max(roles.editor, grant.right);
-        }
-        return roles;
-    });
+    const std::vector<ObjectGrant> grants = TRY(grantsOn(orgId, object));
+    ObjectAccess access;
+    for (const ObjectGrant &grant : grants)
+        access[grant.grantee] = std::max(rightIn(access, grant.grantee), grant.right);
+    return access;
 }
 
 Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject &object, RolePermissions roles)
@@ -237,22 +251,46 @@ Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject 
     return {};
 }
 
-Result<void> PermissionsService::keepRoles(OrgId orgId, const SecuredObject &object)
+Result<void> PermissionsService::giveAccess(OrgId orgId, const SecuredObject &object, const ObjectAccess &access)
 {
-    return roleRightsOn(orgId, object).and_then([&](RolePermissions roles) { return setRoleRights(orgId, object, roles); });
+    if (object.folders.empty())
+        TRY(setRoleRights(orgId, object, rolesIn(access)));
+    const ObjectAccess present = TRY(accessTo(orgId, object));
+    for (const auto &[grantee, right] : access) {
+        if (rightIn(present, grantee) < right)
+            TRY(m_store.changeOne(orgId, object.kind, object.id, grantee, right));
+    }
+    return {};
+}
+
+Result<void> PermissionsService::keepAccess(OrgId orgId, const SecuredObject &object)
+{
+    const ObjectAccess access = TRY(accessTo(orgId, object));
+    return giveAccess(orgId, {object.kind, object.id, {}}, access);
 }
 
 Result<RolePermissions> PermissionsService::suspend(OrgId orgId, const SecuredObject &object)
 {
-    return roleRightsOn(orgId, object).and_then([&](RolePermissions roles) {
-        roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
-        return m_store.setSuspended(orgId, object.kind, object.id, true).map([&] { return roles; });
-    });
+    RolePermissions roles = TRY(accessTo(orgId, object).map(rolesIn));
+    roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
+    TRY(m_store.noteInherited(orgId, object));
+    TRY(m_store.setSuspended(orgId, object.kind, object.id, true));
+    return roles;
 }
 
-Result<void> PermissionsService::restoreRoles(const Principal &caller, const SecuredObject &object, RolePermissions roles)
+Result<ObjectAccess> PermissionsService::resume(OrgId orgId, const SecuredObject &object)
 {
-    return setRoleRights(caller.orgId, object, roles).and_then([&] { return rightOn(caller, object); }).and_then([&](Right right) {
+    TRY(m_store.setSuspended(orgId, object.kind, object.id, false));
+    const auto inherited = TRY(m_store.takeInherited(orgId, object));
+    return ObjectAccess(inherited.begin(), inherited.end());
+}
+
+Result<void> PermissionsService::restoreAccess(const Principal &caller, const SecuredObject &object, RolePermissions roles,
+                                               ObjectAccess inherited)
+{
+    for (const OrgRole role : rolesWithDefaults)
+        inherited[granteeOf(role)] = roles.of(role);
+    return giveAccess(caller.orgId, object, inherited).and_then([&] { return rightOn(caller, object); }).and_then([&](Right right) {
         if (right >= Right::Edit || !caller.userId.isSet())
             return Result<void>();
         return m_store.changeOne(caller.orgId, object.kind, object.id, {caller.userId, TeamId{}, OrgRole::None}, Right::Edit);

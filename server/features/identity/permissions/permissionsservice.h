@@ -5,7 +5,14 @@
 #include "model/principal.h"
 #include "model/rolepermissions.h"
 
+#include <map>
+
 namespace mdash {
+
+/// The highest right of each role, user and team that has any on an object, whether it is granted, inherited or a default.
+using ObjectAccess = std::map<Grantee, Right>;
+/// Whether @p access gives no grantee more than @p limit does.
+[[nodiscard]] bool isWithin(const ObjectAccess &access, const ObjectAccess &limit);
 
 /// Rights on single folders and dashboards. One per worker.
 class PermissionsService
@@ -27,8 +34,8 @@ public:
     [[nodiscard]] Result<bool> hasAction(const Principal &caller, std::string_view action);
     /// Every action the caller has, in order of name.
     [[nodiscard]] Result<std::vector<const Action *>> actionsOf(const Principal &caller);
-    [[nodiscard]] Result<bool> viewersMayQuery(OrgId orgId) { return m_store.viewersMayQuery(orgId); }
-    Result<void> setViewersMayQuery(OrgId orgId, bool mayQuery) { return m_store.setViewersMayQuery(orgId, mayQuery); }
+    [[nodiscard]] Result<ViewerQueries> viewerQueries(OrgId orgId) { return m_store.viewerQueries(orgId); }
+    Result<void> setViewerQueries(OrgId orgId, ViewerQueries allowed) { return m_store.setViewerQueries(orgId, allowed); }
 
     /// Everybody's rights on @p object: own and inherited grants, and the defaults of roles that nothing overrides.
     /// An administrator's is not listed.
@@ -46,27 +53,29 @@ public:
     /// What a new object at the root gives to the one who made it: a member below Admin administrates what he made.
     /// Runs no transaction of its own, so it may be part of the one that makes the object.
     Result<void> grantCreator(const Principal &creator, const SecuredObject &object);
-    /// Call in the transaction that moves @p object to the root: each role may do there what it could before, so that what
-    /// leaves a private folder stays private.
-    Result<void> keepRoles(OrgId orgId, const SecuredObject &object);
+    [[nodiscard]] Result<ObjectAccess> accessTo(OrgId orgId, const SecuredObject &object);
+    /// Grants what @p object lacks of @p access in its place. At the root, the roles get exactly that. Call in a transaction.
+    Result<void> giveAccess(OrgId orgId, const SecuredObject &object, const ObjectAccess &access);
+    /// Call in the transaction that moves @p object to the root: everyone may do there what they could before, and no more.
+    Result<void> keepAccess(OrgId orgId, const SecuredObject &object);
     /// Call in the transaction that deletes @p object, before the folders that hold it: its grants give nothing until resume().
     /// Returns what the roles could do with it.
     Result<RolePermissions> suspend(OrgId orgId, const SecuredObject &object);
-    Result<void> resume(OrgId orgId, const SecuredObject &object) { return m_store.setSuspended(orgId, object.kind, object.id, false); }
-    /// Call in the transaction that restores @p object to the root without the folder that held it: the roles may do what they could
-    /// before, and the caller may edit it.
-    Result<void> restoreRoles(const Principal &caller, const SecuredObject &object, RolePermissions roles);
+    /// Returns what users and teams inherited at the time of suspend().
+    Result<ObjectAccess> resume(OrgId orgId, const SecuredObject &object);
+    /// Call in the transaction that restores @p object to the root without the folder that held it, with the results of suspend() and
+    /// resume(): everyone may do what they could before, and the caller may edit it.
+    Result<void> restoreAccess(const Principal &caller, const SecuredObject &object, RolePermissions roles, ObjectAccess inherited);
     /// Whether the folders that hold @p object give a role more than @p before, or show the object to a user or team that could not
     /// see it. The caller does not count.
     [[nodiscard]] Result<bool> inheritsMoreThan(const Principal &caller, const SecuredObject &object, RolePermissions before);
 
 private:
-    Result<RolePermissions> roleRightsOn(OrgId orgId, const SecuredObject &object);
     /// For an object at the root.
     Result<void> setRoleRights(OrgId orgId, const SecuredObject &object, RolePermissions roles);
     Result<void> check(OrgId orgId, const Grantee &grantee, Right right);
     [[nodiscard]] bool holdsByRole(const Action &action, const Principal &caller) const;
-    /// False for a viewer whose organisation has taken that from viewers, unless he may edit something: editing is querying.
+    /// Applies the organisation's ViewerQueries. A viewer who may edit something may query, because a panel can hold any query.
     [[nodiscard]] Result<bool> keepsQuerying(const Principal &caller);
     PermissionsStore &m_store;
     bool m_editorsCanAdmin, m_viewersCanEdit;

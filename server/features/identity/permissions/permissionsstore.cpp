@@ -1,5 +1,6 @@
 #include "features/identity/permissions/permissionsstore.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -21,6 +22,11 @@ QString kindText(SecuredObject::Kind kind)
     case SecuredObject::Kind::ServiceAccount: return u"account"_s;
     }
     return {};
+}
+
+QString inheritedKindText(const SecuredObject &object)
+{
+    return object.kind == SecuredObject::Kind::Folder ? u"ex-folder"_s : u"ex-board"_s;
 }
 
 SecuredObject::Kind kindOf(const QString &text)
@@ -220,6 +226,39 @@ Result<void> PermissionsStore::setSuspended(OrgId orgId, SecuredObject::Kind kin
         .map([](qint64) {});
 }
 
+Result<void> PermissionsStore::forgetInherited(OrgId orgId, const SecuredObject &object)
+{
+    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
+                           {orgId, inheritedKindText(object), object.id}));
+    return {};
+}
+
+Result<void> PermissionsStore::noteInherited(OrgId orgId, const SecuredObject &object)
+{
+    TRY(forgetInherited(orgId, object)); // a restore by release 4 leaves them
+    if (object.folders.empty())
+        return {};
+    SqlValues values{inheritedKindText(object), object.id, orgId};
+    values.insert(values.end(), object.folders.begin(), object.folders.end());
+    TRY(m_database.execute(u"INSERT INTO object_grant (kind, object_id, org_id, user_id, team_id, role, granted, created_at, updated_at)"
+                           " SELECT ?, ?, org_id, user_id, team_id, '', -MAX(granted), DBNOW, DBNOW FROM object_grant"
+                           " WHERE org_id = ? AND kind = 'folder' AND object_id IN (%1) AND role = '' AND granted > 0"
+                           " GROUP BY org_id, user_id, team_id"_s.arg(QStringList(std::ssize(object.folders), u"?"_s).join(u',')),
+                           values));
+    return {};
+}
+
+Result<std::vector<std::pair<Grantee, Right>>> PermissionsStore::takeInherited(OrgId orgId, const SecuredObject &object)
+{
+    const auto read = [](const Row &row) {
+        return std::pair(Grantee{row.id<UserId>(0), row.id<TeamId>(1)}, rightOfNumber(-row.integer(2)).value_or(Right::None));
+    };
+    auto noted = TRY(m_database.select(u"SELECT user_id, team_id, granted FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
+                                       {orgId, inheritedKindText(object), object.id}, read));
+    TRY(forgetInherited(orgId, object));
+    return noted;
+}
+
 Result<void> PermissionsStore::replace(OrgId orgId, SecuredObject::Kind kind, qint64 id,
                                        const std::vector<std::pair<Grantee, Right>> &grants)
 {
@@ -247,15 +286,21 @@ Result<bool> PermissionsStore::isMember(OrgId orgId, const Grantee &grantee)
     });
 }
 
-Result<bool> PermissionsStore::viewersMayQuery(OrgId orgId)
+Result<ViewerQueries> PermissionsStore::viewerQueries(OrgId orgId)
 {
-    return m_database.selectOne(u"SELECT viewers_query FROM org WHERE id = ?"_s, {orgId}, [](const Row &row) { return row.truth(0); })
-        .map([](const std::optional<bool> &found) { return found.value_or(false); });
+    const auto read = [](const Row &row) {
+        return !row.truth(0) ? ViewerQueries::Nobody : row.truth(1) ? ViewerQueries::Everyone : ViewerQueries::Tokens;
+    };
+    return m_database.selectOne(u"SELECT viewers_query, everyone_queries FROM org WHERE id = ?"_s, {orgId}, read)
+        .map([](const std::optional<ViewerQueries> &found) { return found.value_or(ViewerQueries::Nobody); });
 }
 
-Result<void> PermissionsStore::setViewersMayQuery(OrgId orgId, bool mayQuery)
+Result<void> PermissionsStore::setViewerQueries(OrgId orgId, ViewerQueries allowed)
 {
-    return m_database.execute(u"UPDATE org SET viewers_query = ?, updated_at = DBNOW WHERE id = ?"_s, {mayQuery, orgId}).map([](qint64) {});
+    return m_database
+        .execute(u"UPDATE org SET viewers_query = ?, everyone_queries = ?, updated_at = DBNOW WHERE id = ?"_s,
+                 {allowed != ViewerQueries::Nobody, allowed == ViewerQueries::Everyone, orgId})
+        .map([](qint64) {});
 }
 
 } // namespace mdash

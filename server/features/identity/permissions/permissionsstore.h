@@ -26,6 +26,13 @@ struct Reach
     bool administratesTeam = false;
 };
 
+/// Which of an organisation's viewers may send their own queries, although they can edit nothing.
+enum class ViewerQueries {
+    Nobody,
+    Tokens, // service accounts and API keys, and people if `viewers_can_edit` is set
+    Everyone,
+};
+
 /// Rows of object_grant.
 class PermissionsStore
 {
@@ -52,16 +59,22 @@ public:
     Result<void> removeAll(OrgId orgId, SecuredObject::Kind kind, qint64 id);
     /// A suspended grant is stored negated and gives nothing, but is still deleted with its user or team.
     Result<void> setSuspended(OrgId orgId, SecuredObject::Kind kind, qint64 id, bool isSuspended);
+    /// Notes what users and teams inherit on an object that is being deleted, in suspended rows of the kind `ex-folder` or `ex-board`.
+    Result<void> noteInherited(OrgId orgId, const SecuredObject &object);
+    /// Returns those notes and deletes them.
+    Result<std::vector<std::pair<Grantee, Right>>> takeInherited(OrgId orgId, const SecuredObject &object);
     /// The object's grants become exactly @p grants, in one transaction.
     Result<void> replace(OrgId orgId, SecuredObject::Kind kind, qint64 id, const std::vector<std::pair<Grantee, Right>> &grants);
 
     /// Whether the user, service account or team belongs to the organisation.
     [[nodiscard]] Result<bool> isMember(OrgId orgId, const Grantee &grantee);
 
-    [[nodiscard]] Result<bool> viewersMayQuery(OrgId orgId);
-    Result<void> setViewersMayQuery(OrgId orgId, bool mayQuery);
+    [[nodiscard]] Result<ViewerQueries> viewerQueries(OrgId orgId);
+    Result<void> setViewerQueries(OrgId orgId, ViewerQueries allowed);
 
 private:
+    Result<void> forgetInherited(OrgId orgId, const SecuredObject &object);
+
     Database &m_database;
 };
 

@@ -30,7 +30,7 @@ void ServiceAccountsRoutes::declare(Router &router)
     router.add(
         {Method::Post, accounts, Access::to("serviceaccounts:create"), changes, 16_KiB, handler(this, &ServiceAccountsRoutes::create)});
     router.add({Method::Get, accounts + "/:id", Access::to("serviceaccounts:read"), 1_KiB, handler(this, &ServiceAccountsRoutes::get)});
-    router.add({Method::Patch, accounts + "/:id", Access::to("serviceaccounts:write"), changes, 16_KiB,
+    router.add({Method::Patch, accounts + "/:id", Access::to("serviceaccounts:write"), changes.wideningAccess(), 16_KiB,
                 handler(this, &ServiceAccountsRoutes::change)});
     router.add({Method::Delete, accounts + "/:id", Access::to("serviceaccounts:delete"), changes, 1_KiB,
                 handler(this, &ServiceAccountsRoutes::remove)});

@@ -56,6 +56,7 @@ void declareRouteList(Router &router)
                         routes.push_back({QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())),
                                           QString::fromStdString(route.pattern), requiredAccess(route.access),
                                           withoutDatabase(route.withoutDatabase), effectName(route.effect)});
+                        routes.back().mayWidenAccess = route.effect.mayWidenAccess();
                         if (const AuditedObject *object = route.effect.audited())
                             routes.back().auditKind = QString::fromStdString(object->kind);
                         if (!route.standardPattern.empty()) {

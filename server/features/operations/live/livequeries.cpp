@@ -2,6 +2,7 @@
 
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/queryjson.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "model/accessdenied.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -18,7 +19,7 @@ Result<QFuture<QueryResults>> LiveQueries::run(const Principal &caller, const Js
     if (hasPostingQuery(body))
         return refusePostingQuery();
     return readQueryRequest(body, m_clock.now()).map([&](std::vector<DataQuery> queries) {
-        return m_queries.run(caller.orgId, std::move(queries), caller.sessionId);
+        return m_queries.run(caller.orgId, std::move(queries), forwardedSessionOf(caller));
     });
 }
 

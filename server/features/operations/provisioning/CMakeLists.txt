@@ -1,4 +1,5 @@
 mdash_add_feature(
-    STORE provisioningstore.cpp
+    STORE placesstore.cpp provisioningstore.cpp
     SERVICE provisionedkind.cpp missingfiles.cpp provisioningfiles.cpp unusedfiles.cpp provisioningservice.cpp provisioningturn.cpp
+            dashboardplaces.cpp filesecrets.cpp flattenedfolders.cpp provisionedfolders.cpp
     ROUTES provisioningfeature.cpp provisioningroutes.cpp)

@@ -21,7 +21,8 @@ QString missingFileName(const DashboardProvider &provider, const QString &path)
     return userText("provisioning.providerFile", u"dashboard provider %1: file %2"_s, provider.name, path);
 }
 
-/// Empty if the file has no uid.
+} // namespace
+
 QString uidInDashboardFile(const std::string &content)
 {
     return JsonDocument::parse(content)
@@ -30,8 +31,6 @@ QString uidInDashboardFile(const std::string &content)
         .map([](const JsonDocument &flat) { return flat.root()["uid"].text(); })
         .value_or(QString());
 }
-
-} // namespace
 
 Result<void> MissingFiles::follow(const DashboardProvider &provider, const Provisioned &dashboard, bool isMissing)
 {

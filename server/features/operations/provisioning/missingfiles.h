@@ -9,6 +9,9 @@ namespace mdash {
 class DashboardsService;
 class TrashService;
 
+/// Empty if the file has no uid.
+[[nodiscard]] QString uidInDashboardFile(const std::string &content);
+
 /// Handles provisioned dashboards whose files disappear. They stay for a grace period and then move to the trash. They are restored if the
 /// file reappears in the same provider. One per worker.
 class MissingFiles
@@ -24,7 +27,7 @@ public:
     Result<void> follow(const DashboardProvider &provider, const Provisioned &dashboard, bool isMissing);
     /// Whether the grace period of any dashboard is over.
     [[nodiscard]] Result<bool> isAnyDue() { return m_store.hasFileMissingFor(m_gracePeriod.count()); }
-    /// Restores the dashboard of the file @p path with the JSON @p content, if it is in the trash and restoring it does not widen access.
+    /// Restores the dashboard of the file @p path with the JSON @p content, if it is in the trash. That never widens access.
     /// @p folderOfFile finds or creates the provider's target folder.
     Result<std::optional<Provisioned>> restore(const DashboardProvider &provider, const QString &path, const std::string &content,
                                                const std::function<Result<QString>()> &folderOfFile);

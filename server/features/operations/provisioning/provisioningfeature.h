@@ -4,6 +4,7 @@
 #include "features/dashboards/folders/foldersfeature.h"
 #include "features/datasources/correlations/correlationsfeature.h"
 #include "features/datasources/datasources/datasourcesfeature.h"
+#include "features/identity/permissions/permissionsfeature.h"
 #include "features/operations/provisioning/provisioningroutes.h"
 #include "platform/cluster/mustmatch.h"
 
@@ -46,7 +47,8 @@ private:
 
 struct ProvisioningWorker final : WorkerPart
 {
-    using Dependencies = Uses<ProvisioningNode, DataSourcesWorker, CorrelationsWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
+    using Dependencies =
+        Uses<ProvisioningNode, PermissionsWorker, DataSourcesWorker, CorrelationsWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
     ProvisioningWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
     /// Called by the feature that reads this kind, when its worker part is created.
@@ -54,6 +56,9 @@ struct ProvisioningWorker final : WorkerPart
 
     ProvisionedKinds kinds;
     MissingFiles missingFiles;
+    ProvisionedFolders folders;
+    DashboardPlaces places;
+    FlattenedFolders flattened;
     ProvisioningService service;
     ProvisioningTurn turn;
     ProvisioningRoutes routes;

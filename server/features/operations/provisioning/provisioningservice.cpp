@@ -1,6 +1,7 @@
 #include "features/operations/provisioning/provisioningservice.h"
 
 #include "base/commontexts.h"
+#include "base/try.h"
 #include "features/dashboards/dashboards/dashboardtext.h"
 #include "features/operations/provisioning/unusedfiles.h"
 #include "panels/upgrade/dashboardfile.h"
@@ -87,17 +88,17 @@ QString unreadableParentOf(const DashboardProvider &provider, const QString &pat
 struct ProvisioningService::File
 {
     QString path;      // relative to the provider's
-    QString subFolder; // of the provider's path, one level; empty at its top
     std::string content; // the dashboard's JSON
     QString checksum;
 };
 
 ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations,
-                                         DashboardsService &dashboards, FoldersService &folders, MissingFiles &missingFiles,
-                                         const ProvisionedKinds &others, QString root, QMap<QString, QString> environment)
+                                         DashboardsService &dashboards, DashboardPlaces &places, FlattenedFolders &flattened,
+                                         MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
+                                         QMap<QString, QString> environment)
     : m_store(database), m_organisations(database), m_sources(sources), m_correlations(correlations), m_dashboards(dashboards),
-      m_dashboardsStore(database), m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others),
-      m_root(std::move(root)), m_environment(std::move(environment))
+      m_dashboardsStore(database), m_places(places), m_flattened(flattened), m_secrets(database, sources), m_missingFiles(missingFiles),
+      m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
 {}
 
 QString ProvisioningService::filesHash() const
@@ -133,6 +134,26 @@ Result<bool> ProvisioningService::applyOthers(const Rules &rules)
         isComplete = isComplete && *done;
     }
     return isComplete;
+}
+
+Result<void> ProvisioningService::catchUp(const Rules &rules)
+{
+    UnreadItems unread;
+    for (const DataSourcesFile &file : readDataSourceFiles(m_root, m_environment, unread)) {
+        for (const ProvisionedSource &each : file.sources) {
+            const auto marked = m_sources.byName(each.orgId, each.draft.source.name).and_then([&](const DataSource &source) {
+                return m_secrets.mark(each.orgId, source.id, each.draft);
+            });
+            if (!marked && marked.error().code == ErrorCode::Unavailable)
+                return marked;
+        }
+    }
+    const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    for (const DashboardProvider &provider : providers)
+        TRY(m_places.adopt(provider));
+    for (ProvisionedKind *kind : m_others)
+        TRY(kind->adopt([&] { return readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread); }));
+    return m_flattened.mirror(providers, rules.publish);
 }
 
 Result<void> ProvisioningService::checkOrganisation(OrgId orgId)
@@ -234,8 +255,9 @@ Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, con
     const std::optional<DataSource> &existing = *meant;
     if (wanted.uid.isEmpty())
         wanted.uid = existing ? existing->uid : uidOfName(wanted.name);
+    const auto markSecrets = [&](const DataSource &saved) { return m_secrets.mark(provisioned.orgId, saved.id, provisioned.draft); };
     if (!existing)
-        return m_sources.create(provisioned.orgId, provisioned.draft).map([](const DataSource &) {});
+        return m_sources.create(provisioned.orgId, provisioned.draft).and_then(markSecrets);
     DataSource same = *existing;
     same.id = {};
     same.version = wanted.version;
@@ -244,16 +266,11 @@ Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, con
         return std::tie(source.uid, source.name, source.type, source.access, source.url, source.user, source.database, source.basicAuth,
                         source.basicAuthUser, source.withCredentials, source.isDefault, source.jsonData, source.isReadOnly);
     };
-    const auto settings = m_sources.find(provisioned.orgId, {existing->id, {}});
-    if (!settings)
-        return tl::unexpected(settings.error());
-    const bool hasSameSecrets = std::all_of(provisioned.draft.secrets.keyValueBegin(), provisioned.draft.secrets.keyValueEnd(), [&](const auto &secret) {
-        const auto stored = (*settings)->secureJsonData.find(secret.first.toStdString());
-        return stored != (*settings)->secureJsonData.end() && stored->second.reveal() == secret.second.reveal();
-    });
-    if (hasSameSecrets && comparable(same) == comparable(wanted))
-        return {};
-    return m_sources.update(provisioned.orgId, *existing, provisioned.draft, true).map([](const DataSource &) {});
+    DataSourceDraft change = provisioned.draft;
+    change.secrets = TRY(m_secrets.changes(provisioned.orgId, *existing, provisioned.draft));
+    if (change.secrets.isEmpty() && comparable(same) == comparable(wanted))
+        return markSecrets(*existing);
+    return m_sources.update(provisioned.orgId, *existing, change, true).and_then(markSecrets);
 }
 
 Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
@@ -262,6 +279,9 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
         return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
     const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    for (const DashboardProvider &provider : providers)
+        TRY(m_places.adopt(provider));
+    TRY(m_flattened.mirror(providers, rules.publish));
     bool isComplete = true;
     std::set<std::pair<OrgId, QString>> names;
     for (const DashboardProvider &provider : providers) {
@@ -331,11 +351,7 @@ Result<ProvisioningService::File> ProvisioningService::readFile(const DashboardP
     auto dashboard = (path.endsWith(".json"_L1, Qt::CaseInsensitive) ? dashboardInFile : dashboardInText)(bytes.toStdString());
     if (!dashboard)
         return tl::unexpected(dashboard.error());
-    File file{.path = path, .content = *std::move(dashboard)};
-    const QString place = provider.hasFoldersFromFiles ? u"*"_s : provider.folderUid + u'/' + provider.folder;
-    file.checksum = QString::fromLatin1(sha256Hex(bytes + place.toUtf8())); // a provider with another folder moves its dashboards
-    file.subFolder = path.contains(u'/') ? path.section(u'/', -2, -2) : QString();
-    return file;
+    return File{.path = path, .content = *std::move(dashboard), .checksum = checksumOfFile(provider, bytes)};
 }
 
 Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, const Rules &rules)
@@ -404,7 +420,7 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
 {
     const auto isOfFile = [&](const auto &each) { return each.externalId == file.path; };
     if (std::ranges::none_of(known, isOfFile)) {
-        const auto restored = m_missingFiles.restore(provider, file.path, file.content, [&] { return folderFor(provider, file); });
+        const auto restored = m_missingFiles.restore(provider, file.path, file.content, [&] { return m_places.namedFolder(provider, file.path); });
         if (!restored)
             return tl::unexpected(restored.error());
         if (*restored)
@@ -413,7 +429,8 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     const auto before = std::ranges::find_if(known, isOfFile);
     if (before != known.end() && before->checksum == file.checksum)
         return {};
-    auto folder = folderFor(provider, file);
+    const QString uid = before != known.end() ? before->uid : uidInDashboardFile(file.content);
+    const auto folder = m_places.folderFor(provider, file.path, file.checksum, uid);
     if (!folder)
         return tl::unexpected(folder.error());
     if (auto own = checkOwner(provider, file, *folder, known); !own)
@@ -428,7 +445,8 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     save.overwrite = true;
     save.isProvisioning = true;
     save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) {
-        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates);
+        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates)
+            .and_then([&] { return m_places.record(provider, file.path, entry.id); });
     };
     const auto saved = m_dashboards.save(provisioner(provider.orgId), save);
     if (!saved)
@@ -436,33 +454,6 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     std::erase_if(known, [&](const auto &each) { return each.id == saved->entry.id; });
     known.push_back({saved->entry.id, saved->entry.uid, file.path, file.checksum});
     return {};
-}
-
-Result<QString> ProvisioningService::folderFor(const DashboardProvider &provider, const File &file)
-{
-    if (provider.hasFoldersFromFiles)
-        return file.subFolder.isEmpty() ? Result<QString>(QString()) : folderNamed(provider.orgId, file.subFolder, {});
-    if (provider.folder.isEmpty() && provider.folderUid.isEmpty())
-        return QString();
-    return folderNamed(provider.orgId, provider.folder.isEmpty() ? provider.folderUid : provider.folder, provider.folderUid);
-}
-
-Result<QString> ProvisioningService::folderNamed(OrgId orgId, const QString &title, const QString &uid)
-{
-    const auto existing = uid.isEmpty() ? m_foldersStore.findByTitle(orgId, {}, title) : m_foldersStore.find(orgId, uid);
-    if (!existing)
-        return tl::unexpected(existing.error());
-    if (*existing)
-        return (*existing)->uid;
-    auto made = m_folders.create(provisioner(orgId), {.uid = uid, .title = title, .needsUniqueTitle = uid.isEmpty()});
-    if (!made && made.error().code == ErrorCode::Conflict) { // another node made it just now
-        if (const auto sameUid = m_foldersStore.find(orgId, uid); sameUid && *sameUid)
-            return uid;
-        const auto theirs = m_foldersStore.findByTitle(orgId, {}, title);
-        if (theirs && *theirs)
-            return (*theirs)->uid;
-    }
-    return made.map([](const FolderView &view) { return view.folder.uid; });
 }
 
 } // namespace mdash

@@ -5,6 +5,8 @@
 #include "features/datasources/correlations/correlationsservice.h"
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/identity/people/organisationsstore.h"
+#include "features/operations/provisioning/filesecrets.h"
+#include "features/operations/provisioning/flattenedfolders.h"
 #include "features/operations/provisioning/missingfiles.h"
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "features/operations/provisioning/provisioningstore.h"
@@ -17,8 +19,8 @@ class ProvisioningService
 {
 public:
     ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations, DashboardsService &dashboards,
-                        FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
-                        QMap<QString, QString> environment);
+                        DashboardPlaces &places, FlattenedFolders &flattened, MissingFiles &missingFiles, const ProvisionedKinds &others,
+                        QString root, QMap<QString, QString> environment);
 
     /// See hashOfFiles().
     [[nodiscard]] QString filesHash() const;
@@ -35,6 +37,10 @@ public:
     Result<bool> applyDashboards(const Rules &rules);
     /// What features brought files for.
     Result<bool> applyOthers(const Rules &rules);
+    /// For files that release 4 may have applied: records their folders and secrets, and moves flattened dashboards when they may move.
+    /// Unlike applying the files again, it reverts no edit of a user.
+    Result<void> catchUp(const Rules &rules);
+    [[nodiscard]] Result<bool> mayMoveFlattened() { return m_flattened.mayMove(); }
 
 private:
     struct File;
@@ -52,8 +58,6 @@ private:
     /// Adds what it saved to @p known, which are the provider's dashboards.
     Result<void> applyFile(const DashboardProvider &provider, const File &file, Known &known);
     Result<void> checkOwner(const DashboardProvider &provider, const File &file, const QString &folderUid, const Known &known);
-    Result<QString> folderFor(const DashboardProvider &provider, const File &file);
-    Result<QString> folderNamed(OrgId orgId, const QString &title, const QString &uid);
 
     ProvisioningStore m_store;
     OrganisationsStore m_organisations;
@@ -61,8 +65,9 @@ private:
     CorrelationsService &m_correlations;
     DashboardsService &m_dashboards;
     DashboardsStore m_dashboardsStore;
-    FoldersService &m_folders;
-    FoldersStore m_foldersStore;
+    DashboardPlaces &m_places;
+    FlattenedFolders &m_flattened;
+    FileSecrets m_secrets;
     MissingFiles &m_missingFiles;
     const ProvisionedKinds &m_others;
     QString m_root;

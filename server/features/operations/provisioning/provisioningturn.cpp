@@ -92,7 +92,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     if (isDone && !isSettled)
         m_hash.setFaults({});
     if (isDone && applied->hasDeleted && !*isDeletionDue)
-        return Outcome::Applied;
+        return catchUp();
     const auto votes = this->votes(print);
     if (!votes)
         return tl::unexpected(votes.error());
@@ -100,13 +100,33 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
         return Outcome::Outvoted;
     const bool mayDelete = votes->mine == votes->all && !isFilling();
     if (isDone && !mayDelete)
-        return Outcome::Applied;
+        return catchUp();
     const auto lease = m_leases.take(m_database, leaseName, leaseTime);
     if (!lease || !*lease)
         return lease.map([](const auto &) { return Outcome::Busy; });
     auto outcome = apply({*kept, mayDelete}, **lease);
     const auto released = m_leases.release(m_database, **lease);
     return outcome && !released ? tl::unexpected(released.error()) : outcome;
+}
+
+/// For files that are applied already. While another node has the lease, it waits for the next turn.
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::catchUp()
+{
+    using CaughtUp = ProvisioningHash::CaughtUp;
+    if (m_hash.caughtUp == CaughtUp::Yes)
+        return Outcome::Applied;
+    const CaughtUp wanted = TRY(m_provisioning.mayMoveFlattened().map([](bool may) { return may ? CaughtUp::Yes : CaughtUp::ExceptFlattened; }));
+    if (m_hash.caughtUp == wanted)
+        return Outcome::Applied;
+    const auto lease = TRY(m_leases.take(m_database, leaseName, leaseTime));
+    if (!lease)
+        return Outcome::Applied;
+    const AuditScope audit(PendingEvent::Provisioning);
+    const auto done = m_provisioning.catchUp({.publish = [](const QString &sentence) { qCWarning(lcProvisioning).noquote() << sentence; }});
+    TRY(m_leases.release(m_database, *lease));
+    TRY(done);
+    m_hash.caughtUp = wanted;
+    return Outcome::Applied;
 }
 
 /// What could not be saved is tried again; what could not be read waits for other files.
@@ -139,6 +159,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
                                            .report = report,
                                            .reportFile = reportFile,
                                            .reportDirectory = reportDirectory};
+    const bool mayMoveFlattened = TRY(m_provisioning.mayMoveFlattened());
     const auto hasSources = m_provisioning.applyDataSources(rules);
     if (!hasSources)
         return tl::unexpected(hasSources.error());
@@ -154,6 +175,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     faults.directories.removeDuplicates();
     faults.settledHash = isSaved ? hash : QString();
     m_hash.setFaults(faults);
+    if (isSaved && mayMoveFlattened)
+        m_hash.caughtUp = ProvisioningHash::CaughtUp::Yes;
     if (!isSaved && !rules.continuesOnError())
         return Outcome::Applied;
     return record({hash, wanted.hasDeleted}, lease, isSaved).map([] { return Outcome::Applied; });

@@ -8,6 +8,7 @@
 #include <QSet>
 
 #include <mutex>
+#include <atomic>
 
 namespace mdash {
 
@@ -70,6 +71,10 @@ public:
         return m_hash;
     }
 
+    /// How far this node has completed what release 4 applied.
+    enum class CaughtUp { No, ExceptFlattened, Yes };
+    std::atomic<CaughtUp> caughtUp{CaughtUp::No};
+
 private:
     mutable std::mutex m_mutex;
     QString m_hash, m_first; // guarded by m_mutex, as all below
@@ -114,6 +119,7 @@ private:
     };
     [[nodiscard]] Result<Votes> votes(const QString &print);
     [[nodiscard]] Result<QString> hashToKeep(const QString &print);
+    Result<Outcome> catchUp();
     Result<Outcome> apply(const ProvisioningStore::Applied &wanted, const Lease &lease);
     Result<void> record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited);
 

@@ -2,6 +2,7 @@
 
 #include "api/codec/describedjson.h"
 #include "base/try.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "features/operations/sourcereports/sourceusage.h"
 
 namespace mdash {
@@ -23,7 +24,7 @@ Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal 
                                   .orgId = caller.orgId.value,
                                   .subject = uid,
                                   .showsFailureReasons = caller.isServerAdmin,
-                                  .sessionId = caller.sessionId.value});
+                                  .sessionId = forwardedSessionOf(caller).value});
 }
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)

@@ -1,4 +1,5 @@
 // Folders.
+import * as Api from '../../generated/decoders'
 import { request } from './client'
 import { array, boolean, ignored, number, object, optional, string, withDefault, type Decoded } from './decode'
 import { sendWrite } from './lists'
@@ -23,5 +24,9 @@ export const createFolder = (title: string, parentUid: string | undefined): Prom
   request('api/folders', folderDecoder, { method: 'POST', body: { title, ...(parentUid ? { parentUid } : {}) } })
 export const renameFolder = (uid: string, title: string, version: number): Promise<Result<Folder>> => request(path(uid), folderDecoder, { method: 'PUT', body: { title, version } })
 export const moveFolder = (uid: string, parentUid: string): Promise<Result<null>> => request(`${path(uid)}/move`, ignored, { method: 'POST', body: { parentUid } })
+export type Moved = { folders?: string[]; dashboards?: string[] }
+export type MovePreview = Decoded<typeof Api.MovePreview>
+export const previewMove = (moved: Moved, folderUid: string, signal?: AbortSignal): Promise<Result<MovePreview>> =>
+  request('api/content/move/preview', Api.MovePreview, { method: 'POST', body: { ...moved, folderUid }, ...signalled(signal) })
 /** With its alert rules: whoever calls this has named them. */
 export const deleteFolder = (uid: string): Promise<Result<null>> => sendWrite('DELETE', `${path(uid)}?forceDeleteRules=true`)

@@ -5,6 +5,7 @@ import { saveDashboard } from '../../api/dashboards'
 import { ok, type Result } from '../../api/result'
 import { mayOpen, user } from '../../app/session'
 import { useDashboard } from '../../dashboards/context'
+import { AccessGain } from '../../pages/browse/accessgain'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
@@ -160,6 +161,7 @@ function SaveForm({ compared, again }: { compared: Comparison; again: () => void
         />
         <FolderField value={folderUid} onValue={setFolder} />
       </div>
+      {folderUid !== newest.folderUid && <AccessGain moved={{ dashboards: [editing.uid] }} folderUid={folderUid} />}
       {(range || Object.keys(variables).length > 0) && <Check label={t('edit.keepView')} checked={keepsView} onChecked={setKeepsView} />}
       {isV2(json) !== isV2(newest.json) && (
         <Banner state="info" word={t('edit.otherForm')}>

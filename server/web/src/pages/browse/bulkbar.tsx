@@ -62,6 +62,8 @@ export function BulkBar({ rows, tree, onClear, onChanged }: BulkBarProps): JSX.E
     const { done, failed } = await each(rows, (row) => row.kind === 'folder' ? moveFolder(row.uid, target) : moveDashboard(row.uid, target, t('browse.moveMessage', name)))
     finish(t('browse.moved', done, name), failed)
   }
+  const uidsOf = (isFolder: boolean): string[] => rows.filter((row) => (row.kind === 'folder') === isFolder).map((row) => row.uid)
+  const moved = { folders: uidsOf(true), dashboards: uidsOf(false) }
   const blocked = new Set(rows.filter((row) => row.kind === 'folder').flatMap((row) => [...below(tree, row.uid)]))
   return (
     <div class="row wrap bulk" role="toolbar" aria-label={t('browse.bulk')}>
@@ -70,7 +72,7 @@ export function BulkBar({ rows, tree, onClear, onChanged }: BulkBarProps): JSX.E
       <Button kind="danger" label={t('browse.deleteAsk')} busy={busy} onClick={() => void remove()} />
       <span class="grow" />
       <Button kind="ghost" label={t('browse.unselect')} onClick={onClear} />
-      {moving && <MoveDialog title={t('browse.moveTitle', rows.length)} tree={without(tree, blocked)} busy={busy} onClose={() => setMoving(false)} onMove={(target, name) => void move(target, name)} />}
+      {moving && <MoveDialog title={t('browse.moveTitle', rows.length)} moved={moved} tree={without(tree, blocked)} busy={busy} onClose={() => setMoving(false)} onMove={(target, name) => void move(target, name)} />}
     </div>
   )
 }

@@ -79,7 +79,7 @@ function MoveFolder({ folder, tree, onClose, onChanged }: { folder: TreeNode; tr
     onClose()
     toast(t('browse.moved', 1, name))
   }
-  return <MoveDialog title={t('browse.moveFolder', folder.label)} tree={without(tree, below(tree, folder.id))} busy={busy} onClose={onClose} onMove={(target, name) => void move(target, name)} />
+  return <MoveDialog title={t('browse.moveFolder', folder.label)} moved={{ folders: [folder.id] }} tree={without(tree, below(tree, folder.id))} busy={busy} onClose={onClose} onMove={(target, name) => void move(target, name)} />
 }
 
 /** Asks first, and says what goes with it. */

@@ -31,6 +31,9 @@ describe('a data source draft', () => {
     const moved = { ...draftOf(before), url: 'http://other:9090' }
     expect(errorsOf({ ...moved, url: 'http://p:9090/prefix' }, true, before)).toEqual({})
     expect(errorsOf(moved, true, before)).toEqual({ basicAuthPassword: 'again' })
+    const same = draftOf(before)
+    const replicated = { ...same, settings: { ...same.settings, replicas: 'http://other:9090' } }
+    expect(errorsOf(replicated, true, before)).toEqual({ basicAuthPassword: 'again' })
     expect(toSend({ ...moved, basicAuthPassword: 'new' }, before).secureJsonData).toEqual({ basicAuthPassword: 'new', unshown: '' })
   })
 

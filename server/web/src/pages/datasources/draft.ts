@@ -5,6 +5,7 @@ import { valueAt, withValue, type Json, type JsonObject } from '../../editor/jso
 import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
 import { canBeDefault, hasSetting, isDatabaseKind, isSecret, kindOf, settingsOf, shownSettings } from './kinds'
 import { storedLinks } from './links/forms'
+import { hasNewOrigin, NO_URL } from './origins'
 import { canSign, sigV4Of, sigV4Secrets, type SigV4 } from './sigv4'
 
 export type Draft = Access & SigV4 & {
@@ -36,9 +37,6 @@ export const emptyDraft = (type: string): Draft => ({
   links: {}, database: '', ...accessOf({}), ...sigV4Of(type),
 })
 
-/** What Grafana stores for an optional URL that is not set. */
-const NO_URL = '__IGNORE_URL__'
-
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
 
 /** Files of different ages have it in different places; so they have the index of a search engine. */
@@ -66,12 +64,9 @@ const secretsOf = (draft: Draft): Record<string, string> =>
     ...Object.fromEntries(shownSettings(draft).filter(isSecret).map(({ key }) => [key, draft.settings[key] ?? ''])),
     ...(isDatabaseKind(draft.type) ? { password: draft.password } : {}), ...accessSecrets(draft), ...sigV4Secrets(draft) })
 
-function originOf(address: string): string {
-  try { return new URL(address.includes('://') ? address : `http://${address}`).origin } catch { return address }
-}
-
-/** The address leads to another server, which must not get what was stored for the one before. */
-export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean => stored !== undefined && originOf(draft.url.trim()) !== originOf(stored.url === NO_URL ? '' : stored.url)
+/** An address leads to another server, which must not get what was stored for the ones before. */
+export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean =>
+  stored !== undefined && hasNewOrigin(settingsToSend(draft, stored), settingsToSend(draftOf(stored), stored))
 
 function secretError(name: string, typed: string, isStored: boolean, moved: boolean): DraftError | undefined {
   if (typed) return name.startsWith('tls') && !typed.includes('-----BEGIN') ? 'pem' : undefined
@@ -125,8 +120,11 @@ function isHttpUrl(wanted: string): boolean {
   try { return /^https?:$/.test(new URL(wanted).protocol) } catch { return false }
 }
 
-/** What is sent; settings that the form does not show stay as they were. */
-export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraft {
+export const toSend = (draft: Draft, stored: DataSource | undefined): SourceDraft =>
+  ({ ...settingsToSend(draft, stored), secureJsonData: secretsToSend(draft, stored) })
+
+/** Settings that the form does not show stay as they were. */
+function settingsToSend(draft: Draft, stored: DataSource | undefined): Omit<SourceDraft, 'secureJsonData'> {
   let jsonData = Object.fromEntries(Object.entries(stored?.jsonData ?? {}).filter(([key]) => !HEADER_NAME.test(key))) as JsonObject
   const put = (key: string, value: Json, keep: boolean): void => {
     if (keep || valueAt(jsonData, key) !== undefined) jsonData = withValue(jsonData, key, keep ? value : undefined)
@@ -154,6 +152,6 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
   return {
     name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: draft.user.trim(), database: stored?.database ?? '', ...topLevel, basicAuth: draft.basicAuth,
     basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault && canBeDefault(draft.type), jsonData,
-    secureJsonData: secretsToSend(draft, stored), ...(stored ? { version: stored.version } : {}),
+    ...(stored ? { version: stored.version } : {}),
   }
 }

@@ -17,6 +17,7 @@ import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { NotPermitted } from '../notpermitted'
+import { AccessGain } from '../browse/accessgain'
 import { folderOptions, folderTree } from '../browse/foldertree'
 import { ImportById } from './byid'
 import { isReadError, type Input, type ReadError, type Report } from './capability'
@@ -82,6 +83,7 @@ function Target({ report }: { report: Report }): JSX.Element {
   const [busy, setBusy] = useState(false)
   const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
   const places = [{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]
+  const uid = report.dashboard['uid']
   const missing = report.inputs.find((input) => !values[input.name] && !input.isOptional && input.type !== 'datasource')
   const found = useData('missing-sources', (signal) => findMissingSources(report.dashboard, signal))
   const [chosen, setChosen] = useState<MissingSource[] | undefined>(undefined)
@@ -117,6 +119,7 @@ function Target({ report }: { report: Report }): JSX.Element {
           {report.inputs.map((input) => <InputField key={input.name} input={input} value={values[input.name] ?? ''} onValue={(value) => setValues({ ...values, [input.name]: value })} />)}
           <SourceChoice missing={lacking} onChange={setChosen} />
           {(error?.kind === 'conflict' || overwrite) && <Check label={t('import.overwrite')} checked={overwrite} onChecked={setOverwrite} />}
+          {overwrite && typeof uid === 'string' && uid !== '' && <AccessGain moved={{ dashboards: [uid] }} folderUid={folder} />}
           <div class="row"><Button type="submit" kind="primary" label={t('import.run')} busy={busy} disabledReason={missing ? t('import.inputMissing', missing.label) : undefined} /></div>
         </form>
       </Card>

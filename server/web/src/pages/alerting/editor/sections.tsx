@@ -10,6 +10,7 @@ import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
 import { lengthText } from '../../../ui/format'
 import { msg, t } from '../../../ui/i18n'
+import { AccessGain } from '../../browse/accessgain'
 import { withEmptyOption, contactPointChoices, sourceChoices, sourceOf, useFolders, useRouting } from '../forms/choices'
 import { durationOf, secondsOf } from '../forms/durations'
 import { DurationField, NumberField, PickField, SecondsField, labelledChoices, type ValueProps } from '../forms/fields'
@@ -127,6 +128,7 @@ function NameFields({ rule, change, showErrors }: SectionProps): JSX.Element {
 
 function LocationFields({ rule, change, showErrors, folders }: SectionProps & { folders: Folders }): JSX.Element {
   const [name, setName] = useState<string>()
+  const [formerFolder] = useState(rule.uid ? rule.folderUID : '') // a rule has the readers of its folder
   return (
     <>
       <div class="alert-fields">
@@ -140,6 +142,7 @@ function LocationFields({ rule, change, showErrors, folders }: SectionProps & { 
         />
         {may('folders:create') && <Button label={t('alerting.newFolder')} onClick={() => setName('')} />}
       </div>
+      {formerFolder && rule.folderUID !== formerFolder && <AccessGain moved={{ folders: [formerFolder] }} folderUid={rule.folderUID} />}
       <PairFields legend={t('alerting.labels')} value={rule.labels} onValue={(labels) => change({ labels })} />
       {name !== undefined && (
         <FormDialog

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "base/id.h"
+#include "platform/storage/database.h"
+
+#include <QStringList>
+
+namespace mdash {
+
+/// How provisioning files name a folder.
+struct FolderName
+{
+    QStringList titles; // from the top level down
+    QString uid{}; // if set, it alone identifies the folder
+    bool isForRules = false; // then `titles` holds the text of the file, and how it is read
+};
+
+/// Rows of provisioned_folder, and the places in dashboard_provisioning.
+class PlacesStore
+{
+public:
+    explicit PlacesStore(Database &database) : m_database(database) {}
+
+    struct Remembered
+    {
+        FolderId id; // outlasts a change of the uid, and the trash
+        bool isFlattened = false;
+    };
+    [[nodiscard]] Result<std::optional<Remembered>> folder(OrgId orgId, const FolderName &name);
+    Result<void> remember(OrgId orgId, const FolderName &name, const Remembered &folder);
+    [[nodiscard]] Result<bool> isRememberedForRules(OrgId orgId, FolderId id);
+    [[nodiscard]] Result<bool> hasFlattened();
+
+    struct Placed
+    {
+        DashboardId id;
+        QString provider, path, checksum;
+        QString place; // empty if release 4 wrote the row last
+        QString folderUid;
+    };
+    /// Nothing unless the dashboard exists and is provisioned.
+    [[nodiscard]] Result<std::optional<Placed>> dashboard(OrgId orgId, const QString &uid);
+    /// The provider's dashboards that release 4 wrote last.
+    [[nodiscard]] Result<std::vector<Placed>> withoutPlace(OrgId orgId, const QString &provider);
+    Result<void> setPlace(DashboardId id, const QString &place);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash

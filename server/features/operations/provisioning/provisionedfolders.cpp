@@ -1,0 +1,79 @@
+#include "features/operations/provisioning/provisionedfolders.h"
+
+#include "base/try.h"
+#include "features/dashboards/trash/trashservice.h"
+#include "features/operations/provisioning/provisionedkind.h"
+#include "platform/crypto/random.h"
+
+#include <QLoggingCategory>
+
+Q_DECLARE_LOGGING_CATEGORY(lcProvisioning)
+
+namespace mdash {
+
+Result<std::optional<FolderEntry>> ProvisionedFolders::recall(OrgId orgId, const FolderName &name)
+{
+    const auto remembered = TRY(m_places.folder(orgId, name));
+    if (!remembered)
+        return std::nullopt;
+    if (auto folder = m_folders.find(orgId, remembered->id); !folder || *folder)
+        return folder;
+    const auto restored = m_trash.restoreProvisioned(provisioner(orgId), remembered->id);
+    if (!restored && restored.error().code != ErrorCode::NotFound && restored.error().code != ErrorCode::Conflict)
+        return tl::unexpected(restored.error());
+    return m_folders.find(orgId, remembered->id);
+}
+
+Result<void> ProvisionedFolders::remember(OrgId orgId, const FolderName &name, const QString &uid)
+{
+    const auto folder = TRY(m_folders.find(orgId, uid));
+    const auto remembered = TRY(m_places.folder(orgId, name));
+    return !folder || (remembered && remembered->id == folder->id) ? Result<void>() : m_places.remember(orgId, name, {folder->id});
+}
+
+Result<QString> ProvisionedFolders::obtain(OrgId orgId, const FolderName &name)
+{
+    if (name.titles.isEmpty())
+        return QString();
+    std::optional<FolderEntry> folder;
+    if (!name.uid.isEmpty())
+        folder = TRY(m_folders.find(orgId, name.uid));
+    if (!folder)
+        folder = TRY(recall(orgId, name));
+    if (!folder) {
+        const QString parentUid = TRY(obtain(orgId, {name.titles.first(name.titles.size() - 1)}));
+        const NewFolder wanted{.uid = name.uid, .title = name.titles.last().trimmed(), .parentUid = parentUid};
+        const auto lost = TRY(m_places.folder(orgId, name));
+        folder = TRY(findOrCreate(orgId, wanted, lost.has_value()));
+    }
+    TRY(remember(orgId, name, folder->uid));
+    return folder->uid;
+}
+
+Result<FolderEntry> ProvisionedFolders::findOrCreate(OrgId orgId, NewFolder wanted, bool replacesLost)
+{
+    const auto titled = TRY(m_folders.findByTitle(orgId, wanted.parentUid, wanted.title));
+    if (titled && wanted.uid.isEmpty())
+        return *titled;
+    wanted.needsUniqueTitle = wanted.uid.isEmpty();
+    if (wanted.uid.isEmpty())
+        wanted.uid = randomUid();
+    const auto close = [&]() -> Result<void> {
+        if (!replacesLost || !wanted.parentUid.isEmpty())
+            return {};
+        qCWarning(lcProvisioning) << "the deleted folder" << wanted.title << "is created again, for Admins only: grant access to it";
+        const auto folder = TRY(m_folders.find(orgId, wanted.uid));
+        return m_permissions.giveAccess(orgId, SecuredObject::folder(folder.value_or(FolderEntry()).id), {});
+    };
+    const auto created = m_service.create(provisioner(orgId), wanted, close);
+    if (!created && created.error().code == ErrorCode::Conflict) { // its title is in use, or another node has just created it
+        auto theirs = TRY(m_folders.find(orgId, wanted.uid));
+        if (!theirs)
+            theirs = TRY(m_folders.findByTitle(orgId, wanted.parentUid, wanted.title));
+        if (theirs)
+            return *theirs;
+    }
+    return created.map([](const FolderView &view) { return view.folder; });
+}
+
+} // namespace mdash
