@@ -188,7 +188,7 @@ def test_new_annotations_appear_in_a_shared_view(board, ann):
 
 def test_a_data_source_that_receives_the_identity_is_never_shared(node, upstream, ann):
     board = Board(node, "prometheus", upstream.url, jsonData={"oauthPassThru": True}).save()
-    assert board.panel(ann)["state"] == "done"
+    assert board.panel(ann)["state"] == "error"  # she has no token
     assert not is_shared(board.view(ann))
 
 
