@@ -221,6 +221,9 @@ export const ROUTES = [
   ['PUT', 'api/folders/:uid', withFolder(({ state, me, body }, folder) => { Object.assign(folder, { title: body.title, version: folder.version + 1 }); return { body: folderBody(state, me, folder) } })],
   ['DELETE', 'api/folders/:uid', withFolder(deleteFolder)],
   ['POST', 'api/folders/:uid/move', withFolder(({ state, me, body }, folder) => { folder.parentUid = body.parentUid || undefined; return { body: folderBody(state, me, folder) } })],
+  ['POST', 'api/content/move/preview', () => ({
+    body: { gain: { count: 2, names: ['ann', 'bob'] }, raised: { count: 0 }, lowered: { count: 0 }, opensToAnonymous: false },
+  })],
   ['GET', 'api/folders/:uid/counts', withFolder(({ state }, folder) => ({ body: { folder: state.folders.filter((one) => one.parentUid === folder.uid).length, dashboard: state.dashboards.filter((one) => one.folderUid === folder.uid).length } }))],
   ['GET', 'api/datasources', ({ state }) => ({ body: state.datasources.map(sourceBody) })],
   ['POST', 'api/datasources', saveSource],
@@ -236,5 +239,5 @@ export const ROUTES = [
   ['GET', 'api/datasources/uid/:uid/usage', () => ({ body: { dashboards: [], libraryPanels: [], rules: [], more: false } })],
   ['GET', 'api/dashboards/uid/:uid/usage', () => ({ body: { uses: [] } })],
   ['GET', 'api/folders/:uid/usage', () => ({ body: { uses: [] } })],
-  ['GET', 'api/org/access', () => ({ body: { viewersMayQuery: true } })],
+  ['GET', 'api/org/access', () => ({ body: { viewersMayQuery: false, tokensMayQuery: true } })],
 ]
