@@ -57,6 +57,12 @@ qtTrId("notFound.title");
 qtTrId("notFound.sentence");
 //% "Go to home page"
 qtTrId("notFound.home");
+//% "No organisation"
+qtTrId("outside.title");
+//% "Your account is not a member of any organisation. Ask an administrator to add you."
+qtTrId("outside.none");
+//% "This link leads to an organisation that you are not a member of. Ask its administrator to add you."
+qtTrId("outside.foreign");
 
 // frame
 //% "Menu"

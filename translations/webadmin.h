@@ -272,6 +272,18 @@ qtTrId("admin.deleteUserEffect");
 qtTrId("admin.enable");
 //% "The user is signed out everywhere."
 qtTrId("admin.passwordHelp");
+//% "Not confirmed: %1."
+qtTrId("unconfirmed.word");
+//% "An unconfirmed name works for signing in, but matches no invitation and no single sign-on."
+qtTrId("unconfirmed.effect");
+//% "Open the link that was sent to the address. To get a new link, save your profile again."
+qtTrId("unconfirmed.byMail");
+//% "Ask a server administrator to confirm it."
+qtTrId("unconfirmed.byAdministrator");
+//% "The user chose it. Saving this profile confirms it, so check first that it is theirs."
+qtTrId("unconfirmed.bySaving");
+//% "E-mail address confirmed"
+qtTrId("unconfirmed.confirmed");
 //% "Add to an organisation"
 qtTrId("admin.join");
 //% "Server administrator"
@@ -280,10 +292,18 @@ qtTrId("admin.serverAdmin");
 qtTrId("admin.yes");
 //% "Create"
 qtTrId("admin.create");
-//% "Block viewers’ own queries"
-qtTrId("admin.viewersSwitch");
-//% "Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role."
-qtTrId("admin.viewersHelp");
+//% "Viewers who may send their own queries"
+qtTrId("admin.viewerQueries");
+//% "Other viewers get only what saved panels show. Whoever sends queries can read all data of every data source, whatever the folder permissions."
+qtTrId("admin.viewerQueriesHelp");
+//% "No viewers"
+qtTrId("admin.viewersNone");
+//% "Service accounts and API keys (default)"
+qtTrId("admin.viewersTokens");
+//% "All viewers, including anonymous users"
+qtTrId("admin.viewersAll");
+//% "Change access"
+qtTrId("admin.changeAccess");
 //% "Check a user"
 qtTrId("why.person");
 //% "Folder or dashboard"

@@ -33,6 +33,8 @@ qtTrId("login.disabled");
 qtTrId("login.throttled");
 //% "Too many attempts. Wait %1 s, then try again."
 qtTrId("login.throttledFor");
+//% "Too many failed attempts. Wait a few minutes, then sign in again."
+qtTrId("login.tooManyFailures");
 //% "The node cannot reach its database. Try again in a moment."
 qtTrId("login.noDatabase");
 //% "No node is responding. Try again in a moment."
@@ -79,6 +81,18 @@ qtTrId("reset.again");
 qtTrId("invitation.title");
 //% "%1 invited you."
 qtTrId("invitation.by");
+//% "Your account will have the address %1."
+qtTrId("invitation.address");
+//% "%1 already has an account, which can join the organisation."
+qtTrId("invitation.hasAccount");
+//% "Join the organisation"
+qtTrId("invitation.join");
+//% "Invitation accepted."
+qtTrId("invitation.accepted");
+//% "Your account is now a member. Sign in as usual, then switch to the organisation."
+qtTrId("invitation.joined");
+//% "Go to your organisations"
+qtTrId("invitation.organisations");
 //% "Your name"
 qtTrId("invitation.name");
 //% "User name"

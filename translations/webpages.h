@@ -94,6 +94,22 @@ qtTrId("browse.moveTitle", n);
 qtTrId("browse.moveFolder");
 //% "To: %1"
 qtTrId("browse.moveTo");
+//% "Choose a folder first"
+qtTrId("browse.chooseFolder");
+//% "%1 and %2 more"
+qtTrId("browse.andMore");
+//% "The move widens access"
+qtTrId("browse.moreAccess");
+//% "Accounts that gain access: %1."
+qtTrId("browse.gain");
+//% "Accounts with a higher permission: %1."
+qtTrId("browse.raised");
+//% "Anonymous visitors gain access."
+qtTrId("browse.gainAnonymous");
+//% "Nobody gains access."
+qtTrId("browse.noGain");
+//% "Who gains access is unknown"
+qtTrId("browse.gainUnknown");
 //% "Move here"
 qtTrId("browse.moveHere");
 //% "Moved to %1"
@@ -276,7 +292,7 @@ qtTrId("datasources.database");
 qtTrId("datasources.organization");
 //% "Stored. Leave this empty to keep it."
 qtTrId("datasources.valueKept");
-//% "The URL points to another server. Enter this value again."
+//% "An address points to another server. Enter this value again."
 qtTrId("datasources.again");
 //% "Header"
 qtTrId("datasources.header");
@@ -380,6 +396,8 @@ qtTrId("preferences.saved");
 qtTrId("password.old");
 //% "New password"
 qtTrId("password.new");
+//% "Enter a password of at least %1 characters."
+qtTrId("password.tooShort");
 //% "Changing the password signs you out of your other sessions."
 qtTrId("password.help");
 //% "Change password"

@@ -162,6 +162,22 @@ qtTrId("reports.days");
 qtTrId("reports.weeks");
 //% "Months"
 qtTrId("reports.months");
+//% "Every %n hours"
+//~ one Every %n hour
+//~ other Every %n hours
+qtTrId("reports.everyHours", n);
+//% "Every %n days"
+//~ one Every %n day
+//~ other Every %n days
+qtTrId("reports.everyDays", n);
+//% "Every %n weeks"
+//~ one Every %n week
+//~ other Every %n weeks
+qtTrId("reports.everyWeeks", n);
+//% "Every %n months"
+//~ one Every %n month
+//~ other Every %n months
+qtTrId("reports.everyMonths", n);
 //% "Time zone"
 qtTrId("reports.timeZone");
 //% "Start"

@@ -21,9 +21,10 @@ tl::unexpected<Error> rejection(const NodeOutcome &outcome, const Credentials &c
 {
     if (outcome.kind != Kind::Responded)
         return fail(ErrorCode::Unavailable, outcome.problem);
-    if (outcome.status == 429)
-        return fail(ErrorCode::TooManyRequests, SignInTexts::tr("Too many failed attempts. Wait a few minutes, then sign in again."));
     const Error error = errorIn(outcome);
+    if (outcome.status == 429 || error.messageId == "login.throttled"_L1) // a retry of the latter would count as another attempt
+        return fail(outcome.status == 429 ? ErrorCode::TooManyRequests : ErrorCode::Unauthenticated,
+                    SignInTexts::tr("Too many failed attempts. Wait a few minutes, then sign in again."));
     if (error.messageId == "login.formDisabled"_L1)
         return fail(ErrorCode::Unauthenticated,
                     SignInTexts::tr("Password sign-in is disabled on this server. Sign in with a browser instead."));

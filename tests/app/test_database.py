@@ -5,7 +5,7 @@ from node import Node
 
 
 def test_the_database_is_checked_and_migrated(tmp_path):
-    node = Node()
+    node = Node(settings={"database.migration_api_enabled": "true"})
     try:
         with own_database_server("postgres") as server:
             finish(begin_step("database", "theDatabaseIsCheckedAndMigrated", node.start(), tmp_path,

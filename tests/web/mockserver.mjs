@@ -55,7 +55,7 @@ function newSession(state, user) {
 /** What links of e-mails lead to: the code "good" serves, any other is too old. */
 function mailed(state, path, body, response) {
   if (path.endsWith('/send-reset-email')) return send(response, 200, { message: 'Email sent' })
-  if (path.endsWith('/reset')) return body.code === 'good' ? send(response, 200, { message: 'User password changed' }) : send(response, 400, { message: 'Invalid or expired reset password code', messageId: 'password.code' })
+  if (/\/(reset|check-code)$/.test(path)) return body.code === 'good' ? send(response, 200, { message: 'User password changed' }) : send(response, 400, { message: 'Invalid or expired reset password code', messageId: 'password.code' })
   if (path.endsWith('/complete')) return send(response, 200, { message: 'User created and logged in', id: 7 }, newSession(state, state.users[1]))
   return path.endsWith('/good') ? send(response, 200, { email: 'guest@example.org', name: 'Guest', username: 'guest@example.org', invitedBy: 'Ana' }) : send(response, 404, { message: 'Invite not found' })
 }

@@ -86,4 +86,10 @@ QString queryValueOf(const QString &text)
     return QString::fromLatin1(QUrl::toPercentEncoding(text));
 }
 
+QString newPasswordProblem(const QString &password)
+{
+    constexpr qsizetype shortest = 8;
+    return password.toUcs4().size() < shortest ? AccessTexts::tr("Enter a password of at least %1 characters.").arg(shortest) : QString();
+}
+
 } // namespace mdash::console

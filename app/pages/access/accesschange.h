@@ -82,4 +82,7 @@ template<class Type, class Learn>
                    .onResponse = [onResult](const ApiResponse &response) { return parseResponse<Type>(response).and_then(onResult); }});
 }
 
+/// Why @p password cannot be a new password, or an empty text.
+[[nodiscard]] QString newPasswordProblem(const QString &password);
+
 } // namespace mdash::console

@@ -127,6 +127,8 @@ private:
             return AccessTexts::tr("“%1” is not a valid e-mail address.").arg(user.email);
         if (const UserRow *owner = m_users.value(user.email.toLower()); owner && owner != known)
             return AccessTexts::tr("%1 is the address of the user %2.").arg(user.email, owner->login);
+        if (!known && !user.password.isEmpty() && !newPasswordProblem(user.password).isEmpty())
+            return newPasswordProblem(user.password);
         const bool canBeGuest = m_target.onboarding.allowsPasswords && !user.email.isEmpty() && user.isDisabled != true;
         if (!known && !m_target.onboarding.createsUsers && !canBeGuest)
             return AccessTexts::tr("Only a server administrator can add a user who cannot be invited.");

@@ -69,7 +69,7 @@ void UsersPage::addCreateAction()
     QComboBox *role = form->addRole();
     form->addCheck(
         [=] { return (login->text() + email->text()).trimmed().isEmpty() ? tr("Enter a login or an e-mail address.") : QString(); });
-    form->require(password, tr("Enter a password."));
+    form->addCheck([=] { return newPasswordProblem(password->text()); });
     const auto submit = [=, this] {
         const UserRow wanted{.login = login->text().trimmed(),
                              .name = name->text().trimmed(),

@@ -81,7 +81,7 @@ void UsersPage::addPasswordAction()
 {
     AccessForm *form = addForm(tr("Set password"));
     QLineEdit *password = form->addPassword(tr("New password")), *again = form->addPassword(tr("Confirm password"));
-    form->require(password, tr("Enter a password."));
+    form->addCheck([=] { return newPasswordProblem(password->text()); });
     form->addCheck([=] { return password->text() == again->text() ? QString() : tr("The passwords do not match."); });
     const auto open = [=, this](const QVariantList &rows) {
         const auto user = rows.value(0).value<UserRow>();

@@ -3,6 +3,7 @@
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/tokenforwarding.h"
 #include "features/reports/reportcalendar.h"
 #include "features/reports/reportdefinition.h"
 
@@ -25,6 +26,18 @@ Result<StoredReport> rescheduled(StoredReport report, qint64 now)
         report.nextRunAt = report.definition.state == "scheduled"_L1 ? calendar.firstAfter(after) : std::nullopt;
         return report;
     });
+}
+
+/// A report that has had its only run can still be edited, as long as its time stays.
+Result<void> requireFutureRun(const ReportSchedule &schedule, const ReportSchedule &previous, qint64 now)
+{
+    if (schedule.frequency != "once"_L1 || (previous.frequency == schedule.frequency && previous.startDate == schedule.startDate))
+        return {};
+    const ReportCalendar calendar = TRY(ReportCalendar::of(schedule));
+    if (calendar.firstAfter(now))
+        return {};
+    return invalidReportField(u"schedule.startDate"_s, schedule.startDate,
+                              userText("expected.futureTime", u"a time in the future, because the report is sent only once"_s));
 }
 
 } // namespace
@@ -66,7 +79,8 @@ Result<Principal> ReportsService::viewerOf(const StoredReport &report)
     const auto owner = TRY(m_reports.ownerOf(report));
     if (!owner)
         return reportCannotRun(userText("reports.ownerDeleted", u"The owner was deleted. Save the report to become its owner."_s));
-    const Principal &viewer = owner->principal;
+    Principal viewer = owner->principal;
+    viewer.sessionId = scheduledSession;
     if (owner->isDisabled)
         return reportCannotRun(
             userText("reports.ownerDisabled", u"The owner, %1, is disabled. Save the report to become its owner."_s, viewer.login));
@@ -147,7 +161,9 @@ Result<StoredReport> ReportsService::edited(const Principal &caller, StoredRepor
         given.schedule.startDate = report.definition.schedule.startDate;
     if (given.version == 0)
         given.version = report.definition.version;
+    const ReportSchedule previous = report.definition.schedule;
     report.definition = TRY(checkedReport(std::move(given), TimePoint(Millis(now))));
+    TRY(requireFutureRun(report.definition.schedule, previous, now));
     report.ownerId = caller.userId;
     if (const auto shown = checkDashboard(caller, report.shown()); !shown) {
         const bool isOfInput = shown.error().code == ErrorCode::PreconditionFailed;

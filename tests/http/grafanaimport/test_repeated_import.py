@@ -63,6 +63,13 @@ def switch(make_node, tmp_path):
     return Switch(make_node().start(), tmp_path)
 
 
+def test_a_user_who_was_deleted_here_never_returns(switch):
+    assert switch.api("DELETE", f"/api/admin/users/{switch.user('ana')['id']}").ok
+    for flags in (["--activate-rules"], ["--update"], []):
+        switch.run(*flags)
+        assert "id" not in switch.user("ana")
+
+
 def test_changes_in_grafana_are_reported_and_followed_only_on_request(switch):
     source = switch.source
     assert switch.run() == {} and switch.token_works()

@@ -196,6 +196,9 @@ def test_viewers_see_dashboards_without_the_query_permission(node, admin):
     panel = {"id": 1, "type": "table", "datasource": {"uid": "made-up"},
              "targets": [{"refId": "A", "scenarioId": "csv_content", "csvContent": "word\nshown"}]}
     admin("POST", "dashboards/db", {"dashboard": {"uid": "seen", "title": "Seen", "schemaVersion": 39, "panels": [panel]}})
+    assert admin("GET", "org/access") == {"viewersMayQuery": False, "tokensMayQuery": True}
+    assert viewer("POST", "/api/ds/query", json=QUERY).status_code == 403
+    admin("PUT", "org/access", {"viewersMayQuery": True})
     assert viewer("POST", "/api/ds/query", json=QUERY).status_code == 200
     assert viewer("PUT", "/api/org/access", json={"viewersMayQuery": False}).status_code == 403
     for wrong in ({}, {"viewersMayQuery": "no"}):

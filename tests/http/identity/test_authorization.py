@@ -62,9 +62,10 @@ def test_a_user_has_no_access_to_an_organisation_that_they_are_not_in(node, admi
         admin("DELETE", f"/api/org/users/{number}")
         assert socket.wait_closed().code == 3011
 
-    for method, path, body in [("GET", "/api/live/list", None), ("GET", f"/goto/{link}", None), ("GET", "/api/query-history", None),
+    for method, path, body in [("GET", "/api/live/list", None), ("GET", "/api/query-history", None),
                                ("POST", "/api/short-urls", {"path": "d/x"}), ("GET", "/api/trash", None)]:
         outsider(method, path, body, 403, targetOrgId=1)
+    assert "private" not in node.api("outsider", PASSWORD)("GET", f"/goto/{link}?targetOrgId=1").headers["Location"]
     assert "Tokyo" not in json.dumps([outsider("GET", path, targetOrgId=1) for path in ("/api/frontend/session", "/api/user/preferences")])
     with pytest.raises(Refused, match="403"):
         LiveSocket.of_person(browser, path="/api/live/ws?targetOrgId=1")

@@ -18,7 +18,7 @@ def code_of(api, email):
 
 
 def accept(node, code, login, **more):
-    body = {"inviteCode": code, "email": f"{login}@example.org", "username": login, "password": "a-good-one", "confirmPassword": "a-good-one"}
+    body = {"inviteCode": code, "username": login, "password": "a-good-one", "confirmPassword": "a-good-one"}
     return requests.post(node.url + "/api/user/invite/complete", json={**body, **more}, timeout=30)
 
 

@@ -68,6 +68,7 @@ def test_who_has_no_role_learns_of_no_data_source(node, source):
 
 def test_only_editors_change_what_is_behind_a_data_source(node, source):
     viewer, editor = person(node, "Viewer"), person(node, "Editor")
+    assert node.api()("PUT", "/api/org/access", json={"viewersMayQuery": True}).ok
     for place in ("/api/datasources/proxy/uid/guarded", "/api/datasources/uid/guarded/resources"):
         assert viewer("POST", f"{place}/api/v1/query", data="query=up").status_code == 200
         assert viewer("DELETE", f"{place}/rules/alerts").status_code == 403

@@ -86,14 +86,14 @@ def test_objects_of_files_and_commands_are_found(api, source, tmp_path):
 
 
 @on_sqlite
-@pytest.mark.parametrize("headers", [{"X-Api-Key": "k4711", "X-Team": "shown"}, {"X-Auth": "k4711", "X-Team": "shown"},
-                                     "X-Team: shown\nX-Api-Key: k4711", '{"X-Team": "shown", "X-Signature": "k4711"}'])
+@pytest.mark.parametrize("headers", [{"X-Api-Key": "k4711", "X-Team": "plain"}, {"X-Auth": "k4711", "X-Team": "plain"},
+                                     "X-Team: plain\nX-Api-Key: k4711", '{"X-Team": "plain", "X-Signature": "k4711"}'])
 def test_a_credential_in_a_header_is_not_stored(api, source, headers):
     write(api, "POST", f"{PROVISIONING}/contact-points",
           {"name": "tickets", "type": "webhook", "settings": {"url": source.url, "headers": headers}})
     with api.database() as database:
         (stored,) = database.execute("SELECT new_state FROM audit_event WHERE object_kind = 'contact-point' ORDER BY id DESC").fetchone()
-    assert "shown" in stored and "k4711" not in stored
+    assert "k4711" not in stored and "plain" not in stored
 
 
 @on_sqlite
@@ -145,6 +145,7 @@ def test_a_proxied_write_is_recorded_and_needs_write_access(api, method, path, d
 
 @on_sqlite
 def test_anonymous_viewers_do_not_fill_the_log(api):
+    write(api, "PUT", "/api/org/access", {"viewersMayQuery": True})
     for path, status in (("prometheus/api/v1/query", 200), ("unknown/search", 403), ("loki/loki/api/v1/push", 403)):
         response, recorded, _ = api.observe("POST", f"/api/datasources/proxy/uid/{path}", by="")
         assert (response.status_code, recorded) == (status, [])

@@ -35,7 +35,8 @@ def check(node, ini, *options, **environment):
     ("[auth.github]\nclient_secret = $__file{/no/such/file}\nauth_url = nowhere", ""),
     (GENERIC + NO_ADMIN, "admin sign-in-code"),
     ("[auth.anonymous]\nenabled = true\n" + NO_FORM + NO_ADMIN, "Passwords still work"),
-    ("[auth.github]\nenabled = true\nclient_id = id\nclient_secret = hunter2", "limits who can sign up"),
+    ("[auth.github]\nenabled = true\nclient_id = id\nclient_secret = hunter2\nallowed_domains = *", ""),
+    ("[auth.basic]\npassword_policy = true\n[feature_toggles]\npublicDashboards = false", ""),
 ])
 def test_a_configuration_that_loses_nothing_is_valid(make_node, ini, note):
     node = make_node()
@@ -58,7 +59,7 @@ def test_an_alerting_setting_of_grafana_is_explained_instead_of_unknown(make_nod
 
 @on_sqlite
 @pytest.mark.parametrize("ini, reason", [
-    ("[auth.basic]\npassword_policy = true", "weak passwords are accepted"),
+    ("[users]\nhidden_users = ana", "these users are visible"),
     (NO_FORM, "Passwords still work despite [auth] disable_login_form"),
     ("[auth]\ndisable_login = true", "Passwords still work despite [auth] disable_login,"),
     (NO_ADMIN + GENERIC + "allow_sign_up = false", "No one can sign in while the database has no users"),
@@ -68,8 +69,6 @@ def test_an_alerting_setting_of_grafana_is_explained_instead_of_unknown(make_nod
     (f"[auth.github]\n{OAUTH}allowed_organisations = acme", "did you mean auth.github.allowed_organizations?"),
     (f"[auth.gitlab]\n{OAUTH}team_ids = 1", "a restriction would not be enforced"),
     (f"[auth.azuread]\n{OAUTH}client_authentication = managed_identity", "got managed_identity"),
-    (GENERIC + "allowed_domains = $__file{/no/such/file}", "/no/such/file"),
-    (GENERIC + "allowed_domains = ${NO_SUCH_VARIABLE}", "NO_SUCH_VARIABLE is not set"),
     (GENERIC + "allowed_domains = ['a']", "allowed_domains: expected a JSON array"),
     (GENERIC + "allowed_groups = staff", "allowed_groups also requires groups_attribute_path"),
     (GENERIC + "api_url = ftp://me:hunter2@host", "line 7: [auth.generic_oauth] api_url"),
@@ -77,7 +76,6 @@ def test_an_alerting_setting_of_grafana_is_explained_instead_of_unknown(make_nod
     (GENERIC + "validate_id_token = true", "jwk_set_url or issuer_url"),
     (GENERIC + "tls_client_ca = gone.pem", "tls_client_ca: expected a readable file"),
     (PROXY, "Add this line to [auth.proxy]"),
-    (PROXY + "whitelist = proxy.example.org", "expected networks"),
     (PROXY + "whitelist = ::1\nheaders = X-Role", "got X-Role"),
     (JWT, "set exactly one of jwk_set_url"),
     (JWT + "key_value = hunter2", "key_value: "),
@@ -91,8 +89,24 @@ def test_strict_fails_on_a_lost_protection_or_a_sign_in_problem(make_node, ini, 
 
 
 @on_sqlite
+@pytest.mark.parametrize("ini, reason", [
+    (GENERIC + "allowed_domains = $__file{/no/such/file}", "/no/such/file"),
+    (GENERIC + "allowed_domains = ${NO_SUCH_VARIABLE}", "NO_SUCH_VARIABLE, which is not set"),
+    (PROXY + "whitelist = proxy.example.org", "expected networks"),
+])
+def test_an_unusable_restriction_stops_a_first_start(make_node, ini, reason):
+    done = check(make_node(), ini)
+    assert done.returncode == 1 and "stops the first start" in done.stderr and reason in done.stderr
+
+
+@on_sqlite
+def test_a_public_provider_without_a_restriction_is_named(make_node):
+    assert "No new users are created" in check(make_node(), "[auth.github]\nenabled = true\nclient_id = id\nclient_secret = hunter2").stdout
+
+
+@on_sqlite
 def test_without_strict_the_status_only_says_whether_the_node_starts(make_node):
-    done = check(make_node(), PROXY, GF_AUTH_BASIC_PASSWORD_POLICY="true")
+    done = check(make_node(), PROXY, GF_USERS_HIDDEN_USERS="ana")
     assert done.returncode == 0 and done.stdout.endswith("sign-in problems: 2)\n")
 
 
@@ -115,7 +129,7 @@ def test_lost_functions_are_listed_and_logged_once(make_node):
 
 @on_sqlite
 @pytest.mark.parametrize("directory, content, loss, status", [
-    ("datasources", "datasources:\n\t- name: A", "indented with tabs", 0),
+    ("datasources", "datasources:\n\t- name: A", "indented with tabs", 1),
     ("datasources", "datasources: [{name: A, type: loki, jsonData: {teamHttpHeaders: {headers: {}}}}]", "teamHttpHeaders", 1),
     ("plugins", "apps: [{type: acme-app}]", "app plugins", 0),
     ("access-control", "roles: [{name: reader}]", "roles are not created", 1),

@@ -9,6 +9,7 @@ import pytest
 import databases
 from cluster import own_database_server, roomy_folder
 from databaseserver import SHIPPED
+from migrated import client_of
 from node import Node
 from ports import accepts, free_port, wait_until
 from processes import Process
@@ -63,6 +64,19 @@ def without_rights(server, database):
     if server.kind == "postgres":
         server.sql("DROP OWNED BY poor_of_rights", database)
         server.sql(f"REVOKE CONNECT ON DATABASE {database} FROM poor_of_rights")
+
+
+def test_the_shipped_script_creates_nothing_until_its_password_is_changed(database_server):
+    is_postgres = database_server.kind == "postgres"
+    text = (SHIPPED / ("postgresql.sql" if is_postgres else "mariadb.sql")).read_text().replace("metrics_dashboard", "of_the_script")
+
+    def run(script):
+        return subprocess.run(client_of(database_server._server.url), input=script, capture_output=True, text=True, timeout=60)
+
+    refused = run(text)
+    assert refused.returncode != 0 and "Change the password in this file first" in refused.stderr
+    edited = run(text.replace("change-me", "a-better-one"))
+    assert edited.returncode == 0, edited.stderr
 
 
 def test_a_user_who_may_not_make_tables_is_told_so(make_cluster, database_server):

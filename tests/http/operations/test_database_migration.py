@@ -25,8 +25,8 @@ MIGRATION = "/api/admin/database/move"
 def node_on():
     """A factory that starts a node on a database URL, or on SQLite for ""."""
     with contextlib.ExitStack() as stack:
-        def make(url, **settings):
-            node = Node(url, settings)
+        def make(url, api=True, **settings):
+            node = Node(url, settings | ({"database.migration_api_enabled": "true"} if api else {}))
             stack.callback(node.remove)
             return node.start()
 
@@ -247,7 +247,7 @@ def test_data_that_does_not_fit_is_reported_and_the_old_database_stays(node_on):
 
 def test_rejected_migrations(node_on):
     used = fresh_database()
-    node, closed = node_on(""), node_on(used, **{"database.move_by_api": "false"})
+    node, closed = node_on(""), node_on(used, api=False)
     nobody = f"postgres://ana:a-secret@127.0.0.1:{free_port()}/db"
     for url, status, message in [(used, 412, "already contains data"), ("sqlite3:///tmp/other.db", 400, "expected postgres://"),
                                  ("ftp://x", 400, "an unknown scheme, expected postgres://"), ("", 400, "is empty, expected postgres://"),

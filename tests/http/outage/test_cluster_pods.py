@@ -11,7 +11,7 @@ from ports import wait_until
 
 pytestmark = pytest.mark.starts_empty
 
-IMAGE = {"security.require_secret_key": "true", "provisioning.accept_outvoted_reload": "true"}
+IMAGE = {"provisioning.accept_outvoted_reload": "true"}
 
 
 def overview(node: Node) -> tuple[str, list[str]]:
@@ -20,14 +20,14 @@ def overview(node: Node) -> tuple[str, list[str]]:
 
 
 @pytest.mark.only_on("postgres")
-def test_a_generated_key_is_refused_in_the_image_and_a_warning_elsewhere(make_cluster):
+def test_a_generated_key_is_refused_by_default_and_otherwise_a_warning(make_cluster):
     cluster = make_cluster(1, None, {**IMAGE, "security.secret_key": ""}, start=False)
     [node] = cluster.nodes
     for done in (node.run("check-config"), node.run("serve")):
         assert done.returncode == 1 and "GF_SECURITY_SECRET_KEY" in done.stderr
     assert not cluster.sql("SELECT 1 FROM pg_tables WHERE schemaname = 'public'") and not (node.folder / "data/secret_key").exists()
 
-    del node.settings["security.require_secret_key"]
+    node.settings["security.require_secret_key"] = "false"
     assert [node.run("check-config", *options).returncode for options in ([], ["--strict"])] == [0, 1]
     assert overview(node.start())[1] == ["secret-key-generated"] and "secret_key is not set" in node.text()
     node.kill()

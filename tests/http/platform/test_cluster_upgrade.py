@@ -8,7 +8,7 @@ from ports import wait_until
 pytestmark = pytest.mark.starts_empty
 
 NEXT = BINARY + "-next"
-BACKFILL, CONTRACT = "schema-backfill-5", "schema-contract-5"
+BACKFILL, CONTRACT = "schema-backfill-6", "schema-contract-6"
 
 
 def overview(node):
@@ -60,29 +60,29 @@ def test_an_upgrade_node_by_node_is_not_noticed(make_cluster):
             crowd.wait_for(50)
             upgrade(node)
             cluster.balancer.wait_ready()
-            if node is one:     # releases 4 and 5 side by side
+            if node is one:     # releases 5 and 6 side by side
                 wait_until(lambda: job(two, BACKFILL) is None, 10, "the new column is filled, once")
                 assert cluster.sql("SELECT new_text FROM made_up_note") == [["ADMIN"]]
                 order(two, CONTRACT)
-                wait_until(lambda: job(one, CONTRACT)["result"] == "failed", 10, "nothing is taken away from release 4")
-                assert job(one, CONTRACT)["message"].startswith("node-2 (release 4), node-3 (release 4) is still running")
-                assert {each["release"] for each in overview(two)["nodes"]} == {4, 5}
+                wait_until(lambda: job(one, CONTRACT)["result"] == "failed", 10, "nothing is taken away from release 5")
+                assert job(one, CONTRACT)["message"].startswith("node-2 (release 5), node-3 (release 5) is still running")
+                assert {each["release"] for each in overview(two)["nodes"]} == {5, 6}
         crowd.wait_for(50)
         order(three, CONTRACT)
-        wait_until(lambda: job(one, CONTRACT) is None, 10, "what release 4 needed is gone")
+        wait_until(lambda: job(one, CONTRACT) is None, 10, "what release 5 needed is gone")
         crowd.wait_for(50)
     assert not crowd.failures()
     made, *others = history(two)
-    assert "created schema version 4" in made
+    assert "created schema version 5" in made
     assert [each.split(" ", 1)[1] for each in others] == [
-        "is removing the parts of the schema that only releases before 4 need.", "migrated the schema from version 4 to 5.",
-        "is removing the parts of the schema that only releases before 5 need."]
+        "is removing the parts of the schema that only releases before 5 need.", "migrated the schema from version 5 to 6.",
+        "is removing the parts of the schema that only releases before 6 need."]
 
     assert three.stop() == 0
     three.binary = BINARY
     three.launch()
     assert ended(three) == 1
-    assert "migrated to release 5, which release 4 cannot use" in three.text()
+    assert "migrated to release 6, which release 5 cannot use" in three.text()
     assert one.status_of("/readyz") == two.status_of("/readyz") == 200
 
 
@@ -95,11 +95,11 @@ def test_a_node_that_missed_the_upgrade_leaves_the_rotation(make_cluster):
     wait_until(lambda: job(two, CONTRACT) is None, 10, "the schema goes on without it")
     one.thaw()
     wait_until(lambda: readiness(one)["state"] == "draining", 5, "node-1 notices")
-    assert one.status_of("/readyz") == 503 and "requires release 5 or later" in readiness(one)["waitingFor"]
+    assert one.status_of("/readyz") == 503 and "requires release 6 or later" in readiness(one)["waitingFor"]
     assert one.api()("GET", "/api/org").status_code == 503
     wait_until(lambda: any(each["kind"] == "schema-outgrown" for each in overview(two)["findings"]), 12, "the cluster page says so")
     (finding,) = [each for each in overview(two)["findings"] if each["kind"] == "schema-outgrown"]
-    assert finding["nodes"] == ["node-1"] and finding["level"] == "red" and "Upgrade the node to release 5 or later" in finding["advice"]
+    assert finding["nodes"] == ["node-1"] and finding["level"] == "red" and "Upgrade the node to release 6 or later" in finding["advice"]
     assert two.api()("GET", "/api/org").status_code == 200
     upgrade(one)
     assert one.api()("GET", "/api/org").status_code == 200
@@ -108,13 +108,13 @@ def test_a_node_that_missed_the_upgrade_leaves_the_rotation(make_cluster):
 def test_no_release_is_skipped_while_its_nodes_live(make_cluster):
     cluster = make_cluster(2, balancer=None)
     one, two = cluster.nodes
-    cluster.sql("UPDATE cluster_node SET release_no = 3 WHERE name = 'node-1'")     # as if it were of the release before the last
+    cluster.sql("UPDATE cluster_node SET release_no = 4 WHERE name = 'node-1'")     # as if it were of the release before the last
     assert two.stop() == 0
     two.binary = NEXT
     two.launch()
     wait_until(lambda: two.status_of("/livez") == 200 and "older release" in readiness(two)["waitingFor"], 10, "it says whom it waits for")
     assert readiness(two)["waitingFor"].startswith("nodes of an older release are still running"), "without host names"
-    assert ended(two) == 1 and "node-1 (release 3) is still running; upgrade it to release 4" in two.text()
+    assert ended(two) == 1 and "node-1 (release 4) is still running; upgrade it to release 5" in two.text()
     assert one.status_of("/readyz") == 200
 
 
@@ -146,8 +146,8 @@ def test_migrate_tells_all_phases(make_cluster):
     (node,) = cluster.nodes
     assert "up to date" in node.run("migrate", "--dry-run").stdout
     node.binary = NEXT
-    later = ["5_002_note.backfill.sql (run by the nodes while they serve requests)",
-             "5_003_note.contract.sql (run by the nodes a day after the upgrade)"]
-    assert node.run("migrate", "--dry-run").stdout.splitlines() == ["5_001_note.expand.sql", *later]
+    later = ["6_002_note.backfill.sql (run by the nodes while they serve requests)",
+             "6_003_note.contract.sql (run by the nodes a day after the upgrade)"]
+    assert node.run("migrate", "--dry-run").stdout.splitlines() == ["6_001_note.expand.sql", *later]
     assert node.run("migrate").stdout.splitlines()[-3:] == ["nodes of this release can start; remaining steps:", *later]
-    assert node.status_of("/readyz") == 200, "the node of release 4 goes on"
+    assert node.status_of("/readyz") == 200, "the node of release 5 goes on"

@@ -63,3 +63,13 @@ def test_the_certificate_of_a_proxy_counts_even_if_the_server_behind_it_has_no_t
     with MysqlProxy(url.port, tmp_path) as proxy:
         assert [mode for mode in MODES_WITH_TLS if migrate(node, url, mode, f"127.0.0.1:{proxy.port}").returncode == 0] == accepting
         assert proxy.unencrypted == []
+
+
+@pytest.mark.only_on("postgres", "mysql")
+def test_a_ca_alone_means_verify_full(make_node):
+    node = make_node(**{"database.ca_cert_path": os.environ["MD_TEST_TLS_CA"]})
+    url = urllib.parse.urlsplit(node.settings["database.url"])
+    with FaultProxy(url.port, host="127.0.0.2") as proxy:
+        for address, code in ((f"127.0.0.2:{proxy.port}", 1), (f"127.0.0.1:{url.port}", 0)):
+            node.settings["database.url"] = url._replace(netloc=f"{url.username}@{address}", query="").geturl()
+            assert node.run("migrate").returncode == code

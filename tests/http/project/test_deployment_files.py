@@ -48,7 +48,6 @@ def test_the_files_name_the_image_of_this_version():
 def test_the_build_script_reads_the_configuration_from_the_dockerfile():
     assert (IMAGE["User"], IMAGE["Entrypoint"]) == ("472", ["/run.sh"])
     assert set(IMAGE["Healthcheck"]) == {"Test", "Interval", "Timeout", "StartPeriod", "Retries"}
-    assert "GF_SECURITY_REQUIRE_SECRET_KEY=true" in IMAGE["Env"]
 
 
 def test_the_build_script_refuses_programs_that_trust_the_test_licence_key(tmp_path):

@@ -28,3 +28,7 @@ def test_a_wrong_argument_is_named(tmp_path, script, words, expected):
 def test_a_relative_data_folder_counts_from_where_the_user_is(tmp_path):
     stopped = run(tmp_path, SCRIPTS[0], "--data", "mine", "--stop")
     assert stopped.returncode == 0 and stopped.stdout == f"No node is running on {tmp_path}/mine.\n"
+
+
+def test_an_empty_address_is_refused(tmp_path):
+    assert "--address: expected an IP address" in run(tmp_path, SCRIPTS[0], "--address").stderr

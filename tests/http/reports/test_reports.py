@@ -101,6 +101,7 @@ def test_a_report_is_edited_paused_and_deleted(api):
     ({"dashboards": [{"dashboard": {"uid": "main"}, "timeRange": {"from": "soon", "to": "now"}}]}, "timeRange"),
     ({"schedule": {"frequency": "yearly"}}, '"yearly"'), ({"schedule": {"frequency": "daily", "timeZone": "Mars"}}, '"Mars"'),
     ({"schedule": {"frequency": "custom", "intervalFrequency": "days"}}, "intervalAmount"),
+    ({"schedule": {"frequency": "once", "startDate": "2020-01-31T08:00"}}, "a time in the future"),
 ])
 def test_invalid_and_unsupported_input_is_reported(api, change, words):
     refused = api("POST", "/api/reports", json=definition("main") | change)

@@ -75,7 +75,7 @@ class Sequence:
         elif method == "oauth":
             visitor = self.provider.sign_in(self.node, claims)
         else:
-            visitor = bearer(self.node, claims)
+            visitor = bearer(self.node, claims | {"aud": "dashboards"})
         is_admitted = user.signs_in(method, role, groups)
         assert visitor.is_signed_in() == is_admitted
         if is_admitted and method != "jwt":

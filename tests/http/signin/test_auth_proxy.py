@@ -156,6 +156,7 @@ class TestTrust:
 
     def test_the_header_never_reaches_a_data_source(self, node, admin):
         """CVE-2022-35957"""
+        admin("PUT", "/api/org/access", {"viewersMayQuery": True})
         with HttpMock() as source:
             assert proxied(node, "reader").get(admin.create_data_source(source.url)).status == 200
             node.api()("POST", "/api/datasources", json={

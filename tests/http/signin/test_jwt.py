@@ -24,7 +24,8 @@ def key_of(algorithm="RS256"):
 
 
 def jwt_settings(**keys):
-    usual = {"enabled": "true", "header_name": HEADER, "username_claim": "login", "email_claim": "email", "auto_sign_up": "true"}
+    usual = {"enabled": "true", "header_name": HEADER, "username_claim": "login", "email_claim": "email", "auto_sign_up": "true",
+             "expect_claims": '{"aud": "dashboards"}'}
     return {f"auth.jwt.{key}": value for key, value in (usual | keys).items()}
 
 
@@ -52,6 +53,15 @@ def test_a_token_creates_a_user_but_no_session(node, algorithm):
     user = visitor.user()
     assert (user["login"], user["email"], user["name"], user["authLabels"]) == ("ann", "ann@example.org", "Ann", ["JWT"])
     assert not visitor.token
+
+
+def test_a_token_with_an_audience_needs_expect_claims(make_node, node):
+    careless = make_node(**jwt_settings(jwk_set_file=node.settings["auth.jwt.jwk_set_file"], expect_claims="{}"))
+    assert "expect_claims" in careless.run("check-config").stdout
+    claims = claims_of("ann")
+    assert not bearer(careless.start(), claims).is_signed_in()
+    del claims["aud"]
+    assert bearer(careless, claims).is_signed_in()
 
 
 def test_a_token_cannot_be_exchanged_for_a_session(node):
@@ -106,6 +116,7 @@ def test_a_header_without_a_subject_is_left_to_other_methods(node):
 def test_the_token_reaches_no_data_source_or_log(node):
     """CVE-2023-1387 and CVE-2022-31130"""
     admin = Admin(node)
+    admin("PUT", "/api/org/access", {"viewersMayQuery": True})
     token, api_token = key_of().sign(claims_of()), admin.create_token()
     with HttpMock() as source:
         proxy = admin.create_data_source(source.url)
@@ -144,7 +155,7 @@ def test_keys_can_be_in_the_settings(make_node, tmp_path, source):
 
 
 def test_the_authorization_header_is_shared_with_other_methods(make_node, provider):
-    node = make_node(**jwt_settings(jwk_set_url=provider.url + "/keys", header_name="Authorization", auto_sign_up="false",
+    node = make_node(**jwt_settings(jwk_set_url=provider.url + "/keys", header_name="Authorization", auto_sign_up="false", expect_claims="{}",
                                     username_claim="", username_attribute_path="user.names[0]")).start()
     Admin(node).create_user("known")
     known, unknown = (provider.key.sign({"sub": login, "user": {"names": [login]}}) for login in ("known", "unknown"))

@@ -151,6 +151,13 @@ class TestGoogle:
         provider.store(node, use_refresh_token=False)
         assert sign_in().user() and "prompt" not in provider.grants[-1].request
 
+    def test_without_a_restriction_only_existing_users_sign_in(self, node, provider, sign_in):
+        assert sign_in("regular", sub="regular").user()
+        provider.store(node, allowed_domains="")
+        assert sign_in().refusal() and sign_in("regular", sub="regular").user()
+        provider.store(node, allowed_domains="", hosted_domain="example.org")
+        assert sign_in().refusal() and sign_in(hd="example.com").refusal() and sign_in(hd="example.org").user()
+
     def test_a_private_account_with_a_company_address_is_refused(self, node, provider, sign_in):
         provider.store(node, hosted_domain="example.org", allowed_domains="example.org")
         assert sign_in(hd="example.org").user() and provider.grants[0].request["hd"] == "example.org"

@@ -11,7 +11,7 @@ GOOGLE_GROUPS_SCOPE = "https://www.googleapis.com/auth/cloud-identity.groups.rea
 
 class PresetMock(OAuthMock):
     def keys(self):
-        return {key: value for key, value in super().keys().items() if key != "scopes"}
+        return {key: value for key, value in super().keys().items() if key != "scopes"} | {"allowed_domains": "*"}
 
     def issue(self, grant):
         tokens = super().issue(grant)

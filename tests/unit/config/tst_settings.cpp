@@ -275,7 +275,7 @@ private Q_SLOTS:
         QTest::newRow("the last value counts") << "[users]\nallow_sign_up = true\nallow_sign_up = false"_ba << u""_s;
         QTest::newRow("built-in toggle") << "[feature_toggles]\nenable = ngalert\nother = false"_ba << u""_s;
         QTest::newRow("other toggles") << "[feature_toggles]\nenable = one\ntwo = true"_ba << u"F"_s;
-        QTest::newRow("protective toggle") << "[feature_toggles]\npublicDashboards = false"_ba << u"E"_s;
+        QTest::newRow("supported toggle") << "[feature_toggles]\npublicDashboards = false"_ba << u""_s;
         QTest::newRow("partial effect") << "[users]\neditors_can_admin = true\n[remote_cache]\ntype = memcached"_ba << u"FN"_s;
         QTest::newRow("misspelt restriction") << "[auth]\ndisable_login_from = true"_ba << u"E"_s;
         QTest::newRow("invalid restriction") << "[auth]\ndisable_login_form = perhaps"_ba << u"E"_s;

@@ -262,7 +262,7 @@ private Q_SLOTS:
             QVERIFY(worker.ask(request("authorization", basic("ada", "wrong " + QByteArray::number(i)))).error);
         QVERIFY(worker.delays.empty());
         const Authentication refused = worker.ask(request("authorization", basic("ada", password)));
-        QCOMPARE(refused.error->detail, u"Invalid username or password"_s);
+        QCOMPARE(refused.error->messageId, u"login.throttled"_s);
         QCOMPARE(worker.delays, std::vector<std::chrono::milliseconds>{worker.hasher.typicalTime()});
     }
 
@@ -414,7 +414,7 @@ private Q_SLOTS:
         QVERIFY(worker.ask(page).redirect.empty());
 
         page.rawQuery = "orgId=987654";
-        QCOMPARE(worker.ask(page).error->code, ErrorCode::NotFound);
+        QVERIFY(!worker.ask(page).error && !worker.ask(page).principal.orgId.isSet());
         page.rawQuery = "orgId=" + std::to_string(fixture.orgId.value);
         page.headers.emplace_back("sec-fetch-site", "cross-site");
         QVERIFY(worker.ask(page).redirect.empty());

@@ -63,10 +63,13 @@ after(async () => {
 })
 
 describe('administration by keyboard', () => {
-  it('offers the viewer query setting in the first steps', async () => {
-    await sent(() => page.getByRole('switch', { name: 'Block viewers’ own queries' }).press('Space'))
-    assert.deepEqual(await api('GET', 'org/access'), { viewersMayQuery: false })
+  it('chooses which viewers may send their own queries', async () => {
     await checkAppearance('home')
+    await go('/org')
+    await page.getByLabel('Viewers who may send their own queries').selectOption('No viewers')
+    await sent(() => press('Change access'))
+    assert.deepEqual(await api('GET', 'org/access'), { viewersMayQuery: false, tokensMayQuery: false })
+    await go('/')
     await api('POST', 'folders', { uid: 'prod', title: 'Production' })
     for (const title of ['Latency', 'Errors']) await api('POST', 'dashboards/db', { folderUid: 'prod', dashboard: { uid: title, title } })
   })
@@ -76,6 +79,8 @@ describe('administration by keyboard', () => {
     await page.getByRole('combobox').fill('>New user')
     await page.keyboard.press('Enter')
     await fill({ 'User name': 'admin', Name: 'Night shift', 'E-mail': 'pager@example.org', Password: 'night' })
+    await seen('at least 8 characters', dialog())
+    await fill({ Password: 'night shift' })
     await press('Create')
     await seen('already exists')
     await fill({ 'User name': 'night' })
@@ -152,6 +157,7 @@ describe('administration by keyboard', () => {
   })
 
   it('hides administration from a member, and revokes their session', async () => {
+    await api('PUT', 'admin/users/2/password', { password: 'night' })
     const other = await open({ browser, mock: node }, '/admin/users', { user: 'night' })
     await seen('Permission denied', other.page)
     assert.equal(await other.page.getByRole('link', { name: 'Administration' }).count(), 0)
@@ -344,7 +350,7 @@ describe('administration by keyboard', () => {
     await press('Administration', page, 'link')
     await follow('This organisation')
     assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Laboratory')
-    assert.equal(await page.getByRole('switch').isChecked(), false)
+    assert.equal(await page.getByLabel('Viewers who may send their own queries').inputValue(), 'tokens')
     await checkAppearance('organisation')
   })
 })

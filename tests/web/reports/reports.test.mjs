@@ -74,6 +74,17 @@ describe('scheduled reports', () => {
     await checkAppearance('history')
   })
 
+  it('name their custom interval, and fit a phone', async () => {
+    const [report] = await api('GET', 'reports')
+    await api('PUT', `reports/${report.id}`, { ...report, schedule: { ...report.schedule, frequency: 'custom', intervalFrequency: 'weeks', intervalAmount: 2 } })
+    const phone = await open({ browser, mock: node }, '/reports', { viewport: { width: 390, height: 800 } })
+    const { x, width } = await phone.page.locator('td', { hasText: 'Retrying' }).boundingBox()
+    assert.ok(x + width <= 390, `the last column ends at ${x + width}`)
+    await phone.context.close()
+    await page.reload()
+    await seen('Every 2 weeks')
+  })
+
   it('mark a run with failed panels', async () => {
     await page.route('**/api/reports/*/history', async (route) => {
       const { runs } = await (await route.fetch()).json()

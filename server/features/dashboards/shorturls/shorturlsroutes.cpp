@@ -32,7 +32,7 @@ void ShortUrlsRoutes::declare(Router &router)
 {
     router.add(
         {Method::Post, "/api/short-urls", Access::member(), Effect::writesUnrecorded(), 16_KiB, handler(this, &ShortUrlsRoutes::create)});
-    router.add({Method::Get, "/goto/:uid", Access::member(), 0, handler(this, &ShortUrlsRoutes::follow)});
+    router.add({Method::Get, "/goto/:uid", Access::signedIn(), 0, handler(this, &ShortUrlsRoutes::follow)});
 }
 
 Result<Response> ShortUrlsRoutes::create(const Request &request, const Principal &caller)
@@ -53,6 +53,8 @@ Result<Response> ShortUrlsRoutes::create(const Request &request, const Principal
 
 Result<Response> ShortUrlsRoutes::follow(const Request &request, const Principal &caller)
 {
+    if (!caller.orgId.isSet()) // the home page says why
+        return Response::redirect(QUrl(m_rootUrl + u"?orgId=%1"_s.arg(request.queryInteger("orgId", 0))).toEncoded().toStdString());
     return m_urls.follow(caller.orgId, request.param("uid")).map([this](const std::optional<QString> &path) {
         return Response::redirect(QUrl(m_rootUrl + path.value_or(QString())).toEncoded().toStdString()); // a header is ASCII
     });

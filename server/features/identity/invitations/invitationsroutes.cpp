@@ -3,6 +3,7 @@
 #include "api/codec/bodyreader.h"
 #include "api/warnings.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "features/identity/people/listrequest.h"
 #include "features/identity/sessions/sessionauthenticator.h"
 
@@ -33,7 +34,8 @@ void InvitationsRoutes::declare(Router &router)
     const Access adds = Access::to("org.users:add");
     const Effect changes = Effect::writes({"invitation"});
     router.add({Method::Get, "/api/org/invites", adds, 1_KiB, handler(this, &InvitationsRoutes::list)});
-    router.add({Method::Post, "/api/org/invites", adds, changes.worded(userText("auditAction.invited", u"{actor} invited {name}"_s)),
+    router.add({Method::Post, "/api/org/invites", adds,
+                Effect::writes({"invitation", "userId"}).worded(userText("auditAction.invited", u"{actor} invited {name}"_s)),
                 16_KiB, [this](const Request &request, const Principal &caller) { return invite(request, caller); }});
     router.add({Method::Patch, "/api/org/invites/:code/revoke", adds,
                 changes.worded(userText("auditAction.revoked", u"{actor} revoked {object}"_s)), 1_KiB,
@@ -95,7 +97,7 @@ Reply InvitationsRoutes::invite(const Request &request, const Principal &caller)
     return Result<Response>(Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("message", u"Existing user %1 added to the organization"_s.arg(added.login));
         writeWarnings(json, membershipWarnings(added.external));
-        json.member("userId", added.id.value).endObject();
+        json.member("userId", added.id.value).member("login", added.login).endObject();
     })));
 }
 
@@ -121,13 +123,24 @@ Result<Response> InvitationsRoutes::revoke(const Request &request, const Princip
 
 Result<Response> InvitationsRoutes::find(const Request &request, const Principal &)
 {
-    return m_invitations.find(request.param("code")).map([](const Invitation &found) {
-        const QString inviter = found.inviterName.isEmpty() ? found.inviterLogin : found.inviterName;
-        return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("email", found.offer.email).member("name", found.offer.name).member("username", found.offer.email);
-            json.member("invitedBy", inviter).endObject();
-        }));
-    });
+    const Invitation found = TRY(m_invitations.find(request.param("code")));
+    const auto account = TRY(m_invitations.accountOf(found));
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("email", found.offer.email).member("name", found.offer.name).member("username", found.offer.email);
+        json.member("invitedBy", found.inviterName.isEmpty() ? found.inviterLogin : found.inviterName);
+        if (account)
+            json.member("hasAccount", true);
+        json.endObject();
+    }));
+}
+
+/// The link starts no session and sets no password, because the inviter knows it too.
+Result<Response> InvitationsRoutes::join(const Invitation &invitation, const User &account)
+{
+    TRY(m_invitations.join(invitation, account));
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("message", "Existing user added to the organization").member("id", account.id.value).endObject();
+    }));
 }
 
 Reply InvitationsRoutes::accept(const Request &request, const Principal &)
@@ -141,19 +154,17 @@ Reply InvitationsRoutes::accept(const Request &request, const Principal &)
     const Secret password = body.secret("password"), again = body.secret("confirmPassword");
     if (const auto readable = body.done(); !readable)
         return refusedInvitation(readable.error());
+    const Invitation invitation = TRY(m_invitations.find(code));
+    const auto account = TRY(m_invitations.accountOf(invitation));
+    if (account)
+        return join(invitation, *account);
     if (const auto deliverable = m_cookies.checkDeliverable(request); !deliverable)
         return refusedInvitation(deliverable.error());
     if (!again.isEmpty() && again.reveal() != password.reveal())
         return refusedInvitation({ErrorCode::InvalidInput, userText("users.passwordMismatch", u"Passwords do not match"_s), {}, {}});
-    if (const auto good = UsersService::checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
-        !good)
-        return refusedInvitation(good.error());
-    const auto invitation = m_invitations.find(code);
-    const auto profile = UsersService::checkedProfile(wanted);
-    if (!invitation || !profile)
-        return refusedInvitation(!invitation ? invitation.error() : profile.error());
+    const UserProfile profile = TRY(m_invitations.checkSignUp(invitation, wanted, password));
     return continueOn(m_worker, m_hasher.hash(password),
-                      [this, request, invitation = *invitation, profile = *profile](const Result<QString> &hash) -> Result<Response> {
+                      [this, request, invitation, profile](const Result<QString> &hash) -> Result<Response> {
                           return hash.and_then([&](const QString &phc) { return m_invitations.accept(invitation, profile, phc); })
                               .and_then([&](const User &made) {
                                   m_mails.greet(made);

@@ -4,6 +4,8 @@
 #include "features/identity/people/externalaccount.h"
 #include "features/identity/sessions/passwordchain.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
@@ -42,6 +44,10 @@ Result<PasswordCheck::Outcome> PasswordCheck::check(const QString &login, const 
         TRY(m_throttle.refund(login, address));
     if (external.refusal)
         return tl::unexpected(*external.refusal);
+    if (verdict->isRefusal) // the same for every password and every name, so it reveals neither
+        return fail(ErrorCode::Unauthenticated,
+                    userText("auth.throttled", u"Too many failed attempts. Wait a few minutes, then sign in again."_s),
+                    u"login.throttled"_s);
     Outcome outcome;
     if (comesIn)
         outcome.credentials = stored;

@@ -287,8 +287,11 @@ void SessionAuthenticator::switchOrganisation(Authentication &answer, const Requ
     if (!wanted.isSet() || wanted == identity.orgId || !isOurs)
         return;
     if (const auto switched = m_users.setActiveOrg(identity.userId, wanted); !switched) {
-        const bool isStranger = switched.error().code == ErrorCode::Unauthenticated;
-        answer.error = isStranger ? Error{ErrorCode::NotFound, userText("common.notFound", u"Not found"_s), {}, {}} : switched.error();
+        if (switched.error().code != ErrorCode::Unauthenticated)
+            answer.error = switched.error();
+        // A stranger gets the page, which explains the refusal, but nothing from their own organisation in its place.
+        answer.principal.orgId = {};
+        answer.principal.role = OrgRole::None;
         return;
     }
     answer.redirect = m_options.subUrl + request.rawPath + "?" + request.rawQuery;

@@ -23,6 +23,7 @@ const userPath = (id: number | string | undefined): string => (id === undefined 
 export const listUsers = countedList('api/users/search', 'users', Api.UserReport)
 export const getUser = (id: string | undefined, signal: AbortSignal) => request(userPath(id), Api.ProfileReport, { signal })
 export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, createdDecoder)
+export const confirmAddress = (code: string): WriteResult => sendWrite('POST', 'api/user/email/confirm', { code })
 export const setPassword = (id: number, password: string): WriteResult => sendWrite('PUT', `api/admin/users/${id}/password`, { password })
 export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): WriteResult =>
   sendWrite('PUT', `api/admin/users/${id}/permissions`, { isGrafanaAdmin })
@@ -47,7 +48,7 @@ export const deleteOrganisation = (id: number): WriteResult => sendWrite('DELETE
 export const switchOrganisation = (id: number): WriteResult => sendWrite('POST', `api/user/using/${id}`)
 export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', Api.OrgUserReport)
 export const lookUpMembers = plainList('api/org/users/lookup', object({ userId: number, login: string, name: withDefault(string, '') }))
-const addedMember = object({ userId: optional(number), warnings: withDefault(array(string), []) })
+const addedMember = object({ userId: optional(number), login: optional(string), warnings: withDefault(array(string), []) })
 export const addMember = (orgId: number, loginOrEmail: string, role: string) =>
   write('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role }, addedMember)
 export const setMemberRole = (orgId: number, userId: number, role: string): WriteResult =>

@@ -6,6 +6,7 @@ import { ToastHost } from '../ui/toast'
 import { ConnectionBanner } from './connectionbanner'
 import { useFrameShortcuts } from './frameshortcuts'
 import { kiosk } from './kiosk'
+import { isOutside, OutsidePage } from './outside'
 import { OverlayHost } from './overlayhost'
 import { Page } from './page'
 import { arriving, view } from './router'
@@ -16,7 +17,7 @@ import { TopBar } from './topbar'
 /** The frame around every page. */
 export function App(): JSX.Element {
   const shown = view.value
-  const Component = shown?.component
+  const Component = shown && isOutside(shown.route.page) ? OutsidePage : shown?.component
   const bare = kiosk.value
   useFrameShortcuts()
   useLayoutEffect(() => clearStatus, [shown?.route])

@@ -126,13 +126,16 @@ export function navigate(to: string, options: { replace?: boolean } = {}): void 
 /** Paths that the node answers itself, not this program. */
 const FOREIGN = /^(api|goto|render|login|logout|public|metrics|healthz|livez|readyz)(\/|$)/
 
-/** A link that is opened in another tab or copied names the organisation of this one. */
+/** A link that is downloaded, opened in another tab or copied names the organisation of this one. */
 function nameOrganisation(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('a[href]') : null
   if (!(link instanceof HTMLAnchorElement) || !link.href.startsWith(location.origin + basePath())) return
   if (/\/(public-dashboards|dashboard\/snapshot|invite)\//.test(link.pathname)) return // for people outside it
-  const leavesTab = event.type !== 'click' || link.target || event.metaKey || event.ctrlKey || event.shiftKey
-  if (leavesTab && tabOrganisation() && !organisationIn(link.search)) link.search += `${link.search && '&'}orgId=${tabOrganisation()}`
+  const isApi = link.pathname.startsWith(url('api/'))
+  const leavesTab = event.type !== 'click' || link.target || link.hasAttribute('download') || event.metaKey || event.ctrlKey || event.shiftKey
+  const name = isApi ? 'targetOrgId' : 'orgId' // only pages read the latter
+  if ((isApi || leavesTab) && tabOrganisation() && !new URLSearchParams(link.search).has(name))
+    link.search += `${link.search && '&'}${name}=${tabOrganisation()}`
 }
 
 function onClick(event: MouseEvent): void {

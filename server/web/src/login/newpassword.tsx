@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { basePath, request } from '../api/client'
 import { ignored } from '../api/decode'
 import { announce } from '../ui/announce'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { errorSentence } from '../ui/errors'
-import { TextField } from '../ui/field'
 import { t } from '../ui/i18n'
+import { NewPasswordField, newPasswordProblem } from '../ui/newpasswordfield'
 import { Frame } from './frame'
 import { useHealth } from './nodestate'
 
@@ -17,10 +17,17 @@ export function NewPasswordPage({ code }: { code: string }): JSX.Element {
   const [error, setError] = useState<string | undefined>(undefined)
   const [state, setState] = useState<'open' | 'busy' | 'done' | 'expired'>('open')
   const health = useHealth()
+  useEffect(() => {
+    void request('api/user/password/check-code', ignored, { method: 'POST', body: { code }, anonymous: true }).then((answer) => {
+      if (answer.ok || answer.error.messageId !== 'password.code') return
+      setState((before) => (before === 'open' ? 'expired' : before))
+      announce(t('reset.expired'))
+    })
+  }, [code])
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault()
     if (state === 'busy') return
-    if (!password) return setError(t('field.missing'))
+    if (newPasswordProblem(password)) return setError(newPasswordProblem(password))
     setState('busy')
     const answer = await request('api/user/password/reset', ignored, { method: 'POST', body: { code, newPassword: password, confirmPassword: password }, anonymous: true })
     const expired = !answer.ok && answer.error.messageId === 'password.code'
@@ -34,7 +41,7 @@ export function NewPasswordPage({ code }: { code: string }): JSX.Element {
       {state === 'expired' && <Banner state="down" word={t('reset.unchanged')}>{t('reset.expired')}</Banner>}
       {(state === 'open' || state === 'busy') && (
         <form method="post" onSubmit={(event) => void submit(event)} noValidate>
-          <TextField label={t('password.new')} name="password" type="password" autocomplete="new-password" autofocus value={password} onValue={setPassword} error={error} help={t('reset.help')} />
+          <NewPasswordField label={t('password.new')} autofocus value={password} onValue={(value) => { setPassword(value); setError(undefined) }} error={error} help={t('reset.help')} />
           <Button type="submit" kind="primary" label={t('password.change')} busy={state === 'busy'} />
         </form>
       )}

@@ -29,6 +29,7 @@ function sentenceOf(error: ApiError): string {
   if (error.messageId === 'login.code') return t('login.codeUsed')
   if (error.messageId === 'login.cookieRejected') return t('login.cookieRejected')
   if (error.messageId === 'login.formDisabled') return t('login.disabled')
+  if (error.messageId === 'login.throttled') return t('login.tooManyFailures')
   if (isExplained(error)) return readable(error.message, error.translation)
   if (error.kind === 'signedOut' || error.kind === 'refused') return error.message === 'Login is disabled' ? t('login.disabled') : t('login.wrong')
   if (error.kind === 'throttled') return error.retryAfter ? t('login.throttledFor', error.retryAfter) : t('login.throttled')

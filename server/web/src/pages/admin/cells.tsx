@@ -55,7 +55,7 @@ export function Timestamp({ at }: { at: string | undefined }): JSX.Element {
   const time = Date.parse(at ?? '')
   const ahead = time - Date.now()
   if (Number.isNaN(time) || Math.abs(ahead) > NEVER_MS) return <span class="soft">{t('admin.never')}</span>
-  const text = ahead > 60_000 ? clockText(time, Date.now(), timeZone.value) : sinceText(time, Date.now())
+  const text = ahead > 0 ? clockText(time, Date.now(), timeZone.value) : sinceText(time, Date.now())
   return (
     <span class="soft" title={exactText(time, timeZone.value)}>
       {text}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { invite, listInvitations, revokeInvitation, type Invitation } from '../../api/people'
+import { errorSentence } from '../../ui/errors'
 import { Check, TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
@@ -45,18 +46,24 @@ function NewInvitation({ onResponse, onClose }: CloseProps & { onResponse: () =>
   const [offer, bind] = useRecord({ loginOrEmail: '', name: '', role: 'Viewer', sendEmail: sendsMail })
   const invitee = offer.loginOrEmail.trim()
   const invited = offer.sendEmail ? t('admin.invitationSent', invitee) : t('admin.invited', invitee)
+  const save = async (): ReturnType<typeof invite> => {
+    const response = showWarnings(await invite({ ...offer, loginOrEmail: invitee }))
+    onResponse()
+    if (!response.ok && response.error.status === 502 && response.error.traceId) {
+      // The list has the link now, and another click would replace it.
+      toast(errorSentence(response.error), { state: 'warning' })
+      onClose()
+    }
+    return response
+  }
   return (
     <FormDialog
       narrow
       title={t('admin.inviteTitle')}
       submitLabel={t('admin.invite')}
-      save={() =>
-        invite({ ...offer, loginOrEmail: invitee })
-          .then(showWarnings)
-          .finally(onResponse)
-      }
+      save={save}
       onClose={onClose}
-      onSaved={({ userId }) => toast(userId ? t('admin.joined', invitee) : invited)}
+      onSaved={({ userId, login }) => toast(userId ? t('admin.joined', login ?? invitee) : invited)}
     >
       <TextField {...bind('loginOrEmail')} label={t('admin.emailOrLogin')} required autocomplete="off" help={t('admin.inviteHelp')} />
       <TextField {...bind('name')} label={t('table.name')} autocomplete="off" />

@@ -6,9 +6,9 @@ import { may } from '../../app/session'
 import { Button } from '../../ui/button'
 import type { Option } from '../../ui/choiceprops'
 import { errorSentence } from '../../ui/errors'
-import { TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
+import { NewPasswordField } from '../../ui/newpasswordfield'
 import { SearchPicker } from '../../ui/picker'
 import { FormDialog, showWarnings } from '../../ui/saving'
 import { toast } from '../../ui/toast'
@@ -48,14 +48,7 @@ export function NewMember({ orgId, ...dialog }: CloseProps & { orgId: number; on
       {isNew ? (
         <>
           <PersonFields bind={bind} />
-          <TextField
-            value={password}
-            onValue={setPassword}
-            type="password"
-            label={t('login.password')}
-            autocomplete="new-password"
-            required
-          />
+          <NewPasswordField label={t('login.password')} value={password} onValue={setPassword} />
         </>
       ) : (
         <SearchPicker label={t('admin.user')} find={findUsers} value={chosen} onValue={setChosen} />

@@ -12,7 +12,6 @@ import { usagesOf } from '../../api/permissions'
 import { navigate } from '../../app/router'
 import { organisationId } from '../../app/session'
 import { Button } from '../../ui/button'
-import { Card } from '../../ui/card'
 import { FormCard } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
@@ -25,7 +24,7 @@ import { PreferencesCard } from '../profile/preferencesform'
 import { AddButton, EntryHeader, NameCell, NameField, type CloseProps } from './cells'
 import { confirmAndDelete } from './deletion'
 import { Members } from './members'
-import { ViewerSwitch } from './viewerswitch'
+import { ViewerQueriesCard } from './viewerqueries'
 
 export function OrganisationList({ adding }: SubpageParams): JSX.Element {
   const columns: Column<Organisation>[] = [
@@ -126,9 +125,7 @@ export function OwnOrganisation(): JSX.Element {
     <div class="record-columns">
       <div class="stack">
         <Loaded data={stored}>{(organisation) => <NameCard organisation={organisation} onSaved={stored.again} />}</Loaded>
-        <Card title={t('admin.access')}>
-          <ViewerSwitch />
-        </Card>
+        <ViewerQueriesCard />
       </div>
       <PreferencesCard owner="org" title={t('admin.defaults')} />
     </div>

@@ -16,11 +16,12 @@ import { confirmAndDelete } from './deletion'
 
 const DAY_SECONDS = 86_400
 
+type Issued = { name: string; key: string }
+
 export function Tokens({ accountId, onChanged }: { accountId: number; onChanged: () => void }): JSX.Element {
   const tokens = useData('tokens', (signal) => tokensOf(accountId, signal))
-  const [secret, setSecret] = useState<string>()
-  const changed = (key?: string): void => {
-    setSecret(key)
+  const [issued, setIssued] = useState<Issued>()
+  const changed = (): void => {
     tokens.again()
     onChanged()
   }
@@ -29,7 +30,10 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
       name,
       effect: lastUsedAt ? t('admin.tokenUsed', sinceText(Date.parse(lastUsedAt), Date.now())) : t('admin.tokenUnused'),
       remove: () => deleteToken(accountId, id),
-      onDone: changed,
+      onDone: () => {
+        setIssued((shown) => (shown?.name === name ? undefined : shown))
+        changed()
+      },
     })
   const columns: Column<Token>[] = [
     {
@@ -42,14 +46,18 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
     timeColumn(t('admin.expires'), (one) => one.expiration),
     actionsColumn((one) => <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
   ]
+  const show = (token: Issued): void => {
+    setIssued(token)
+    changed()
+  }
   const adder = (
     <AddButton small label={t('admin.newToken')}>
-      {(close) => <NewToken accountId={accountId} onIssued={changed} onClose={close} />}
+      {(close) => <NewToken accountId={accountId} onIssued={show} onClose={close} />}
     </AddButton>
   )
   return (
     <Card title={t('admin.tokens')} aside={adder} class="records">
-      {secret && <IssuedToken key={secret} secret={secret} onClose={() => setSecret(undefined)} />}
+      {issued && <IssuedToken key={issued.key} secret={issued.key} onClose={() => setIssued(undefined)} />}
       <Loaded data={tokens}>
         {(rows) =>
           rows.length === 0 ? (
@@ -63,7 +71,7 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
   )
 }
 
-function NewToken({ accountId, onIssued, onClose }: CloseProps & { accountId: number; onIssued: (key: string) => void }): JSX.Element {
+function NewToken({ accountId, onIssued, onClose }: CloseProps & { accountId: number; onIssued: (token: Issued) => void }): JSX.Element {
   const [{ name, days }, bind] = useRecord({ name: '', days: '' })
   return (
     <FormDialog
@@ -71,7 +79,7 @@ function NewToken({ accountId, onIssued, onClose }: CloseProps & { accountId: nu
       title={t('admin.newToken')}
       submitLabel={t('admin.create')}
       save={() => issueToken(accountId, name, Math.round(Number(days) * DAY_SECONDS))}
-      onSaved={({ key }) => onIssued(key)}
+      onSaved={({ key }) => onIssued({ name, key })}
       onClose={onClose}
     >
       <NameField {...bind('name')} />

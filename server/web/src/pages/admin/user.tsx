@@ -19,9 +19,9 @@ import { loadSession, may, organisationId } from '../../app/session'
 import { ask } from '../../ui/ask'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { TextField } from '../../ui/field'
 import { FormCard } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
+import { NewPasswordField } from '../../ui/newpasswordfield'
 import { Loaded } from '../../ui/loaded'
 import { reportResult, showWarnings } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
@@ -138,15 +138,7 @@ function NewPassword({ id, onSaved }: { id: number; onSaved: () => void }): JSX.
       save={() => setPassword(id, password)}
       onSaved={onSaved}
     >
-      <TextField
-        type="password"
-        label={t('password.new')}
-        autocomplete="new-password"
-        required
-        value={password}
-        onValue={onValue}
-        help={t('admin.passwordHelp')}
-      />
+      <NewPasswordField label={t('password.new')} value={password} onValue={onValue} help={t('admin.passwordHelp')} />
     </FormCard>
   )
 }

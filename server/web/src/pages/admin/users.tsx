@@ -2,9 +2,9 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { createUser, listUsers, type ListedUser } from '../../api/people'
 import { navigate } from '../../app/router'
-import { TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
+import { NewPasswordField } from '../../ui/newpasswordfield'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import { FormDialog } from '../../ui/saving'
 import type { Column } from '../../ui/table'
@@ -43,7 +43,7 @@ function NewUser({ onClose }: CloseProps): JSX.Element {
       onClose={onClose}
     >
       <PersonFields bind={bind} />
-      <TextField value={password} onValue={onPassword} type="password" label={t('login.password')} autocomplete="new-password" required />
+      <NewPasswordField label={t('login.password')} value={password} onValue={onPassword} />
     </FormDialog>
   )
 }

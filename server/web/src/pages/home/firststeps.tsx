@@ -8,7 +8,6 @@ import { Card } from '../../ui/card'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
 import { useData } from '../../ui/usedata'
-import { ViewerSwitch } from '../admin/viewerswitch'
 import activity from 'icon:activity'
 import database from 'icon:database'
 import fileText from 'icon:file-text'
@@ -45,7 +44,6 @@ export function FirstSteps(): JSX.Element | null {
         {may('datasources:create') && <Step icon={database} title={t('start.connect')} text={t('start.connectText')} act={t('datasources.add')} path="datasources/new" />}
         <Step icon={fileText} title={t('start.bring')} text={t('start.bringText')} act={t('start.bringDo')} path="dashboards/import" />
       </ol>
-      {may('orgs:write') && <ViewerSwitch />}
     </Card>
   )
 }

@@ -7,9 +7,10 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { NewPasswordField, newPasswordProblem } from '../../ui/newpasswordfield'
 import { toast } from '../../ui/toast'
 
-type Errors = { old?: string; new?: string }
+type Errors = { old?: string; new?: string | undefined }
 
 /** A new password ends the other sessions of this person; the form says so first. */
 export function PasswordForm(): JSX.Element {
@@ -19,7 +20,7 @@ export function PasswordForm(): JSX.Element {
   const [busy, setBusy] = useState(false)
   const save = async (event: Event): Promise<void> => {
     event.preventDefault()
-    const found: Errors = { ...(old ? {} : { old: t('field.missing') }), ...(wanted ? {} : { new: t('field.missing') }) }
+    const found: Errors = { ...(old ? {} : { old: t('field.missing') }), new: newPasswordProblem(wanted) }
     setErrors(found)
     if (found.old || found.new) return
     setBusy(true)
@@ -37,7 +38,7 @@ export function PasswordForm(): JSX.Element {
       <form class="card-body form" onSubmit={(event) => void save(event)} noValidate>
         <input class="visually-hidden" type="text" autocomplete="username" value={user.value?.login ?? ''} tabIndex={-1} aria-hidden="true" readOnly />
         <TextField type="password" label={t('password.old')} autocomplete="current-password" value={old} onValue={setOld} error={errors.old} />
-        <TextField type="password" label={t('password.new')} autocomplete="new-password" value={wanted} onValue={setWanted} error={errors.new} help={t('password.help')} />
+        <NewPasswordField label={t('password.new')} value={wanted} onValue={(value) => { setWanted(value); setErrors({}) }} error={errors.new} help={t('password.help')} />
         <div class="row"><Button type="submit" kind="primary" label={t('password.change')} busy={busy} /></div>
       </form>
     </Card>

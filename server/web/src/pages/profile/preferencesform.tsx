@@ -14,8 +14,7 @@ import { Picker, SearchPicker } from '../../ui/picker'
 import { useData } from '../../ui/usedata'
 import { optionText } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
-import { LocalUserOnly } from './externalprofile'
-import { ProfileForm } from './profileform'
+import { OwnProfile } from './profileform'
 import { LANGUAGES, nearestLanguage } from '../../app/language'
 import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
 import { chooseDensity, chooseTheme, density, themeChoice, themeName, THEME_CHOICES, type ThemeChoice } from '../../app/theme'
@@ -39,7 +38,7 @@ function zones(): string[] {
 export function PreferencesForm(): JSX.Element {
   return (
     <div class="record-columns">
-      <div class="stack">{user.value && <LocalUserOnly><ProfileForm person={user.value} onSaved={() => void loadSession()} /></LocalUserOnly>}<HereCard /></div>
+      <div class="stack">{user.value && <OwnProfile />}<HereCard /></div>
       <PreferencesCard owner="user" title={t('preferences.everywhere')} />
     </div>
   )

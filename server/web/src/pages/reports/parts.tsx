@@ -49,9 +49,16 @@ export function usePolledReports<T>(load: (signal: AbortSignal) => Promise<Resul
 export const timeText = (at: number): string =>
   new Intl.DateTimeFormat(locale.value, { timeZone: timeZone.value, dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' }).format(at)
 
-export function frequencyText({ frequency, workdaysOnly }: Schedule): string {
+function intervalText({ intervalFrequency, intervalAmount }: Schedule): string {
+  if (intervalFrequency === 'hours') return t('reports.everyHours', intervalAmount)
+  if (intervalFrequency === 'days') return t('reports.everyDays', intervalAmount)
+  return intervalFrequency === 'weeks' ? t('reports.everyWeeks', intervalAmount) : t('reports.everyMonths', intervalAmount)
+}
+
+export function frequencyText(schedule: Schedule): string {
+  const { frequency, workdaysOnly } = schedule
   const id = FREQUENCIES[frequency]
-  const word = id ? t(id) : frequency
+  const word = frequency === 'custom' ? intervalText(schedule) : id ? t(id) : frequency
   return workdaysOnly ? t('reports.onWorkdays', word) : word
 }
 
