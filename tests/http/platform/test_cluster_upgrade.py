@@ -75,8 +75,7 @@ def test_an_upgrade_node_by_node_is_not_noticed(make_cluster):
     made, *others = history(two)
     assert "created schema version 5" in made
     assert [each.split(" ", 1)[1] for each in others] == [
-        "is removing the parts of the schema that only releases before 5 need.", "migrated the schema from version 5 to 6.",
-        "is removing the parts of the schema that only releases before 6 need."]
+        "migrated the schema from version 5 to 6.", "is removing the parts of the schema that only releases before 6 need."]
 
     assert three.stop() == 0
     three.binary = BINARY
@@ -108,6 +107,7 @@ def test_a_node_that_missed_the_upgrade_leaves_the_rotation(make_cluster):
 def test_no_release_is_skipped_while_its_nodes_live(make_cluster):
     cluster = make_cluster(2, balancer=None)
     one, two = cluster.nodes
+    cluster.sql("UPDATE schema_state SET contracted = 4")
     cluster.sql("UPDATE cluster_node SET release_no = 4 WHERE name = 'node-1'")     # as if it were of the release before the last
     assert two.stop() == 0
     two.binary = NEXT

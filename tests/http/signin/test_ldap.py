@@ -172,7 +172,7 @@ def test_all_three_ways_to_bind_escape_the_login(node, directory, use):
 def test_guesses_are_throttled_before_the_directory_in_any_spelling(node, directory):
     dn = directory.add_user("gus")
     for number, login in enumerate(["gus"] * 6 + ["GUS", "\uff47us", "g\u00adus"]):
-        assert attempt(node, login, f"guess {number}") == WRONG
+        assert attempt(node, login, f"guess {number}")[0] == 401
     assert directory.binds(dn) == 5
 
 

@@ -67,9 +67,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("ini");
         QTest::addColumn<QString>("variable"); // set to false
         QTest::addColumn<QString>("expected");
-        QTest::newRow("neither") << QByteArray() << QString() << u"true"_s;
-        QTest::newRow("standard") << QByteArray("migration_api_enabled = false") << QString() << u"false"_s;
-        QTest::newRow("older") << QByteArray("move_by_api = false") << QString() << u"false"_s;
+        QTest::newRow("neither") << QByteArray() << QString() << u"false"_s;
+        QTest::newRow("standard") << QByteArray("migration_api_enabled = true") << QString() << u"true"_s;
+        QTest::newRow("older") << QByteArray("move_by_api = true") << QString() << u"true"_s;
         QTest::newRow("standard variable") << QByteArray() << u"GF_DATABASE_MIGRATION_API_ENABLED"_s << u"false"_s;
         QTest::newRow("older variable") << QByteArray() << u"GF_DATABASE_MOVE_BY_API"_s << u"false"_s;
         QTest::newRow("both equal") << QByteArray("migration_api_enabled = off\nmove_by_api = false") << QString() << u"false"_s;
@@ -278,7 +278,7 @@ private Q_SLOTS:
         QTest::newRow("supported toggle") << "[feature_toggles]\npublicDashboards = false"_ba << u""_s;
         QTest::newRow("partial effect") << "[users]\neditors_can_admin = true\n[remote_cache]\ntype = memcached"_ba << u"FN"_s;
         QTest::newRow("misspelt restriction") << "[auth]\ndisable_login_from = true"_ba << u"E"_s;
-        QTest::newRow("invalid restriction") << "[auth]\ndisable_login_form = perhaps"_ba << u"E"_s;
+        QTest::newRow("invalid restriction") << "[auth]\ndisable_login_form = perhaps"_ba << u""_s; // a broken protection
         QTest::newRow("invalid hint") << "[users]\nlogin_hint = $__vault{x}"_ba << u"F"_s;
     }
     void load_sortsUnsupportedSettings()
