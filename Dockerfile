@@ -23,8 +23,7 @@ ENV PATH=/usr/share/grafana/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bi
     GF_PATHS_LOGS=/var/log/grafana \
     GF_PATHS_PLUGINS=/var/lib/grafana/plugins \
     GF_PATHS_PROVISIONING=/etc/grafana/provisioning \
-    GF_PROVISIONING_ACCEPT_OUTVOTED_RELOAD=true \
-    GF_SECURITY_REQUIRE_SECRET_KEY=true
+    GF_PROVISIONING_ACCEPT_OUTVOTED_RELOAD=true
 WORKDIR /usr/share/grafana
 USER 472
 EXPOSE 3000/tcp

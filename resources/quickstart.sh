@@ -13,6 +13,7 @@ Usage: sh resources/quickstart.sh [options]
 Builds Metrics Dashboard on Debian 12 and starts a node on http://localhost:3000.
 
   --port N       port to listen on (default 3000)
+  --address IP   address to listen on (default 127.0.0.1; 0.0.0.0 or :: for all)
   --data DIR     directory for the database, log and keys (default: data in the source tree)
   --console      also build the desktop console and open it on the node
   --foreground   run in the foreground; Ctrl+C stops the node
@@ -22,6 +23,7 @@ EOF
 }
 
 PORT=3000
+ADDRESS=${MD_SERVER_HTTP_ADDR:-${GF_SERVER_HTTP_ADDR:-127.0.0.1}}
 DEFAULT_DATA=$PWD/data
 DATA=$DEFAULT_DATA
 MODE=background
@@ -30,6 +32,8 @@ while [ $# -gt 0 ]; do
     case $1 in
     --port) shift; PORT=${1:-} ;;
     --port=*) PORT=${1#*=} ;;
+    --address) shift; ADDRESS=${1:-} ;;
+    --address=*) ADDRESS=${1#*=} ;;
     --data) shift; DATA=${1:-} ;;
     --data=*) DATA=${1#*=} ;;
     --console) WINDOW=yes ;;
@@ -42,6 +46,7 @@ while [ $# -gt 0 ]; do
 done
 STEP=arguments
 is_port "$PORT" || die "--port $PORT: expected a number from 1 to 65535."
+[ -n "$ADDRESS" ] || die "--address: expected an IP address."
 [ -n "$DATA" ] || die "--data: expected a directory."
 case $DATA in /*) ;; *) DATA=$FROM/$DATA ;; esac
 [ "$DATA" = "$DEFAULT_DATA" ] || SELF="$SELF --data '$DATA'"
@@ -58,7 +63,11 @@ stop_node() {
 }
 
 address() {
-    echo "http://localhost:$PORT"
+    case $ADDRESS in
+    127.0.0.1 | 0.0.0.0 | ::) echo "http://localhost:$PORT" ;;
+    *:*) echo "http://[$ADDRESS]:$PORT" ;;
+    *) echo "http://$ADDRESS:$PORT" ;;
+    esac
 }
 
 # wait_until_ready PID: until /api/health answers or the node ends.
@@ -109,10 +118,11 @@ if [ ! -f "$DATA/metrics-dashboard.db" ]; then
         export MD_SECURITY_ADMIN_PASSWORD
     fi
 fi
+MD_SERVER_HTTP_ADDR=$ADDRESS
 MD_SERVER_HTTP_PORT=$PORT
 MD_PATHS_DATA=$DATA
 MD_PATHS_PROVISIONING=${MD_PATHS_PROVISIONING:-$PWD/resources/provisioning}
-export MD_SERVER_HTTP_PORT MD_PATHS_DATA MD_PATHS_PROVISIONING
+export MD_SERVER_HTTP_ADDR MD_SERVER_HTTP_PORT MD_PATHS_DATA MD_PATHS_PROVISIONING
 
 sign_in() {
     echo

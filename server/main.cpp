@@ -10,6 +10,7 @@
 #include "features/alerting/import/alertimportservice.h"
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"
+#include "features/identity/users/usersfeature.h"
 #include "features/maintenance/checks/survivalreport.h"
 #include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/audit/auditstore.h"
@@ -240,7 +241,8 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     if (!stored)
         return reportFatal(stored.error());
     const auto policy = mdash::signInPolicyOf(*options.settings, mdash::signInSettingsOf(*options.settings, *stored));
-    const auto login = mdash::resetPassword(**database, policy, command.login, readSecret(u"New password"_s));
+    const auto login = 
+        mdash::resetPassword(**database, policy, mdash::newUserPolicy(*options.settings), command.login, readSecret(u"New password"_s));
     if (login)
         audit(options, u"admin reset-password"_s, u"user"_s, *login);
     return login ? print(u"changed the password of %1 and revoked that user's sessions"_s.arg(*login)) : reportFatal(login.error());

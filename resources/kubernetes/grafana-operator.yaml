@@ -14,7 +14,7 @@ spec:
     server:
       root_url: https://metrics.example.org/
       advertise_url: http://${POD_IP}:3000/
-      trusted_proxies: 10.244.0.0/16
+      trusted_proxies: 192.0.2.0/28
       worker_threads: "4"
       io_threads: "2"
       drain_delay: 5s

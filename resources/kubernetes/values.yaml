@@ -39,7 +39,7 @@ grafana.ini:
     advertise_url: http://${POD_IP}:3000/
     # The addresses of your ingress controller. Otherwise all users share one address's limits on connections and sign-ins.
     # Keep the range narrow, because anything in it can set the client address.
-    trusted_proxies: 10.244.0.0/16
+    trusted_proxies: 192.0.2.0/28
     # Fixed, so that the number of database connections does not depend on the host's CPUs.
     worker_threads: 4
     io_threads: 2

@@ -8,10 +8,12 @@
 #include "features/signin/ldap/ldapfeature.h"
 #include "features/signin/oauth/providerclient.h"
 #include "features/signin/settings/ldapconfig.h"
+#include "features/signin/settings/methodchecks.h"
 #include "features/signin/settings/signinconfiguration.h"
 #include "features/signin/settings/signinwarnings.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/cluster/nodesstore.h"
+#include "platform/config/protections.h"
 #include "platform/http/httpserver.h"
 #include "platform/storage/foreigndatabase.h"
 #include "platform/storage/migrator.h"
@@ -110,22 +112,14 @@ Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDataba
     return {};
 }
 
-/// Anyone can get an account at these services.
-bool admitsThePublic(const MethodSettings &method)
-{
-    const QStringList services{u"github.com"_s, u"gitlab.com"_s, u"accounts.google.com"_s};
-    const auto isSet = [&](const char *key) { return !method.list(key).isEmpty(); };
-    return services.contains(QUrl(method.text("auth_url")).host()) && method.boolean("allow_sign_up") &&
-           (!method.boolean("role_attribute_strict") || method.boolean("skip_org_role_sync")) &&
-           std::ranges::none_of(std::array{"allowed_domains", "allowed_groups", "allowed_organizations", "team_ids"}, isSet);
-}
-
 void checkUsableMethod(ConfigReport &report, const MethodSettings &method, bool connects)
 {
     using Level = ConfigNotice::Level;
     const QString subject = u"[auth.%1]"_s.arg(method.provider);
-    if (admitsThePublic(method))
-        report.notices.push_back({Level::Note, subject, u"no allowed_… setting limits who can sign up with an account at this provider"_s});
+    if (method.admitsThePublic() && method.boolean("allow_sign_up"))
+        report.notices.push_back({Level::LostFunction, subject, publicSignUpProblem()});
+    if (method.kind == MethodKind::Jwt && !method.expectsAudience())
+        report.notices.push_back({Level::LostFunction, subject, u"tokens that have an aud are refused, because expect_claims names none"_s});
     if (method.kind == MethodKind::Ldap) {
         const LdapConfig ldap = parseLdapConfig(method).value_or(LdapConfig());
         for (const UserText &warning : ldap.warnings)
@@ -187,6 +181,8 @@ Result<ConfigReport> checkConfiguration(const NodeOptions &options, bool connect
     const bool isMissing = isMissingDatabaseFile(options.database);
     if (connects && !isMissing)
         TRY(checkConnectedDatabase(options, database));
+    if ((connects || isMissing) && !database.hasStarted)
+        TRY(requireWholeProtections(settings));
     ConfigReport report{configNoticesOf(settings, connects || isMissing ? std::optional(database.connection.get()) : std::nullopt)};
     addUnknownSettings(report, settings);
     if (const auto warning = generatedKeyWarning(options))

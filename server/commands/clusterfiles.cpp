@@ -90,6 +90,35 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
     return ClusterFiles{lines.join(u'\n'), nodes, {}};
 }
 
+QString otherSettingsOf(const QString &present, const QString &written, const std::function<bool(const IniEntry &)> &isWanted)
+{
+    const auto nameOf = [](const IniEntry &entry) { return settingName(entry.section, entry.key).toLower(); };
+    QStringList taken{u"database.url"_s, u"database.path"_s, u"database.ca_cert_path"_s};
+    for (const IniEntry &entry : parseIni(written).value_or(std::vector<IniEntry>())) {
+        if (!entry.value.isEmpty())
+            taken.append(nameOf(entry));
+    }
+    const QStringList lines = present.split(u'\n');
+    QString others, section;
+    for (const IniEntry &entry : parseIni(present).value_or(std::vector<IniEntry>())) {
+        if ((entry.value.isEmpty() && !entry.isCut) || taken.contains(nameOf(entry)) || (isWanted && !isWanted(entry)))
+            continue;
+        if (entry.section != section)
+            others += u"\n[%1]\n"_s.arg(entry.section);
+        section = entry.section;
+        others += lines.mid(entry.line - 1, entry.lastLine - entry.line + 1).join(u'\n') + u'\n';
+    }
+    return others;
+}
+
+void ClusterFiles::adopt(const QString &present, const SettingKeys &keys)
+{
+    settings += otherSettingsOf(present, settings, [&](const IniEntry &entry) {
+        const SettingKey *key = keys.find(entry.section, entry.key);
+        return !key || key->comparison != SettingKey::Comparison::PerNode;
+    });
+}
+
 QByteArray ClusterFiles::joinFile() const
 {
     std::string text;

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "base/error.h"
+#include "platform/config/inifile.h"
+#include "platform/config/settingkeys.h"
 
 #include <QMap>
 #include <QStringList>
@@ -36,10 +38,16 @@ struct ClusterFiles
     [[nodiscard]] static Result<ClusterFiles> of(const ClusterSetupRequest &request, const DatabaseAddress &database);
     [[nodiscard]] static Result<ClusterFiles> fromJoinFile(const QByteArray &text);
     [[nodiscard]] QByteArray joinFile() const;
+    /// Adds the settings of the ini file @p present that are not per node, unless the cluster has its own values for them.
+    void adopt(const QString &present, const SettingKeys &keys);
     /// The ini file of a node that keeps the files in @p folder. @p ownUrl may be empty.
     [[nodiscard]] QByteArray iniFile(const QString &folder, const QString &data, const QString &provisioning, const QString &ownUrl) const;
     [[nodiscard]] QByteArray haproxyFile() const;
 };
+
+/// The lines of the ini file @p present for the keys that @p written does not set, under their sections. Omits the database's address.
+[[nodiscard]] QString otherSettingsOf(const QString &present, const QString &written,
+                                      const std::function<bool(const IniEntry &)> &isWanted = {});
 
 /// The name and the content of the script that creates @p database and its user.
 [[nodiscard]] std::pair<QString, QByteArray> creationScriptOf(const DatabaseAddress &database);

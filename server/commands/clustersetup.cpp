@@ -1,6 +1,7 @@
 #include "commands/clustersetup.h"
 
 #include "base/commontexts.h"
+#include "base/textfile.h"
 #include "base/try.h"
 #include "commands/checkconfig.h"
 #include "features/maintenance/checks/survivalstore.h"
@@ -75,6 +76,7 @@ public:
     {}
 
     [[nodiscard]] QString iniPath() const { return m_ini.absoluteFilePath(); }
+    [[nodiscard]] QString presentIni() const { return QString::fromStdString(readTextFile(iniPath(), 4, ";#").value_or(std::string())); }
     [[nodiscard]] QByteArray existing(QLatin1StringView name) const { return contentOfFile(m_ini.dir().filePath(name)).trimmed(); }
     [[nodiscard]] QByteArray configuredKey() const
     {
@@ -114,8 +116,8 @@ public:
     {
         if (hasOwnSettings() && contentOfFile(iniPath()) != iniText(cluster, m_ini)) {
             if (!mayReplace &&
-                !ask(u"%1 has settings of your own. Replace it? [y/N]"_s.arg(iniPath())).startsWith(u'y', Qt::CaseInsensitive))
-                return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces it, and keeps a copy"_s.arg(iniPath()));
+                !ask(u"%1 has settings of your own. Replace those that the cluster needs? [y/N]"_s.arg(iniPath())).startsWith(u'y', Qt::CaseInsensitive))
+                return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces those that the cluster needs"_s.arg(iniPath()));
             TRY(keepCopy(iniPath(), {}));
         }
         for (auto file = cluster.files.begin(); file != cluster.files.end(); ++file)
@@ -133,8 +135,9 @@ private:
 
     [[nodiscard]] QByteArray iniText(const ClusterFiles &cluster, const QFileInfo &ini) const
     {
-        return cluster.iniFile(ini.absolutePath(), m_present.dataPath, m_settings.path(u"paths"_s, u"provisioning"_s),
-                               ownUrl(cluster.nodes));
+        const QByteArray written =
+            cluster.iniFile(ini.absolutePath(), m_present.dataPath, m_settings.path(u"paths"_s, u"provisioning"_s), ownUrl(cluster.nodes));
+        return written + otherSettingsOf(presentIni(), QString::fromUtf8(written)).toUtf8();
     }
 
     /// The package gives the folder to the node's group. The ini file comes last, so that it never names a missing file.
@@ -242,6 +245,7 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
     const LocalNode node(sources, present);
     DatabaseAddress database = TRY(DatabaseAddress::parse(request.database));
     ClusterFiles cluster = TRY(ClusterFiles::of(request, database));
+    cluster.adopt(node.presentIni(), present.settings->keys());
     TRY(addClusterSecrets(cluster, database, node, present));
     if (!request.databaseCa.isEmpty() &&
         !(cluster.files[ClusterFiles::databaseCa] = contentOfFile(request.databaseCa)).contains("BEGIN CERTIFICATE"))
@@ -273,6 +277,8 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
         if (hasNewKey)
             lines << u"If that database already holds a cluster, run nothing: remove secret-key and the ini file, and use cluster join."_s;
     }
+    if (!options.database.tlsMode.startsWith("verify"_L1))
+        lines << u"The nodes do not verify the database's certificate. To change that, repeat this command with --database-ca."_s;
     if (const QUrl url(request.publicUrl); url.scheme() != "https"_L1 || url.port(443) != 443)
         lines << u"haproxy.cfg serves HTTPS on port 443. Change its frontend to match %1."_s.arg(request.publicUrl);
     const bool hasData = connected && SchemaStore(**connected).exists().value_or(false); // as after a migration

@@ -24,7 +24,11 @@ Result<DatabaseOptions> importedDatabaseAt(const QString &place)
 {
     DatabaseOptions file;
     file.path = place;
-    return place.contains("://"_L1) ? parseDatabaseUrl(place) : file;
+    if (!place.contains("://"_L1))
+        return file;
+    DatabaseOptions server = TRY(parseDatabaseUrl(place));
+    applyDefaultTlsMode(server);
+    return server;
 }
 
 Result<Secret> importedSecretKeyIn(const QString &path)

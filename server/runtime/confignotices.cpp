@@ -6,6 +6,7 @@
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "features/operations/provisioning/unusedfiles.h"
 #include "panels/capabilities.h"
+#include "platform/config/protections.h"
 #include "platform/config/unsupportedsettings.h"
 #include "platform/crypto/truststore.h"
 
@@ -73,7 +74,8 @@ UnreadItems itemsReportedTo(ConfigNotices &notices)
         };
     };
     const auto add = addAs(ConfigNotice::Level::LostFunction);
-    return UnreadItems({.publish = add, .report = add, .reportFile = add, .reportSilentReceiver = addAs(ConfigNotice::Level::Error)});
+    const auto addError = addAs(ConfigNotice::Level::Error);
+    return UnreadItems({.publish = add, .report = add, .reportFile = addError, .reportSilentReceiver = addError});
 }
 
 void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings, std::optional<Database *> database)
@@ -131,11 +133,24 @@ ConfigNotices startupNoticesOf(const Settings &settings, ConfigNotices &loggedEl
     return notices;
 }
 
+/// Logs @p notices, and returns the subjects of the errors among them.
+QString logConfigNotices(const ConfigNotices &notices)
+{
+    constexpr qsizetype maxLength = 1'000; // sent in every heartbeat
+    QStringList subjects;
+    for (const ConfigNotice &notice : notices) {
+        notice.log();
+        if (notice.level == ConfigNotice::Level::Error)
+            subjects.append(notice.subject);
+    }
+    return subjects.join(u", "_s).left(maxLength);
+}
+
 } // namespace
 
 ConfigNotices configNoticesOf(const Settings &settings, std::optional<Database *> database)
 {
-    ConfigNotices others;
+    ConfigNotices others = brokenProtectionsOf(settings);
     ConfigNotices notices = startupNoticesOf(settings, others);
     addAlertingFileNotices(others, settings, database);
     std::ranges::move(others, std::back_inserter(notices));
@@ -144,22 +159,16 @@ ConfigNotices configNoticesOf(const Settings &settings, std::optional<Database *
 
 void reportConfigNotices(const Settings &settings, OwnFindings &warnings)
 {
-    constexpr qsizetype maxLength = 1'000; // sent in every heartbeat
-    QStringList lost;
     ConfigNotices loggedElsewhere;
-    for (const ConfigNotice &notice : startupNoticesOf(settings, loggedElsewhere)) {
-        notice.log();
-        if (notice.level == ConfigNotice::Level::Error)
-            lost.append(notice.subject);
-    }
-    warnings.set({u"protection-lost"_s,
-                  FindingLevel::Yellow,
-                  {},
-                  {},
-                  userText("cluster.protectionLost", u"These security settings have no effect: %1."_s, lost.join(u", "_s).left(maxLength)),
-                  userText("cluster.protectionLostAdvice",
-                           u"Run metrics-dashboard-server check-config for details, then correct or remove them."_s)},
-                 !lost.isEmpty());
+    const QString lost = logConfigNotices(startupNoticesOf(settings, loggedElsewhere));
+    const QString broken = logConfigNotices(brokenProtectionsOf(settings));
+    const UserText advice =
+        userText("cluster.protectionLostAdvice", u"Run metrics-dashboard-server check-config for details, then correct or remove them."_s);
+    const UserText lostText = userText("cluster.protectionLost", u"These security settings have no effect: %1."_s, lost);
+    const UserText brokenText =
+        userText("cluster.protectionBroken", u"These secrets or restrictions are cut or missing, so what they guard may be closed: %1."_s, broken);
+    warnings.set({u"protection-lost"_s, FindingLevel::Yellow, {}, {}, lostText, advice}, !lost.isEmpty());
+    warnings.set({u"protection-broken"_s, FindingLevel::Red, {}, {}, brokenText, advice}, !broken.isEmpty());
 }
 
 } // namespace mdash

@@ -12,7 +12,7 @@ class Database;
 /// is known to be empty, and nullopt if nothing is known of it.
 [[nodiscard]] ConfigNotices configNoticesOf(const Settings &settings, std::optional<Database *> database);
 
-/// Logs them, and raises one cluster warning for all lost protections.
+/// Logs them, and raises one cluster warning for all lost protections, and one for all broken ones.
 void reportConfigNotices(const Settings &settings, OwnFindings &warnings);
 
 } // namespace mdash

@@ -39,8 +39,11 @@ Result<void> readDatabaseCredentials(const Settings &settings, DatabaseOptions &
     if (database.kind != DatabaseKind::Sqlite && unexpanded.contains(u'$') && !refersToPipe(unexpanded))
         database.currentPassword = std::bind_front(currentDatabasePassword, key, unexpanded, settings.environment());
     const QString tlsMode = TRY(parseTlsMode(settings.text(u"database"_s, u"ssl_mode"_s)));
-    if (database.tlsMode.isEmpty() && tlsMode != "disable"_L1) // the URL names no mode
+    // Only a URL's own parameter can turn its TLS off.
+    const bool applies = settings.isConfigured(u"database"_s, u"ssl_mode"_s) && (key != "url"_L1 || tlsMode != "disable"_L1);
+    if (database.tlsMode.isEmpty() && applies)
         database.tlsMode = tlsMode;
+    applyDefaultTlsMode(database);
     if (const auto checked = checkMysqlOptions(database); !checked)
         return fail(ErrorCode::InvalidInput, u"[database] "_s + checked.error().detail);
     return {};

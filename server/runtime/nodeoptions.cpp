@@ -130,10 +130,6 @@ Result<DatabaseOptions> readDatabase(const Settings &settings, const QString &da
         database.name = settings.text(u"database"_s, u"name"_s);
         database.user = settings.text(u"database"_s, u"user"_s);
         database.password = settings.secret(u"database"_s, u"password"_s);
-        auto tlsMode = parseTlsMode(settings.text(u"database"_s, u"ssl_mode"_s));
-        if (!tlsMode)
-            return tl::unexpected(tlsMode.error());
-        database.tlsMode = *std::move(tlsMode);
         database.path = settings.text(u"database"_s, u"path"_s);
     }
     // What the url says itself is only added to.

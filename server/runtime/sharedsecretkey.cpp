@@ -23,7 +23,7 @@ bool lacksRequiredKey(const NodeOptions &options)
 Result<void> requiredKeyError()
 {
     return fail(ErrorCode::InvalidInput,
-                u"[security] secret_key is not set, but require_secret_key demands it for a shared database: a generated key would be "
+                u"[security] secret_key is not set, but a shared database needs it: a generated key would be "
                 "lost with this node's disk, and all stored secrets with it. Generate one with \"openssl rand -base64 36\", and give "
                 "it to all nodes as GF_SECURITY_SECRET_KEY"_s);
 }

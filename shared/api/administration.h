@@ -23,6 +23,8 @@ struct OrganisationPage
 struct OrganisationAccess
 {
     bool viewersMayQuery = true;
+    /// Whether service accounts, API keys and `viewers_can_edit` keep that right. If it is absent, it follows viewersMayQuery.
+    std::optional<bool> tokensMayQuery{};
 };
 
 /// An entry that grants a user a permission: through a role, through a team, or directly if both are empty.
@@ -65,7 +67,9 @@ template<>
 inline constexpr auto members<OrganisationPage> =
     MemberList{member("totalCount", &OrganisationPage::totalCount), member("orgs", &OrganisationPage::orgs)};
 template<>
-inline constexpr auto members<OrganisationAccess> = MemberList{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery)};
+inline constexpr auto members<OrganisationAccess> = 
+    MemberList{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery),
+               member("tokensMayQuery", &OrganisationAccess::tokensMayQuery)};
 template<>
 inline constexpr auto members<AccessReason> = MemberList{member("permission", &AccessReason::permission),
                                                          sparse("role", &AccessReason::role),

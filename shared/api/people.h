@@ -84,6 +84,7 @@ struct ProfileReport
     QString updatedAt, createdAt; // ISO 8601
     QString avatarUrl; // a path
     std::optional<bool> isExternallySynced{}, isGrafanaAdminExternallySynced{}; // the roles, or isGrafanaAdmin, are read-only
+    std::optional<QStringList> unconfirmed{}; // "login" or "email": the user chose it, and no mail or administrator has confirmed it
     friend bool operator==(const ProfileReport &, const ProfileReport &) = default;
 };
 template<>
@@ -103,7 +104,8 @@ inline constexpr auto members<ProfileReport> =
                member("authLabels", &ProfileReport::authLabels),
                member("updatedAt", &ProfileReport::updatedAt),
                member("createdAt", &ProfileReport::createdAt),
-               member("avatarUrl", &ProfileReport::avatarUrl)};
+               member("avatarUrl", &ProfileReport::avatarUrl),
+               member("unconfirmed", &ProfileReport::unconfirmed)};
 
 /// POST /api/admin/users.
 struct NewUser

@@ -37,7 +37,7 @@ mdash_add_library(mdash_panels HOT
         views/viewstats.cpp views/viewdata.cpp views/combinedframe.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
         views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/unsupportedoptions.cpp views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
-        views/barstyle.cpp views/redranges.cpp views/tablefooter.cpp sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
+        views/barstyle.cpp views/redranges.cpp views/tablefooter.cpp sourcetypes/sourceorigins.cpp sourcetypes/sourcetype.cpp sourcetypes/sourcetypereader.cpp
         views/gaugearcs.cpp views/tablecolumn.cpp views/builtinoptions.cpp
         links/spanlinks.cpp queries/formvariables.cpp queries/logsqlvariables.cpp queries/metricmath.cpp queries/variablesite.cpp
         views/spantree.cpp views/viewtrace.cpp

@@ -61,7 +61,8 @@ class DatabaseServer:
         the schema if `migrated`. The user lacks the optional privilege to see standbys."""
         name = "cluster_" + uuid.uuid4().hex[:12]
         text = (SHIPPED / ("postgresql.sql" if self.kind == "postgres" else "mariadb.sql")).read_text()
-        script = text.partition("-- Lets the cluster's checks")[0].replace("metrics_dashboard", name).replace("change-me", PASSWORD)
+        required = text[text.index("\nCREATE "):text.index("-- Lets the cluster's checks")]
+        script = required.replace("metrics_dashboard", name).replace("change-me", PASSWORD)
         if migrated:
             clone_on_server(self._server.url, name, script, owner=name)
         else:

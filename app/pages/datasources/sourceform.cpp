@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "models/writerequests.h"
 #include "pages/datasources/sourcefields.h"
+#include "panels/sourcetypes/sourceorigins.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/formcheck.h"
@@ -154,6 +155,13 @@ QString SourceForm::problemOf(const JsonTree &source) const
     const bool needsUrl = type.connection != SourceConnection::None && type.connection != SourceConnection::Own && !type.isUrlOptional;
     if (needsUrl && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
         return tr("Enter the URL, such as %1.").arg(type.urlExample);
+    const auto addressesOf = [](const JsonTree &each) { return SourceAddresses{fromUtf8(each["url"].text()), each["jsonData"].json()}; };
+    if (!hasNewOrigin(addressesOf(source), addressesOf(m_base)))
+        return {};
+    for (const auto &[name, isStored] : m_base["secureJsonFields"].members()) {
+        if (isStored.truthy() && !source["secureJsonData"].has(name))
+            return tr("The address has changed. Enter %1 again, so that it goes only where you intend.").arg(fromUtf8(name));
+    }
     return {};
 }
 

@@ -4,6 +4,7 @@
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/datasources/datasources/datasourcetypes.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "features/datasources/datasources/sourceorigins.h"
 #include "features/grafanaimport/importsteps.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -86,18 +87,24 @@ ComparedValue comparedSource(const std::optional<DataSource> &source)
                            QString::number(source->basicAuth), source->basicAuthUser, fromUtf8(source->jsonData)});
 }
 
-/// The default data source stays as it is.
-ImportComparison sourceComparison(const GrafanaImportRun &run, const ImportRecordId &id, const std::optional<DataSource> &theirs)
+/// The default data source stays as it is. A new host gets only Grafana's @p secrets, and none that were entered here.
+ImportComparison sourceComparison(const GrafanaImportRun &run, const ImportRecordId &id, const std::optional<DataSource> &theirs,
+                                  const QMap<QString, Secret> &secrets = {})
 {
     ImportComparison comparison{.id = id, .theirs = comparedSource(theirs), .ours = [&run, id] {
                                     return DataSourcesStore(run.deps.database).findByUid(id.orgId, id.key).map(comparedSource);
                                 }};
     if (theirs) {
-        comparison.update = [&run, id, theirs]() -> Result<void> {
+        comparison.update = [&run, id, theirs, secrets]() -> Result<void> {
             const DataSource present = TRY(run.deps.sources.byUid(id.orgId, id.key));
-            DataSource wanted = *theirs;
-            wanted.isDefault = present.isDefault;
-            return run.deps.sources.update(id.orgId, present, {wanted, {}, {}}).map([](const DataSource &) {});
+            DataSourceDraft wanted{*theirs, {}, {}};
+            wanted.source.isDefault = present.isDefault;
+            if (hasNewOrigin(wanted.source, present)) {
+                for (const QString &name : present.secretNames)
+                    wanted.secrets.insert(name, Secret());
+                wanted.secrets.insert(secrets);
+            }
+            return run.deps.sources.update(id.orgId, present, wanted).map([](const DataSource &) {});
         };
     }
     return comparison;
@@ -166,7 +173,7 @@ Result<ImportOutcome> importDataSource(GrafanaImportRun &run, const ForeignRow &
         run.history.markUnreadable(source.uid);
         return outcome;
     }
-    ImportComparison comparison = sourceComparison(run, id, source);
+    ImportComparison comparison = sourceComparison(run, id, source, secrets);
     comparison.presence = present && present->isReadOnly ? Presence::Foreign : presenceOf(outcome);
     TRY(run.history.compare(subject, comparison));
     comparison = sourceSecretsComparison(run, id, secrets);

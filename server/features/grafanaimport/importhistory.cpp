@@ -77,11 +77,15 @@ QString ImportHistory::hashOf(const ComparedValue &value) const
 Result<void> ImportHistory::checkMayAdd(const ImportRecordId &id, const GrafanaImportSubject &subject)
 {
     const ImportRecord *record = find(id);
-    if (!m_options.updates || (record ? record->ours.isEmpty() : knowsAllOf(id.orgId)))
+    if (record ? record->ours.isEmpty() : knowsAllOf(id.orgId))
+        return {};
+    if (record && record->ours != unknownMark) {
+        m_compared.insert(id);
+        return fail(ErrorCode::Conflict, u"it was deleted here"_s);
+    }
+    if (!m_options.updates)
         return {};
     m_compared.insert(id);
-    if (record && record->ours != unknownMark)
-        return fail(ErrorCode::Conflict, u"it was deleted here: import without --update to add it again"_s);
     TRY(put({id, subject.name, {}, unknownMark, unknownMark}));
     return fail(ErrorCode::Conflict, u"it is new in Grafana, or was deleted here: import without --update to add it"_s);
 }

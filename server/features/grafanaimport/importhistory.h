@@ -65,7 +65,7 @@ public:
     /// Writes what is pending. With @p isComplete, every object of Grafana has been compared.
     Result<void> finish(bool isComplete);
 
-    /// Fails with the reason if `--update` must not add this missing object, because it was or may have been deleted here.
+    /// Fails with the reason if this missing object was deleted here, and with `--update` also if it may have been.
     [[nodiscard]] Result<void> checkMayAdd(const ImportRecordId &id, const GrafanaImportSubject &subject);
     /// Reports a difference, and with `--update` follows a change that only Grafana made. Fails only on a database error.
     Result<void> compare(const GrafanaImportSubject &subject, const ImportComparison &comparison);

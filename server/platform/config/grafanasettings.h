@@ -28,11 +28,10 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
                    "OAuth sign-ins overwrite roles unless you set the provider's skip_org_role_sync"),
     lostProtection("auth.login_maximum_lifetime_days=30 auth.login_maximum_inactive_lifetime_days=7",
                    "sessions do not expire after this time; use the keys that end in _duration"),
-    lostProtection("auth.basic.password_policy", "weak passwords are accepted"),
     lostProtection("auth.anonymous.device_limit", "the number of anonymous devices is not limited"),
     lostProtection("service_accounts.token_expiration_day_limit=-1", "tokens can last longer; use [auth] api_key_max_seconds_to_live"),
     lostProtection("users.hidden_users", "these users are visible to other users"),
-    lostProtection("users.verify_email_enabled", "e-mail addresses are not verified"),
+    lostProtection("users.verify_email_enabled", "a changed e-mail address is shown at once, although it gives no access until it is confirmed"),
     lostProtection("security.brute_force_login_protection_max_attempts=5", "the built-in limit on wrong passwords applies instead"),
     lostProtection("security.csrf_always_check", "cross-site checks cannot be extended with this key; see [security] csrf_strict"),
     lostProtection("security.encryption_provider=secretKey.v1", "secrets are encrypted with secret_key, not by a key management service"),
@@ -42,7 +41,6 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     lostProtection("dataproxy.send_user_header", "data sources do not receive X-Grafana-User, so they cannot restrict or log by user"),
     lostProtection("explore.enabled=true", "Explore stays available"),
     lostProtection("plugins.disable_plugins", "built-in panels and data source types stay available"),
-    lostProtection("feature_toggles.publicDashboards=true", "public dashboards stay available; use [public_dashboards] enabled"),
     lostProtection("unified_alerting.disabled_orgs", "alerting also runs in these organisations"),
 
     {"users.allow_sign_up", "visitors cannot create their own local accounts; invite them instead"},
@@ -137,7 +135,8 @@ inline constexpr GrafanaSettingGroup grafanaSettingGroups[] = {
     // Toggles of features that exist here.
     {"feature_toggles.datasourceQueryMultiStatus feature_toggles.ngalert feature_toggles.ssoSettingsApi feature_toggles.ssoSettingsLDAP "
      "feature_toggles.nestedFolders feature_toggles.autoMigrate* feature_toggles.correlations feature_toggles.serviceAccounts "
-     "feature_toggles.accessTokenExpirationCheck feature_toggles.alertingSimplifiedRouting feature_toggles.grafanaManagedRecordingRules"},
+     "feature_toggles.accessTokenExpirationCheck feature_toggles.alertingSimplifiedRouting feature_toggles.grafanaManagedRecordingRules "
+     "feature_toggles.publicDashboards"},
 };
 
 } // namespace mdash

@@ -78,7 +78,8 @@ Result<void> readValue(IniEntry &entry, QString raw, IniLines &lines)
     while (raw.endsWith(u'\\') && commentIn(raw) == raw.size() && lines.hasMore())
         raw = raw.chopped(1) + lines.take().trimmed().toString();
     const qsizetype end = commentIn(raw);
-    entry.endsInWord = end > 0 && end < raw.size() && !raw[end - 1].isSpace();
+    const qsizetype neighbour = end > 0 ? end - 1 : 1;
+    entry.isCut = end < raw.size() && neighbour < raw.size() && !raw[neighbour].isSpace();
     const QString written = raw.left(end).replace(u"\\#"_s, u"#"_s).replace(u"\\;"_s, u";"_s).trimmed();
     entry.value = withoutQuotes(written);
     entry.wasQuoted = entry.value != written;
@@ -111,6 +112,7 @@ Result<std::vector<IniEntry>> parseIni(const QString &text)
             IniEntry entry{section, line.left(end).trimmed(), {}, lines.number(), comments};
             if (auto done = readValue(entry, line.mid(end + 1).trimmed(), lines); !done)
                 return tl::unexpected(done.error());
+            entry.lastLine = lines.number();
             entries.push_back(std::move(entry));
             comments.clear();
         }

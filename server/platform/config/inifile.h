@@ -16,7 +16,8 @@ struct IniEntry
     QString value;
     int line = 0;
     QStringList comments; // the comment lines right above, without their mark
-    bool endsInWord = false; // a `#` or `;` right after a character ended the value, which its author may not have meant
+    int lastLine = 0;
+    bool isCut = false; // a `#` or `;` inside or at the start of a word ended the value, which its author may not have meant
     bool wasQuoted = false; // a pair of quotes around the whole value was removed
 };
 

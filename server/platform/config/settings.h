@@ -26,6 +26,7 @@ struct Setting
     QString origin; // "default", "/etc/…/metrics-dashboard.ini line 12", "environment GF_SERVER_HTTP_PORT", "command line"
     QString problem; // why the configured value of a lenient or raised key was replaced
     QString unexpanded; // the value with its $__file{} and $__env{} references
+    QString damage{}; // why the value is cut or missing, if it is not what was written
 };
 
 /// A configured key or environment variable that defaults.ini does not declare.
@@ -67,6 +68,8 @@ public:
     [[nodiscard]] const QMap<QString, QString> &environment() const { return m_environment; }
     /// True unless the value is the built-in default.
     [[nodiscard]] bool isConfigured(const QString &section, const QString &key) const { return at(section, key).origin != QLatin1StringView("default"); }
+    /// Whether the value is cut or missing. What it guards must then be closed; see protections.h.
+    [[nodiscard]] bool isDamaged(const QString &section, const QString &key) const { return !at(section, key).damage.isEmpty(); }
     /// True if `cfg:section.key=` has set the value.
     [[nodiscard]] bool isOnCommandLine(const QString &section, const QString &key) const
     {

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "platform/config/expander.h"
 #include "platform/config/inifile.h"
+#include "platform/config/protections.h"
 #include "platform/config/settinglist.h"
 #include "platform/config/settings.h"
 #include "platform/config/unsupportedsettings.h"
@@ -107,6 +108,7 @@ private:
         if (Setting *setting = find(section, key)) {
             setting->value = value;
             setting->origin = origin;
+            setting->damage.clear();
         } else if (m_result.m_keys->isFreeSection(section.toLower())) {
             std::erase_if(m_result.m_free, [&](const ShownSetting &each) { return each.section == section.toLower() && each.key == key; });
             m_result.m_free.push_back({section.toLower(), key, value, origin});
@@ -197,9 +199,13 @@ private:
             const QString origin = u"%1 line %2"_s.arg(*place).arg(entry.line);
             if (!entry.value.isEmpty())
                 set(entry.section, entry.key, valueWithQuotedGroup(entry), origin);
-            if (entry.endsInWord)
-                m_result.m_warnings.append(u"%1: the value of %2 is cut off at # or ;, which starts a comment; enclose it in triple "
-                                           "quotes (\"\"\"a#b\"\"\") to keep it whole"_s.arg(origin, entry.key));
+            if (!entry.isCut)
+                continue;
+            const QString cut = u"%1: the value of %2 is cut off at # or ;, which starts a comment; enclose it in triple "
+                                "quotes (\"\"\"a#b\"\"\") to keep it whole"_s.arg(origin, entry.key);
+            m_result.m_warnings.append(cut);
+            if (Setting *setting = find(entry.section, entry.key))
+                setting->damage = cut;
         }
         return {};
     }
@@ -223,11 +229,13 @@ private:
         if (!value.isEmpty()) {
             setting.value = value;
             setting.origin = u"environment "_s + name;
+            setting.damage.clear();
             if (!file.isEmpty())
                 m_result.m_warnings.append(u"environment %1%2 has no effect, because %1 is also set"_s.arg(name, fileSuffix));
         } else if (!file.isEmpty()) {
             setting.value = u"$__file{%1}"_s.arg(file);
             setting.origin = u"environment "_s + name + fileSuffix;
+            setting.damage.clear();
             if (file.contains(u'}') && !setting.key->isLenient)
                 return fail(ErrorCode::InvalidInput, u"%1 = %2: expected a path without }"_s.arg(setting.origin, file));
         }
@@ -313,9 +321,29 @@ private:
         setting.value = canonicalValue(*setting.key, expanded.value); // readers compare exactly
         if (const auto expected = problemWith(*setting.key, setting.value))
             return tl::unexpected(wrongValue(setting, *expected, unset));
-        if (setting.key->isLenient && isRestrictionKey(setting.key->key) && setting.value.isEmpty() && !unset.isEmpty())
-            return tl::unexpected(wrongValue(setting, setting.key->expectation(), unset)); // it would admit everyone
+        if (isGuardKey(*setting.key) && setting.damage.isEmpty())
+            setting.damage = missingPartOf(setting, unset);
+        if (setting.key->isLenient && !setting.damage.isEmpty() && (isGuardKey(*setting.key) || setting.key->type == SettingKey::Type::Secret))
+            return fail(ErrorCode::InvalidInput, setting.damage);
         return {};
+    }
+
+    /// A list that still has entries is only narrower than it should be.
+    static QString missingPartOf(const Setting &setting, const QStringList &unset)
+    {
+        if (!unset.isEmpty() && (setting.value.isEmpty() || setting.key->type == SettingKey::Type::Secret))
+            return u"%1: %2 needs the environment variable %3, which is not set"_s.arg(setting.origin, setting.key->key, unset.join(u", "_s));
+        if (setting.value.isEmpty() && setting.unexpanded.contains("$__file{"_L1))
+            return u"%1: the file with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
+        return {};
+    }
+
+    /// What a lenient key means if its value is unusable. Whoever sets a switch that restricts wants the opposite of its default.
+    [[nodiscard]] QString fallbackOf(const SettingKey &key) const
+    {
+        if (key.type != SettingKey::Type::Boolean || !isGuardKey(key) || isSignInMethodSection(*m_keys, key.section))
+            return key.defaultValue;
+        return settingBoolean(key.defaultValue) == true ? u"false"_s : u"true"_s;
     }
 
     Result<void> expandAndCheck()
@@ -329,7 +357,9 @@ private:
             if (!setting.key->isLenient && !isTooShort)
                 return checked;
             setting.problem = checked.error().detail;
-            setting.value = isTooShort ? u"%1s"_s.arg(*setting.key->least / 1'000) : setting.key->defaultValue;
+            setting.value = isTooShort ? u"%1s"_s.arg(*setting.key->least / 1'000) : fallbackOf(*setting.key);
+            if (isGuardKey(*setting.key))
+                setting.damage = setting.problem;
         }
         for (ShownSetting &setting : m_result.m_free) {
             if (const auto done = expand(setting); !done)

@@ -123,8 +123,8 @@ void addMistakes(ConfigNotices &notices, const Settings &settings)
             notices.push_back({Level::Error, setting.name, u"this unknown setting looks like a restriction, which is not enforced"_s});
     }
     for (const Setting &setting : settings.all()) {
-        if (!setting.problem.isEmpty() && !isSignInMethodSection(settings.keys(), setting.key->section))
-            notices.push_back({isRestrictionKey(setting.key->key) ? Level::Error : Level::LostFunction, setting.key->name(),
+        if (!setting.problem.isEmpty() && setting.damage.isEmpty() && !isSignInMethodSection(settings.keys(), setting.key->section))
+            notices.push_back({Level::LostFunction, setting.key->name(),
                                u"the %1 applies instead (%2)"_s.arg(setting.key->isRaised ? u"minimum"_s : u"default"_s, setting.problem)});
     }
 }
@@ -140,7 +140,8 @@ bool isRestrictionKey(const QString &key)
 {
     static const QRegularExpression restriction(
         u"^(allowed_(domains|groups|organizations)|team_ids|hosted_domain|(allow|auto)_sign_up|role_attribute_strict|validate_.*|"
-        "expect_claims|.*whitelist|disable_login.*|disable_initial_admin_creation|login_maximum_.*|cookie_secure|hide_version)$"_s);
+        "expect_claims|.*whitelist|disable_login.*|disable_initial_admin_creation|login_maximum_.*|cookie_secure|hide_version|"
+        "password_policy|publicDashboards)$"_s);
     return restriction.match(key).hasMatch();
 }
 

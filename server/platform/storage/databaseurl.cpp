@@ -157,6 +157,12 @@ Result<DatabaseOptions> parseDatabaseUrl(const QString &url)
     return options;
 }
 
+void applyDefaultTlsMode(DatabaseOptions &options)
+{
+    if (options.tlsMode.isEmpty())
+        options.tlsMode = options.caCertPath.isEmpty() ? u"prefer"_s : u"verify-full"_s;
+}
+
 Result<void> checkMysqlOptions(const DatabaseOptions &options)
 {
     const bool isProtected = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1) ||

@@ -19,6 +19,9 @@ namespace mdash {
 /// skip-verify (require), false (disable).
 [[nodiscard]] Result<QString> parseTlsMode(const QString &mode);
 
+/// Chooses the mode if none was named: TLS if the server offers it, and verified if there is a CA.
+void applyDefaultTlsMode(DatabaseOptions &options);
+
 /// Fails with InvalidInput if the options would send a cleartext password without TLS, or could spread writes over Galera servers.
 [[nodiscard]] Result<void> checkMysqlOptions(const DatabaseOptions &options);
 

@@ -51,6 +51,10 @@ def users(call, mailbox):
     code = re.search(r"code=(\w+)", text_of(mailbox.wait_for(1, 60)[0]))[1]
     call("POST", "/api/user/password/reset", {"code": code, "newPassword": PASSWORD, "confirmPassword": PASSWORD}, by="")
     call("PUT", f"{one}/password", {"password": PASSWORD})
+    session = call.sign_in("clerk")
+    call("PUT", "/api/user", {"login": "clerk", "email": "moved@example.org", "name": "Given"}, by=session)
+    code = re.search(r"confirm=(\w+)", text_of(mailbox.wait_for(2, 60)[1]))[1]
+    call("POST", "/api/user/email/confirm", {"code": code}, by=session)
     call("PUT", f"{one}/permissions", {"isGrafanaAdmin": True})
     call("PUT", f"{one}/quotas/org_user", {"limit": 5})
     for action in ("disable", "enable", "logout"):

@@ -1,3 +1,3 @@
 #include "platform/storage/migrator.h"
 
-const int mdash::schemaRelease = 5;
+const int mdash::schemaRelease = 6;

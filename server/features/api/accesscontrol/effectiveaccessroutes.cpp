@@ -188,16 +188,19 @@ Result<Response> EffectiveAccessRoutes::explanation(const Subject &subject, cons
 
 Result<Response> EffectiveAccessRoutes::ofViewers(const Request &, const Principal &caller)
 {
-    return m_permissions.viewersMayQuery(caller.orgId).map([](bool queries) {
-        return Response::json(jsonOf(OrganisationAccess{queries}));
-    });
+    const ViewerQueries allowed = TRY(m_permissions.viewerQueries(caller.orgId));
+    return Response::json(jsonOf(OrganisationAccess{allowed == ViewerQueries::Everyone, allowed != ViewerQueries::Nobody}));
 }
 
 Result<Response> EffectiveAccessRoutes::setOfViewers(const Request &request, const Principal &caller)
 {
     const auto document = TRY(request.json());
     const OrganisationAccess wanted = TRY(readBody<OrganisationAccess>(document.root()));
-    return m_permissions.setViewersMayQuery(caller.orgId, wanted.viewersMayQuery).map([&] { return Response::json(jsonOf(wanted)); });
+    const ViewerQueries allowed = wanted.viewersMayQuery                  ? ViewerQueries::Everyone
+                                  : wanted.tokensMayQuery.value_or(false) ? ViewerQueries::Tokens
+                                                                          : ViewerQueries::Nobody;
+    TRY(m_permissions.setViewerQueries(caller.orgId, allowed));
+    return ofViewers(request, caller);
 }
 
 } // namespace mdash

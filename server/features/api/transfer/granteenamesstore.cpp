@@ -36,7 +36,8 @@ Result<std::optional<Grantee>> GranteeNamesStore::find(OrgId orgId, const Export
     } else if (grant.kind == "serviceAccount"_L1) {
         sql += u"u.is_service_account = 1 AND u.name = ?"_s;
     } else {
-        sql += u"u.is_service_account = 0 AND u.login = ?"_s;
+        sql += u"u.is_service_account = 0 AND u.login = ?"
+               " AND NOT EXISTS (SELECT 1 FROM user_identifier i WHERE i.user_id = u.id AND i.replaced_name IS NOT NULL)"_s;
         if (!grant.email.isEmpty()) {
             sql += u" AND u.email = ?"_s;
             values.emplace_back(grant.email);

@@ -1,10 +1,13 @@
 #pragma once
 
 #include "features/datasources/datasources/datasource.h"
+#include "panels/sourcetypes/sourceorigins.h"
 
 namespace mdash {
 
-/// Whether @p wanted sends its credentials to a scheme, host or port to which @p stored does not. Every setting that names a server counts.
-[[nodiscard]] bool hasNewOrigin(const DataSource &wanted, const DataSource &stored);
+[[nodiscard]] inline bool hasNewOrigin(const DataSource &wanted, const DataSource &stored)
+{
+    return hasNewOrigin(SourceAddresses{wanted.url, wanted.jsonData}, SourceAddresses{stored.url, stored.jsonData});
+}
 
 } // namespace mdash

@@ -44,6 +44,8 @@ EgressOptions egressOptions(const Settings &settings)
     EgressOptions egress;
     for (const QString &place : settings.list(u"security"_s, u"data_source_proxy_whitelist"_s))
         egress.allowList.push_back(place.toStdString());
+    if (settings.isDamaged(u"security"_s, u"data_source_proxy_whitelist"_s))
+        egress.allowList.emplace_back("nothing.invalid"); // an empty list would allow everything
     egress.maxConnectionsPerHost = static_cast<int>(settings.integer(u"dataproxy"_s, u"max_conns_per_host"_s));
     egress.timeout = settings.duration(u"dataproxy"_s, u"timeout"_s);
     egress.ownPorts = {static_cast<quint16>(settings.integer(u"server"_s, u"http_port"_s))};

@@ -16,6 +16,7 @@ struct NewInvitation
     QString email, name;
     OrgRole role = OrgRole::Viewer;
     UserId invitedBy;
+    TokenId apiKey{}; // the author, if it is no user or service account
 };
 
 /// One that waits to be accepted.

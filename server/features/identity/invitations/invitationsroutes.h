@@ -28,6 +28,7 @@ private:
     Reply mail(const Invitation &invitation, const QString &organisation);
     Result<Response> revoke(const Request &request, const Principal &caller);
     Result<Response> find(const Request &request, const Principal &caller);
+    Result<Response> join(const Invitation &invitation, const User &account);
     Reply accept(const Request &request, const Principal &caller);
     Result<Response> signIn(const User &user, const Request &request);
 

@@ -1,6 +1,5 @@
 #include "features/identity/invitations/invitationsservice.h"
 
-#include "base/commontexts.h"
 #include "base/try.h"
 #include "platform/crypto/random.h"
 #include "platform/net/mailmessage.h"
@@ -13,18 +12,12 @@ namespace {
 constexpr qsizetype longestInvitedName = 190;
 constexpr std::size_t CodeLength = 32;
 
-tl::unexpected<Error> noSuchInvitation()
-{
-    return fail(ErrorCode::NotFound, userText("invitations.notFound", u"Invite not found"_s));
-}
-
 Result<void> checkOffer(const QString &email, const QString &name)
 {
     if (!mailAddressOf(email) || email.size() > longestInvitedName)
         return fail(ErrorCode::InvalidInput,
-                    withLabel(u"loginOrEmail"_s,
-                              userText("invitations.invalidInvitee", u"expected a user, or an e-mail address of at most %1 characters"_s,
-                                       longestInvitedName)));
+                    userText("invitations.unknownInvitee", u"\"%1\" is neither a user nor an e-mail address of at most %2 characters"_s,
+                             email.left(longestInvitedName), longestInvitedName));
     if (name.size() > longestInvitedName)
         return fail(ErrorCode::InvalidInput,
                     userText("invitations.nameTooLong", u"name must have at most %1 characters"_s, longestInvitedName));
@@ -56,8 +49,9 @@ Result<InvitationsService::Outcome> InvitationsService::invite(const Principal &
         return tl::unexpected(added.error());
     TRY(requireInvitations(*m_policy.get()));
     const QString code = QString::fromStdString(randomAlphanumeric(CodeLength));
+    const TokenId apiKey = caller.userId.isSet() ? TokenId() : caller.tokenId;
     return checkOffer(loginOrEmail, name)
-        .and_then([&] { return m_store.insert({caller.orgId, loginOrEmail, name, role, caller.userId}, code); })
+        .and_then([&] { return m_store.insert({caller.orgId, loginOrEmail.trimmed(), name, role, caller.userId, apiKey}, code); })
         .and_then([&] { return find(code); })
         .map([](const Invitation &made) { return Outcome(made); });
 }
@@ -80,19 +74,28 @@ Result<void> InvitationsService::revoke(OrgId orgId, const QString &code)
     });
 }
 
-/// Takes the invitation away first, so that it serves once.
+Result<std::optional<User>> InvitationsService::accountOf(const Invitation &invitation)
+{
+    return m_users.findByConfirmedName(invitation.offer.email);
+}
+
+Result<UserProfile> InvitationsService::checkSignUp(const Invitation &invitation, UserProfile wanted, const Secret &password) const
+{
+    const QString &invited = invitation.offer.email;
+    for (const QString &address : {wanted.email, wanted.login.contains(u'@') ? wanted.login : QString()}) {
+        if (!address.isEmpty() && address.trimmed().compare(invited, Qt::CaseInsensitive) != 0)
+            return fail(ErrorCode::InvalidInput,
+                        userText("invitations.otherAddress", u"This invitation is for %1, so it cannot be accepted as %2"_s, invited, address));
+    }
+    TRY(m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s)));
+    wanted.email = invited;
+    return UsersService::checkedProfile(wanted);
+}
+
 Result<User> InvitationsService::accept(const Invitation &invitation, const UserProfile &profile, const QString &passwordHash)
 {
     TRY(requireInvitations(*m_policy.get()));
-    const NewInvitation &offer = invitation.offer;
-    if (const auto taken = revoke(offer.orgId, invitation.code); !taken)
-        return tl::unexpected(taken.error());
-    auto made = m_users.create(profile, passwordHash, offer.orgId, offer.role);
-    if (!made) {
-        if (const auto returned = m_store.insert(offer, invitation.code); !returned)
-            return tl::unexpected(returned.error());
-    }
-    return made;
+    return m_users.create(profile, passwordHash, invitation.offer.orgId, invitation.offer.role, [&] { return m_store.take(invitation); });
 }
 
 } // namespace mdash

@@ -25,6 +25,13 @@ public:
     [[nodiscard]] Result<Invitation> find(const QString &code);
     Result<void> noteMailed(const QString &code) { return m_store.noteMailed(code); }
     Result<void> revoke(OrgId orgId, const QString &code);
+    /// The account that already has the invited address.
+    [[nodiscard]] Result<std::optional<User>> accountOf(const Invitation &invitation);
+    /// Makes that account a member.
+    Result<void> join(const Invitation &invitation, const User &account) { return m_store.redeem(invitation, account.id); }
+    /// The profile of the new user, who gets the invited address. Fails with InvalidInput if @p wanted claims another, or if the password
+    /// is too weak.
+    [[nodiscard]] Result<UserProfile> checkSignUp(const Invitation &invitation, UserProfile wanted, const Secret &password) const;
     /// Makes the user. @p profile is checked. Fails as find() if another one was faster, and as UsersService::create(); then
     /// the invitation stays.
     Result<User> accept(const Invitation &invitation, const UserProfile &profile, const QString &passwordHash);

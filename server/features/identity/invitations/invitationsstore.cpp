@@ -1,6 +1,9 @@
 #include "features/identity/invitations/invitationsstore.h"
 
+#include "base/try.h"
+#include "features/identity/people/membersstore.h"
 #include "features/identity/people/namesstore.h"
+#include "features/identity/people/openlinksstore.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,7 +15,8 @@ const DeclaredTables invitationTables{{.name = u"invitation"_s, .audited = {{"in
 namespace {
 
 const QString invitationColumns = u"SELECT i.id, i.code, i.org_id, i.email, i.name, i.role, i.invited_by, u.login, u.email, u.name, i.created_at, i.mailed_at"
-                        " FROM invitation i LEFT JOIN user_account u ON u.id = i.invited_by WHERE i.created_at > DBNOW - ?"_s;
+                        " FROM invitation i LEFT JOIN user_account u ON u.id = i.invited_by WHERE i.created_at > DBNOW - ? AND "_s + invitationHasAuthor(u"i"_s);
+const QString openInvitations = u"FROM invitation i WHERE org_id = ? AND created_at > SCANNOW - ? AND "_s + invitationHasAuthor(u"i"_s);
 
 Invitation readInvitation(const Row &row)
 {
@@ -22,22 +26,52 @@ Invitation readInvitation(const Row &row)
 
 } // namespace
 
+tl::unexpected<Error> noSuchInvitation()
+{
+    return fail(ErrorCode::NotFound, userText("invitations.notFound", u"Invite not found"_s));
+}
+
 Result<void> InvitationsStore::insert(const NewInvitation &offer, const QString &code)
 {
-    return m_database.execute(u"DELETE FROM invitation WHERE created_at <= SCANNOW - ?"_s, {m_lifetime})
-        .and_then([&](qint64) {
-            return m_database.execute(
-                u"INSERT INTO invitation (org_id, code, email, name, role, invited_by, created_at) VALUES (?, ?, ?, ?, ?, ?, DBNOW)"_s,
-                {offer.orgId, code, offer.email, offer.name, roleName(offer.role), offer.invitedBy});
-        })
-        .map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM invitation WHERE created_at <= SCANNOW - ?"_s, {m_lifetime}));
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        TRY(m_database.forEach(u"SELECT id FROM org WHERE id = ? {forupdate}"_s, {offer.orgId}, [](const Row &) {})); // a double click
+        TRY(removeAllTo(offer));
+        TRY(m_database.execute(u"INSERT INTO invitation (org_id, code, email, name, role, invited_by, api_key_id, created_at)"
+                               " VALUES (?, ?, ?, ?, ?, ?, ?, DBNOW)"_s,
+                               {offer.orgId, code, offer.email, offer.name, roleName(offer.role), offer.invitedBy, offer.apiKey}));
+        return {};
+    });
+}
+
+Result<qint64> InvitationsStore::removeAllTo(const NewInvitation &offer)
+{
+    return m_database.execute(u"DELETE FROM invitation WHERE org_id = ? AND LOWER(email) = LOWER(?)"_s, {offer.orgId, offer.email});
+}
+
+Result<void> InvitationsStore::take(const Invitation &invitation)
+{
+    const bool wasOpen = TRY(remove(invitation.offer.orgId, invitation.code));
+    if (!wasOpen)
+        return noSuchInvitation();
+    TRY(removeAllTo(invitation.offer));
+    return {};
+}
+
+Result<void> InvitationsStore::redeem(const Invitation &invitation, UserId userId)
+{
+    return m_database.transact([&](Transaction &transaction) -> Result<void> {
+        TRY(take(invitation));
+        MembersStore members(m_database);
+        const auto role = TRY(members.roleOf(invitation.offer.orgId, userId));
+        return role ? Result<void>() : members.add(transaction, invitation.offer.orgId, userId, invitation.offer.role);
+    });
 }
 
 Result<ListPage<Invitation>> InvitationsStore::list(OrgId orgId, const ListFilter &filter)
 {
     const NamedList waiting{.key = {},
-                            .namesSql =
-                                u"SELECT id, email, name FROM invitation WHERE org_id = ? AND created_at > SCANNOW - ? ORDER BY id"_s,
+                            .namesSql = u"SELECT id, email, name %1 ORDER BY id"_s.arg(openInvitations),
                             .namesValues = {orgId, m_lifetime},
                             .nameColumns = 2,
                             .rowsSql = invitationColumns + u" AND i.id"_s,
@@ -53,7 +87,7 @@ Result<std::optional<Invitation>> InvitationsStore::find(const QString &code)
 Result<std::vector<QString>> InvitationsStore::addresses(OrgId orgId, bool onlyMailed)
 {
     const QString mailed = onlyMailed ? u" AND mailed_at IS NOT NULL"_s : QString();
-    return m_database.select(u"SELECT email FROM invitation WHERE org_id = ? AND created_at > SCANNOW - ?%1"_s.arg(mailed),
+    return m_database.select(u"SELECT email %1%2"_s.arg(openInvitations, mailed),
                              {orgId, m_lifetime}, [](const Row &row) { return row.text(0); });
 }
 

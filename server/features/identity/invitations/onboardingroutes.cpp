@@ -32,12 +32,12 @@ Reply OnboardingRoutes::invite(const Request &request, const Principal &caller)
     const auto link = TRY(m_onboarding.prepare(user, email));
     if (!link)
         return Result<Response>(Response::message("User is already invited"));
-    const auto finish = [this, user, mailed = *link](const Result<void> &sent) -> Result<Response> {
+    const auto finish = [this, user, mailed = *link, author = caller.userId](const Result<void> &sent) -> Result<Response> {
         if (!sent)
             return fail(ErrorCode::BadGateway,
                         userText("onboarding.notSent", u"The account exists, but its invitation was not sent: %1"_s, sent.error().detail),
                         u"invitation.notSent"_s);
-        TRY(m_onboarding.noteMailed(user, mailed));
+        TRY(m_onboarding.noteMailed(user, mailed, author));
         return Response::message("Sent invite to " + user.email.toStdString());
     };
     return continueOn(m_worker, m_mails.inviteUser(user, caller.name.isEmpty() ? caller.login : caller.name, link->url), finish);

@@ -47,9 +47,9 @@ Result<std::optional<PasswordLink>> OnboardingService::prepare(const User &user,
     return m_resets.createLink(user.id).map([](const PasswordLink &link) { return std::optional(link); });
 }
 
-Result<void> OnboardingService::noteMailed(const User &user, const PasswordLink &link)
+Result<void> OnboardingService::noteMailed(const User &user, const PasswordLink &link, UserId author)
 {
-    return m_codes.markAsInvitation(link.codeHash, user.email, m_invitations.validity());
+    return m_codes.markAsInvitation(link.codeHash, user.email, author, m_invitations.validity());
 }
 
 } // namespace mdash

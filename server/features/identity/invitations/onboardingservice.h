@@ -21,7 +21,7 @@ public:
     /// or if @p email is neither empty nor their address.
     [[nodiscard]] Result<std::optional<PasswordLink>> prepare(const User &user, const QString &email);
     /// Call it only after the mail server has accepted the link, so that a failed invitation is sent again.
-    Result<void> noteMailed(const User &user, const PasswordLink &link);
+    Result<void> noteMailed(const User &user, const PasswordLink &link, UserId author);
 
 private:
     InvitationsStore &m_invitations;

@@ -106,11 +106,17 @@ Result<User> OrganisationsService::addMember(const Principal &caller, OrgId orgI
         return tl::unexpected(allowed.error());
     if (const auto org = find(orgId); !org)
         return tl::unexpected(org.error());
-    const auto user = m_users.findByIdentifier(loginOrEmail);
+    const auto user = m_users.findByConfirmedName(loginOrEmail);
     if (!user)
         return tl::unexpected(user.error());
-    if (!*user)
-        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
+    if (!*user) {
+        const auto claimant = TRY(m_users.findByIdentifier(loginOrEmail));
+        if (!claimant)
+            return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
+        return fail(ErrorCode::NotFound,
+                    userText("users.nameUnconfirmed",
+                             u"A user has chosen the name %1, but no e-mail or server administrator has confirmed it"_s, loginOrEmail));
+    }
     const UserId id = (*user)->id;
     const auto added = m_members.add(orgId, id, role);
     if (!added && added.error().code == ErrorCode::Conflict)

@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE passwordresetsstore.cpp
     SERVICE passwordresetsservice.cpp
-    ROUTES passwordresetsroutes.cpp)
+    ROUTES addressconfirmation.cpp passwordresetsroutes.cpp)

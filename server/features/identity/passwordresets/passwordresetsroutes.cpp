@@ -1,6 +1,7 @@
 #include "features/identity/passwordresets/passwordresetsroutes.h"
 
 #include "api/codec/bodyreader.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -10,6 +11,8 @@ void PasswordResetsRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/user/password/send-reset-email", Access::everyone(), Effect::writesUnrecorded(), 16_KiB,
                 handler(this, &PasswordResetsRoutes::send)});
+    router.add({Method::Post, "/api/user/password/check-code", Access::everyone(), Effect::reads(), 1_KiB,
+                handler(this, &PasswordResetsRoutes::checkCode)});
     router.add({Method::Post, "/api/user/password/reset", Access::everyone(),
                 Effect::writes({"user", "id"})
                     .worded(userText("auditAction.passwordResetMailedLink", u"A password was reset with an e-mailed link"_s)),
@@ -32,6 +35,13 @@ Result<Response> PasswordResetsRoutes::send(const Request &request, const Princi
     });
 }
 
+Result<Response> PasswordResetsRoutes::checkCode(const Request &request, const Principal &)
+{
+    const auto document = TRY(request.json());
+    TRY(m_resets.check(document.root().member("code").text()));
+    return Response::message("The code is valid");
+}
+
 Reply PasswordResetsRoutes::reset(const Request &request, const Principal &)
 {
     const auto refused = [](const Error &error) { return Result<Response>(tl::unexpected(error)); };
@@ -47,9 +57,7 @@ Reply PasswordResetsRoutes::reset(const Request &request, const Principal &)
         return refused(serves.error());
     if (password.reveal() != again.reveal())
         return refused({ErrorCode::InvalidInput, userText("users.passwordMismatch", u"Passwords do not match"_s), {}, {}});
-    if (const auto good = UsersService::checkPassword(password, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
-        !good)
-        return refused(good.error());
+    TRY(m_resets.checkPassword(password));
     return continueOn(m_worker, m_hasher.hash(password), [this, code](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_resets.reset(code, phc); }).map([] {
             return Response::message("User password changed");

@@ -16,6 +16,7 @@ public:
 
 private:
     Result<Response> send(const Request &request, const Principal &caller);
+    Result<Response> checkCode(const Request &request, const Principal &caller);
     Reply reset(const Request &request, const Principal &caller);
 
     PasswordResetsService &m_resets;

@@ -90,6 +90,11 @@ Result<void> PasswordResetsService::mailCode(const User &user)
     });
 }
 
+Result<void> PasswordResetsService::checkPassword(const Secret &password) const
+{
+    return m_users.checkPassword(password, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
+}
+
 Result<void> PasswordResetsService::check(const QString &code)
 {
     TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Unauthenticated));

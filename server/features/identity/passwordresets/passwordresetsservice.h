@@ -37,6 +37,8 @@ public:
     /// Stores a new code, with which the user can choose a password.
     [[nodiscard]] Result<PasswordLink> createLink(UserId userId);
 
+    [[nodiscard]] Result<void> checkPassword(const Secret &password) const;
+
     // These fail with InvalidInput "Invalid or expired reset password code".
     [[nodiscard]] Result<void> check(const QString &code);
     /// Ends all sessions of the user.

@@ -1,5 +1,7 @@
 #include "features/identity/passwordresets/passwordresetsstore.h"
 
+#include "base/try.h"
+#include "features/identity/people/openlinksstore.h"
 #include "features/identity/people/usersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,13 +13,14 @@ constexpr qint64 lifetime = 20 * 60'000; // ms
 
 const QString validResetCodes = u"password_reset r JOIN user_account u ON u.id = r.user_id WHERE r.created_at > DBNOW - ?"
                                 " AND u.is_disabled = 0 AND NOT EXISTS (SELECT 1 FROM user_identity i WHERE i.user_id = u.id)"
-                                " AND (r.invited_email IS NULL OR (r.invited_email = u.email AND u.last_seen_at IS NULL))"_s;
+                                " AND (r.invited_email IS NULL OR (r.invited_email = u.email AND u.last_seen_at IS NULL)) AND "_s +
+                                passwordLinkHasAuthor(u"r"_s);
 
 } // namespace
 
 Result<void> PasswordResetsStore::insert(UserId userId, const QString &codeHash)
 {
-    return m_database.execute(u"DELETE FROM password_reset WHERE created_at <= DBNOW - ?"_s, {lifetime})
+    return m_database.execute(u"DELETE FROM password_reset WHERE created_at <= DBNOW - ? OR user_id = ?"_s, {lifetime, userId})
         .and_then([&](qint64) {
             return m_database.execute(u"INSERT INTO password_reset (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s, {codeHash, userId});
         })
@@ -30,11 +33,13 @@ Result<std::optional<UserId>> PasswordResetsStore::find(const QString &codeHash)
                                 [](const Row &row) { return row.id<UserId>(0); });
 }
 
-Result<void> PasswordResetsStore::markAsInvitation(const QString &codeHash, const QString &email, std::chrono::milliseconds validity)
+Result<void> PasswordResetsStore::markAsInvitation(const QString &codeHash, const QString &email, UserId author,
+                                                   std::chrono::milliseconds validity)
 {
     const qint64 extension = validity.count() - lifetime;
     return m_database
-        .execute(u"UPDATE password_reset SET invited_email = ?, created_at = DBNOW + ? WHERE code_hash = ?"_s, {email, extension, codeHash})
+        .execute(u"UPDATE password_reset SET invited_email = ?, invited_by = ?, created_at = DBNOW + ? WHERE code_hash = ?"_s,
+                 {email, author, extension, codeHash})
         .map([](qint64) {});
 }
 
@@ -64,6 +69,9 @@ Result<bool> PasswordResetsStore::use(const QString &codeHash, const QString &pa
             return tl::unexpected(taken.error());
         if (!*userId || *taken == 0) // of several who try at once, one deletes the row
             return false;
+        const auto user = TRY(UsersStore(m_database).find(**userId));
+        if (user) // the code came from that mailbox
+            TRY(IdentifiersStore(m_database).confirmAddress(*user));
         return UsersStore(m_database).setPassword(transaction, **userId, passwordHash, SessionId{});
     });
 }

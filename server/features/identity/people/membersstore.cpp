@@ -1,6 +1,7 @@
 #include "features/identity/people/membersstore.h"
 
 #include "base/try.h"
+#include "features/identity/people/openlinksstore.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -69,6 +70,7 @@ Result<void> MembersStore::add(Transaction &transaction, OrgId orgId, UserId use
         {orgId, userId});
     if (!activated)
         return tl::unexpected(activated.error());
+    TRY(OpenLinksStore(m_database).endInvitationsTo(userId, orgId));
     transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
     return m_names.recordChange();
 }
@@ -108,6 +110,7 @@ Result<MembersStore::Change> MembersStore::setRole(Transaction &transaction, Org
                            {roleName(role), userId, orgId});
     if (!changed)
         return tl::unexpected(changed.error());
+    TRY(OpenLinksStore(m_database).endOfAuthor(userId));
     transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
     return Change::Done;
 }
@@ -135,6 +138,8 @@ Result<MembersStore::Change> MembersStore::remove(Transaction &transaction, OrgI
         if (const auto done = m_database.execute(QString::fromUtf16(sql), {orgId, userId}); !done)
             return tl::unexpected(done.error());
     }
+    TRY(OpenLinksStore(m_database).endOfAuthor(userId));
+    TRY(OpenLinksStore(m_database).endInvitationsTo(userId, orgId));
     transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
     return m_names.recordChange().map([] { return Change::Done; });
 }

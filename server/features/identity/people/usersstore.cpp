@@ -1,11 +1,10 @@
 #include "features/identity/people/usersstore.h"
 
 #include "base/try.h"
+#include "features/identity/people/openlinksstore.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/tabledeclaration.h"
-
-#include <QSet>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -72,6 +71,13 @@ Result<std::optional<User>> UsersStore::findByIdentifier(const QString &loginOrE
                                 {loginOrEmail.trimmed().toLower()}, [this](const Row &row) { return userOf(row); });
 }
 
+Result<std::optional<User>> UsersStore::findByConfirmedName(const QString &loginOrEmail)
+{
+    return m_database.selectOne(selectUsers() + u" JOIN user_identifier i ON i.user_id = u.id"
+                                                " WHERE i.name = ? AND i.replaced_name IS NULL AND u.is_service_account = 0"_s,
+                                {loginOrEmail.trimmed().toLower()}, [this](const Row &row) { return userOf(row); });
+}
+
 Result<ListPage<User>> UsersStore::list(const ListFilter &filter)
 {
     const NamedList people{.key = u"users"_s,
@@ -102,6 +108,8 @@ Result<UserId> UsersStore::insert(const NewUser &user)
 
 Result<UserId> UsersStore::insertRows(const NewUser &user)
 {
+    if (user.beforeInsert)
+        TRY(user.beforeInsert());
     const auto id = m_database.insert(
         u"INSERT INTO user_account (uid, login, email, name, password_hash, org_id, is_admin, is_disabled,"
         " is_service_account, theme, help_flags, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, ?, 0, DBNOW, DBNOW)"_s,
@@ -109,8 +117,7 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
          user.passwordHash.isEmpty() ? std::nullopt : std::optional(user.passwordHash), user.orgId, user.isAdmin, user.profile.theme});
     if (!id)
         return tl::unexpected(id.error());
-    if (const auto named = insertIdentifiers(UserId{*id}, user.profile); !named)
-        return tl::unexpected(named.error());
+    TRY(IdentifiersStore(m_database).replace({UserId{*id}}, user.profile, NameAuthor::Administrator));
     if (user.orgId.isSet()) {
         const auto member =
             m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
@@ -121,36 +128,25 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
     return m_names.recordChange().map([&] { return UserId{*id}; });
 }
 
-Result<void> UsersStore::insertIdentifiers(UserId id, const UserProfile &profile)
+Result<bool> UsersStore::setProfile(UserId id, const UserProfile &profile, NameAuthor author)
 {
-    QSet<QString> names{profile.login.toLower(), profile.email.toLower()};
-    names.remove(QString());
-    names.remove(u""_s);
-    for (const QString &name : names) {
-        const auto done = m_database.execute(u"INSERT INTO user_identifier (name, user_id) VALUES (?, ?)"_s, {name, id});
-        if (!done)
-            return tl::unexpected(done.error());
-    }
-    return {};
+    return m_database.transact([&](Transaction &transaction) { return setProfile(transaction, id, profile, author); });
 }
 
-Result<bool> UsersStore::setProfile(UserId id, const UserProfile &profile)
+Result<bool> UsersStore::setProfile(Transaction &, UserId id, const UserProfile &profile, NameAuthor author)
 {
-    return m_database.transact([&](Transaction &transaction) { return setProfile(transaction, id, profile); });
-}
-
-Result<bool> UsersStore::setProfile(Transaction &, UserId id, const UserProfile &profile)
-{
-    const auto changed = m_database.execute(
-        u"UPDATE user_account SET login = ?, email = ?, name = ?, theme = ?, updated_at = DBNOW WHERE id = ? AND is_service_account = 0"_s,
-        {profile.login, profile.email, profile.name, profile.theme, id});
-    if (!changed)
-        return tl::unexpected(changed.error());
-    if (*changed == 0)
+    const auto before = TRY(m_database.selectOne(
+        userColumns + u" FROM user_account u WHERE u.id = ? AND u.is_service_account = 0 {forupdate}"_s, {id}, readUser));
+    if (!before)
         return false;
-    if (const auto gone = m_database.execute(u"DELETE FROM user_identifier WHERE user_id = ?"_s, {id}); !gone)
-        return tl::unexpected(gone.error());
-    return insertIdentifiers(id, profile).and_then([this] { return m_names.recordChange(); }).map([] { return true; });
+    if (before->email.toLower() != profile.email.toLower()) { // the previous mailbox may be lost, or someone else's
+        TRY(m_database.execute(u"DELETE FROM password_reset WHERE user_id = ?"_s, {id}));
+        TRY(OpenLinksStore(m_database).endInvitationsTo(id));
+    }
+    TRY(m_database.execute(u"UPDATE user_account SET login = ?, email = ?, name = ?, theme = ?, updated_at = DBNOW WHERE id = ?"_s,
+                           {profile.login, profile.email, profile.name, profile.theme, id}));
+    TRY(IdentifiersStore(m_database).replace(*before, profile, author));
+    return m_names.recordChange().map([] { return true; });
 }
 
 Result<bool> UsersStore::setActiveOrg(UserId id, OrgId orgId)
@@ -234,6 +230,7 @@ Result<UsersStore::Change> UsersStore::setAdmin(Transaction &transaction, UserId
     const auto changed = m_database.execute(u"UPDATE user_account SET is_admin = ?, updated_at = DBNOW WHERE id = ?"_s, {isAdmin, id});
     if (!changed)
         return tl::unexpected(changed.error());
+    TRY(OpenLinksStore(m_database).endOfAuthor(id));
     transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
     return Change::Done;
 }
@@ -257,6 +254,8 @@ Result<UsersStore::Change> UsersStore::setDisabled(Transaction &transaction, Use
     TRY(m_database.execute(u"UPDATE user_identity SET disabled_by_sync = 0 WHERE user_id = ?"_s, {id}));
     if (!isDisabled)
         return Change::Done;
+    TRY(OpenLinksStore(m_database).endOfAuthor(id));
+    TRY(OpenLinksStore(m_database).endInvitationsTo(id));
     if (const auto ended = m_database.execute(endSessions, {u"disabled"_s, id, 0}); !ended)
         return tl::unexpected(ended.error());
     transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
@@ -272,6 +271,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
         if (*refused)
             return **refused;
         TRY(noteAffected(m_database, "team", ObjectChange::Changed, u"id IN (SELECT team_id FROM team_member WHERE user_id = ?)"_s, {id}));
+        TRY(OpenLinksStore(m_database).endInvitationsTo(id));
         for (const QString &table : {u"user_identifier"_s, u"org_user"_s, u"team_member"_s, u"user_session"_s, u"session_notice"_s,
                                      u"password_reset"_s, u"object_grant"_s, u"star"_s, u"preference"_s, u"quota"_s, u"query_history"_s,
                                      u"user_identity"_s, u"identity_conflict"_s, u"identity_group"_s}) {
@@ -280,6 +280,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
         }
         if (const auto gone = m_database.execute(u"DELETE FROM user_account WHERE id = ?"_s, {id}); !gone)
             return tl::unexpected(gone.error());
+        TRY(OpenLinksStore(m_database).endOfAuthor(id));
         transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
         return m_names.recordChange().map([] { return Change::Done; });
     });

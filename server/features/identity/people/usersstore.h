@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/identity/people/identifiersstore.h"
 #include "features/identity/people/namesstore.h"
 #include "features/identity/people/user.h"
 #include "platform/storage/database.h"
@@ -21,6 +22,10 @@ public:
     [[nodiscard]] Result<std::optional<User>> find(UserId id);
     /// By login or e-mail address, without case; people only.
     [[nodiscard]] Result<std::optional<User>> findByIdentifier(const QString &loginOrEmail);
+    /// The same, but without unconfirmed names. Use it wherever a name gives access.
+    [[nodiscard]] Result<std::optional<User>> findByConfirmedName(const QString &loginOrEmail);
+    /// In lower case.
+    [[nodiscard]] Result<QStringList> unconfirmedNamesOf(UserId id) { return IdentifiersStore(m_database).unconfirmedOf(id); }
 
     /// People by login, e-mail address or name, in order of login.
     [[nodiscard]] Result<ListPage<User>> list(const ListFilter &filter);
@@ -34,6 +39,7 @@ public:
         OrgId orgId;
         OrgRole role = OrgRole::Viewer;
         bool isAdmin = false;
+        std::function<Result<void>()> beforeInsert{}; // runs in the same transaction
     };
     /// Makes the user, his identifiers and his membership. Fails with Conflict if login or e-mail is anybody's.
     Result<UserId> insert(const NewUser &user);
@@ -42,7 +48,7 @@ public:
 
     // These answer false if there is no such user.
     /// Fails with Conflict if login or e-mail is another one's.
-    Result<bool> setProfile(UserId id, const UserProfile &profile);
+    Result<bool> setProfile(UserId id, const UserProfile &profile, NameAuthor author = NameAuthor::Administrator);
     Result<bool> setActiveOrg(UserId id, OrgId orgId);
     Result<bool> setHelpFlags(UserId id, qint64 flags);
     /// Ends the user's sessions but @p kept, and what he was mailed to set a password, in the same transaction.
@@ -62,7 +68,7 @@ public:
     Result<Change> remove(UserId id);
 
     // The same operations as part of the caller's transaction.
-    Result<bool> setProfile(Transaction &transaction, UserId id, const UserProfile &profile);
+    Result<bool> setProfile(Transaction &transaction, UserId id, const UserProfile &profile, NameAuthor author);
     Result<Change> setAdmin(Transaction &transaction, UserId id, bool isAdmin);
     Result<Change> setDisabled(Transaction &transaction, UserId id, bool isDisabled);
     /// Ends the user's sessions except @p kept, and the codes with which one could be started.
@@ -72,7 +78,6 @@ private:
     [[nodiscard]] const QString &selectUsers() const;
     [[nodiscard]] User userOf(const Row &row) const;
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(UserId id);
-    Result<void> insertIdentifiers(UserId id, const UserProfile &profile);
     Database &m_database;
     NamesStore m_names;
     const CurrentSignInPolicy *m_policy;

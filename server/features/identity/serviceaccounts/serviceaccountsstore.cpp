@@ -1,6 +1,8 @@
 #include "features/identity/serviceaccounts/serviceaccountsstore.h"
 
 #include "base/try.h"
+#include "features/identity/people/identifiersstore.h"
+#include "features/identity/people/openlinksstore.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
 
@@ -99,7 +101,7 @@ Result<UserId> ServiceAccountsStore::insert(OrgId orgId, const QString &name, co
             u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
             {orgId, *id, roleName(role)});
         // The prefix keeps accounts apart from what people type, but one name may be taken only once.
-        const auto named = m_database.execute(u"INSERT INTO user_identifier (name, user_id) VALUES (?, ?)"_s, {login.toLower(), *id});
+        const auto named = IdentifiersStore(m_database).replace({UserId{*id}}, {.login = login}, NameAuthor::Administrator);
         if (!member || !named)
             return tl::unexpected(!member ? member.error() : named.error());
         return m_names.recordChange().map([&] { return UserId{*id}; });
@@ -116,6 +118,7 @@ Result<void> ServiceAccountsStore::update(const ServiceAccount &account)
                                                  {roleName(account.role), account.id, account.orgId});
         if (!changed || !promoted)
             return tl::unexpected(!changed ? changed.error() : promoted.error());
+        TRY(OpenLinksStore(m_database).endOfAuthor(account.id));
         transaction.publish(u"permission"_s, u"user %1"_s.arg(account.id.value));
         return m_names.recordChange();
     });
@@ -139,6 +142,7 @@ Result<void> ServiceAccountsStore::remove(OrgId orgId, UserId id)
             if (const auto gone = m_database.execute(sql, {id}); !gone)
                 return tl::unexpected(gone.error());
         }
+        TRY(OpenLinksStore(m_database).endOfAuthor(id));
         transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
         return m_names.recordChange();
     });

@@ -190,7 +190,7 @@ Result<void> TeamsService::replaceMembers(const Principal &caller, TeamId id, co
         return allowed;
     std::map<qint64, TeamPermission> wanted;
     const auto add = [&](const QString &name, TeamPermission permission) -> Result<void> {
-        const auto user = m_users.findByIdentifier(name);
+        const auto user = m_users.findByConfirmedName(name);
         if (!user)
             return tl::unexpected(user.error());
         const auto isKnown = *user ? m_teams.isInOrganisation(caller.orgId, (*user)->id) : Result<bool>(false);

@@ -57,7 +57,7 @@ Reply AdminUsersRoutes::create(const Request &request, const Principal &)
         return refused(readable.error());
     if (!profile)
         return refused(profile.error());
-    if (const auto good = UsersService::checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
+    if (const auto good = m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
         !good)
         return refused(good.error());
     return continueOn(m_worker, m_hasher.hash(password), [this, profile = *profile, orgId](const Result<QString> &hash) -> Result<Response> {
@@ -79,7 +79,7 @@ Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &cal
     const Secret password = body.secret("password");
     if (const auto readable = body.done(); !readable)
         return refused(readable.error());
-    if (const auto good = UsersService::checkPassword(password, userText("users.newPasswordTooShort", u"New password too short"_s)); !good)
+    if (const auto good = m_users.checkPassword(password, userText("users.newPasswordTooShort", u"New password too short"_s)); !good)
         return refused(good.error());
     TRY(requirePasswordResets(*m_policy.get(), ErrorCode::Forbidden));
     const SessionId kept = caller.userId == *id ? caller.sessionId : SessionId{};

@@ -34,6 +34,8 @@ Result<void> FirstStart::run(Database &database)
         qInfo() << "[security] admin_password applies only to a new database; to change the password, run: admin reset-password";
     if (*isSetUp)
         return {};
+    if (!m_options.permission)
+        return m_options.permission;
     prepare();
     QString passwordHash;
     if (m_options.makesAdministrator) {

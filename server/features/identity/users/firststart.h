@@ -19,6 +19,7 @@ public:
         QString login;                  // [security] admin_user
         Secret password;                // [security] admin_password; empty: one is made
         QString email;                  // [security] admin_email
+        Result<void> permission{}; // an error stops a first start, and only that
     };
     /// Told a password that was made, once, after it is stored: print it, do not log it.
     using ReportPassword = std::function<void(const QString &login, const QString &password)>;

@@ -1,7 +1,6 @@
 #include "features/identity/users/resetpassword.h"
 
 #include "base/try.h"
-#include "features/identity/users/usersservice.h"
 #include "platform/crypto/passwordhasher.h"
 #include "platform/storage/dialect.h"
 
@@ -23,9 +22,9 @@ Result<User> wantedUser(UsersService &users, const QString &login)
 
 } // namespace
 
-Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const QString &login, const Secret &password)
+Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const NewUserPolicy &passwords,
+                              const QString &login, const Secret &password)
 {
-    TRY(UsersService::checkPassword(password, u"the password is too short: expected at least 4 characters"_s));
     CurrentSignInPolicy current;
     current.set(policy);
     const auto linksTable =
@@ -33,7 +32,8 @@ Result<QString> resetPassword(Database &database, const SignInPolicy &policy, co
     UsersStore usersStore(database, nullptr, linksTable ? &current : nullptr);
     OrganisationsStore organisations(database);
     MembersStore members(database);
-    UsersService users(usersStore, organisations, members, {});
+    UsersService users(usersStore, organisations, members, passwords);
+    TRY(users.checkPassword(password, u"the password is too short: expected at least 4 characters"_s));
     const auto user = TRY(wantedUser(users, login));
     PasswordHasher hasher(Argon2Cost::forMemory(0)); // minimum cost; the next login rehashes at its node's cost
     const auto hash = TRY(hasher.hash(password).result());

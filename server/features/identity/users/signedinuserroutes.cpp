@@ -3,7 +3,6 @@
 #include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "features/identity/organisations/organisationsjson.h"
-#include "features/identity/users/usersjson.h"
 #include "features/identity/users/usersroutes.h"
 #include "platform/work/continuation.h"
 
@@ -53,17 +52,19 @@ Result<Response> SignedInUserRoutes::get(const Request &, const Principal &calle
 {
     if (!caller.userId.isSet())
         return fail(ErrorCode::Unauthenticated, u"Unauthorized"_s);
-    return m_users.find(caller.userId).map([&](User user) {
+    return m_users.find(caller.userId).and_then([&](User user) {
         user.orgId = caller.orgId;
-        return Response::json(profileJson(user));
+        return profileResponse(m_users, user);
     });
 }
 
 Result<Response> SignedInUserRoutes::update(const Request &request, const Principal &caller)
 {
-    return profileOf(request)
-        .and_then([&](const UserProfile &profile) { return m_users.setProfile(caller.userId, profile); })
-        .map([] { return Response::message("User updated"); });
+    const UserProfile profile = TRY(profileOf(request));
+    TRY(m_users.setProfile(caller.userId, profile, caller.isServerAdmin ? NameAuthor::Administrator : NameAuthor::Self));
+    if (onProfileSaved)
+        onProfileSaved(caller.userId);
+    return Response::message("User updated");
 }
 
 Reply SignedInUserRoutes::changePassword(const Request &request, const Principal &caller)
@@ -90,7 +91,7 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
             if (!verdict->matches)
                 return finished(fail(ErrorCode::Unauthenticated, userText("users.invalidOldPassword", u"Invalid old password"_s)));
             if (const auto good =
-                    UsersService::checkPassword(fresh, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
+                    m_users.checkPassword(fresh, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
                 !good)
                 return finished(tl::unexpected(good.error()));
             return storePassword(fresh, caller);

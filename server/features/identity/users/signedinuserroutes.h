@@ -17,6 +17,8 @@ public:
     }
     void declare(Router &router);
 
+    std::function<void(UserId)> onProfileSaved;
+
 private:
     Result<Response> get(const Request &request, const Principal &caller);
     Result<Response> update(const Request &request, const Principal &caller);

@@ -1,5 +1,7 @@
 #include "features/identity/users/usersfeature.h"
 
+#include "platform/config/protections.h"
+
 #include <unistd.h>
 
 using namespace Qt::Literals::StringLiterals;
@@ -22,7 +24,7 @@ Argon2Cost hashingCost(const Settings &settings)
 FirstStart::Options firstStartOptions(const Settings &settings)
 {
     return {!settings.boolean(u"security"_s, u"disable_initial_admin_creation"_s), settings.text(u"security"_s, u"admin_user"_s),
-            settings.secret(u"security"_s, u"admin_password"_s), settings.text(u"security"_s, u"admin_email"_s)};
+            settings.secret(u"security"_s, u"admin_password"_s), settings.text(u"security"_s, u"admin_email"_s), requireWholeProtections(settings)};
 }
 
 } // namespace
@@ -30,7 +32,8 @@ FirstStart::Options firstStartOptions(const Settings &settings)
 NewUserPolicy newUserPolicy(const Settings &settings)
 {
     return {settings.boolean(u"users"_s, u"auto_assign_org"_s), OrgId{settings.integer(u"users"_s, u"auto_assign_org_id"_s)},
-            parseRole(settings.text(u"users"_s, u"auto_assign_org_role"_s)).value_or(OrgRole::Viewer)};
+            parseRole(settings.text(u"users"_s, u"auto_assign_org_role"_s)).value_or(OrgRole::Viewer),
+            settings.boolean(u"auth.basic"_s, u"password_policy"_s)};
 }
 
 UsersNode::UsersNode(NodeBase &node)

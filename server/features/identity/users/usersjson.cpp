@@ -29,7 +29,7 @@ QString profileTime(qint64 at)
 
 } // namespace
 
-std::string profileJson(const User &user)
+std::string profileJson(const User &user, const QStringList &unconfirmed)
 {
     ProfileReport report{user.id.value, user.uid,         user.email,   user.name,      user.login,
                          user.theme,    user.orgId.value, user.isAdmin, user.isDisabled};
@@ -40,6 +40,8 @@ std::string profileJson(const User &user)
     report.updatedAt = profileTime(user.updatedAt);
     report.createdAt = profileTime(user.createdAt);
     report.avatarUrl = QString::fromStdString(avatarPath(user.email, user.login));
+    if (!unconfirmed.isEmpty())
+        report.unconfirmed = unconfirmed;
     return jsonOf(report);
 }
 

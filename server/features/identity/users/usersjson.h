@@ -9,7 +9,7 @@
 
 namespace mdash {
 
-[[nodiscard]] std::string profileJson(const User &user);
+[[nodiscard]] std::string profileJson(const User &user, const QStringList &unconfirmed);
 /// The bare array of `/api/users`.
 [[nodiscard]] std::string userHitsJson(const std::vector<User> &users, TimePoint now);
 /// The object of `/api/users/search`.

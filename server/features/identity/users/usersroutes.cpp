@@ -36,6 +36,11 @@ Result<UserProfile> profileOf(const Request &request)
     return UsersService::checkedProfile(std::move(profile));
 }
 
+Result<Response> profileResponse(UsersService &users, const User &user)
+{
+    return users.unconfirmedFieldsOf(user).map([&](const QStringList &fields) { return Response::json(profileJson(user, fields)); });
+}
+
 Result<Response> UsersRoutes::list(const Request &request, const Principal &)
 {
     return m_users.list(listFilterOf(request, Paging::of(request))).map([this](const ListPage<User> &found) {
@@ -53,15 +58,15 @@ Result<Response> UsersRoutes::search(const Request &request, const Principal &)
 
 Result<Response> UsersRoutes::lookup(const Request &request, const Principal &)
 {
-    return m_users.findByIdentifier(request.query("loginOrEmail").value_or(QString())).map([](const User &user) {
-        return Response::json(profileJson(user));
+    return m_users.findByIdentifier(request.query("loginOrEmail").value_or(QString())).and_then([this](const User &user) {
+        return profileResponse(m_users, user);
     });
 }
 
 Result<Response> UsersRoutes::get(const Request &request, const Principal &)
 {
-    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.find(id); }).map([](const User &user) {
-        return Response::json(profileJson(user));
+    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.find(id); }).and_then([this](const User &user) {
+        return profileResponse(m_users, user);
     });
 }
 
@@ -71,7 +76,7 @@ Result<Response> UsersRoutes::update(const Request &request, const Principal &)
     const auto profile = profileOf(request);
     if (!id || !profile)
         return tl::unexpected(!id ? id.error() : profile.error());
-    return m_users.setProfile(*id, *profile).map([] { return Response::message("User updated"); });
+    return m_users.setProfile(*id, *profile, NameAuthor::Administrator).map([] { return Response::message("User updated"); });
 }
 
 Result<Response> UsersRoutes::organisations(const Request &request, const Principal &)

@@ -33,5 +33,6 @@ private:
 
 /// The profile of a request body, checked. A member that is absent is empty.
 [[nodiscard]] Result<UserProfile> profileOf(const Request &request);
+[[nodiscard]] Result<Response> profileResponse(UsersService &users, const User &user);
 
 } // namespace mdash

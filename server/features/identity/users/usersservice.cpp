@@ -2,6 +2,7 @@
 
 #include "base/badrequest.h"
 #include "base/try.h"
+#include "platform/net/mailmessage.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -52,6 +53,16 @@ QString providersOfUser(const User &user)
     return authLabelsOf(user.external.methods).join(u", "_s);
 }
 
+/// Grafana's rule.
+bool isStrongPassword(const QString &password)
+{
+    constexpr qsizetype shortest = 12;
+    const QList<uint> characters = password.toUcs4();
+    const auto has = [&](bool (*isOfKind)(char32_t)) { return std::ranges::any_of(characters, isOfKind); };
+    return characters.size() >= shortest && has(QChar::isUpper) && has(QChar::isLower) && has(QChar::isNumber) &&
+           has([](char32_t each) { return !QChar::isLetterOrNumber(each); });
+}
+
 } // namespace
 
 Result<User> UsersService::find(UserId id)
@@ -62,6 +73,17 @@ Result<User> UsersService::find(UserId id)
 Result<User> UsersService::findByIdentifier(const QString &loginOrEmail)
 {
     return m_users.findByIdentifier(loginOrEmail).and_then(foundUser);
+}
+
+Result<QStringList> UsersService::unconfirmedFieldsOf(const User &user)
+{
+    const QStringList names = TRY(m_users.unconfirmedNamesOf(user.id));
+    QStringList fields;
+    if (names.contains(user.login.toLower()))
+        fields.append(u"login"_s);
+    if (names.contains(user.email.toLower()))
+        fields.append(u"email"_s);
+    return fields;
 }
 
 Result<UserProfile> UsersService::checkedProfile(UserProfile profile)
@@ -86,12 +108,19 @@ Result<UserProfile> UsersService::checkedProfile(UserProfile profile)
     return profile;
 }
 
-Result<void> UsersService::checkPassword(const Secret &password, const UserText &refusal)
+Result<void> UsersService::checkPassword(const Secret &password, const UserText &refusal) const
 {
     const QByteArray &bytes = password.reveal();
     if (bytes.size() > longestPassword)
         return fail(ErrorCode::InvalidInput, userText("users.passwordTooLong", u"the password has %1 bytes: at most %2 are accepted"_s,
                                                       bytes.size(), longestPassword));
+    if (m_policy.requiresStrongPasswords && !isStrongPassword(QString::fromUtf8(bytes)))
+        return fail(
+            ErrorCode::InvalidInput,
+            userText(
+                "users.passwordPolicy",
+                u"The password policy requires at least 12 characters, with an upper-case letter, a lower-case letter, a digit and a symbol"_s),
+            u"password.password-policy-infringe"_s);
     if (QString::fromUtf8(bytes).size() < shortestPassword)
         return refuse(refusal, userText("validation.tooShort", u"expected at least %1 characters"_s, shortestPassword));
     return {};
@@ -101,7 +130,7 @@ Result<void> UsersService::checkPassword(const Secret &password, const UserText 
 Result<UsersService::Place> UsersService::ownPlace(const UserProfile &profile)
 {
     for (const QString &name : {profile.login, profile.email}) {
-        const auto other = name.isEmpty() ? Result<std::optional<User>>() : m_users.findByIdentifier(name);
+        const auto other = name.isEmpty() ? Result<std::optional<User>>() : m_users.findByConfirmedName(name);
         if (!other)
             return tl::unexpected(other.error());
         if (*other)
@@ -127,12 +156,13 @@ Result<UsersService::Place> UsersService::placeFor(OrgId wanted, const UserProfi
     });
 }
 
-Result<User> UsersService::create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role)
+Result<User> UsersService::create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role,
+                                  const std::function<Result<void>()> &beforeInsert)
 {
     const auto place = placeFor(orgId, profile);
     if (!place)
         return tl::unexpected(place.error());
-    const auto id = m_users.insert({profile, passwordHash, place->orgId, role.value_or(place->role)});
+    const auto id = m_users.insert({profile, passwordHash, place->orgId, role.value_or(place->role), false, beforeInsert});
     if (!id && id.error().code == ErrorCode::Conflict)
         return nameTaken(profile);
     return id.and_then([this](UserId made) { return find(made); });
@@ -149,7 +179,7 @@ Result<void> UsersService::requireLocalPassword(UserId id)
     return {};
 }
 
-Result<void> UsersService::setProfile(UserId id, const UserProfile &profile)
+Result<void> UsersService::setProfile(UserId id, const UserProfile &profile, NameAuthor author)
 {
     const User user = TRY(find(id));
     if (user.external.isExternal && (profile.login != user.login || profile.email != user.email))
@@ -157,7 +187,10 @@ Result<void> UsersService::setProfile(UserId id, const UserProfile &profile)
                     userText("users.externalProfile", u"The login and e-mail address of %1 come from %2: change them there"_s, user.login,
                              providersOfUser(user)),
                     u"user.external"_s);
-    const auto changed = m_users.setProfile(id, profile);
+    if (author == NameAuthor::Self && !profile.email.isEmpty() && profile.email != user.email && !mailAddressOf(profile.email))
+        return fail(ErrorCode::InvalidInput,
+                    userText("users.invalidEmail", u"Expected an e-mail address such as ana@example.org, got \"%1\""_s, profile.email));
+    const auto changed = m_users.setProfile(id, profile, author);
     if (!changed && changed.error().code == ErrorCode::Conflict)
         return fail(ErrorCode::Conflict, userText("users.loginConflict", u"Update would result in user login conflict"_s));
     return changed.and_then(changedOrNot);

@@ -5,12 +5,13 @@
 
 namespace mdash {
 
-/// Where new users go; `[users]`.
+/// Where new users go, and which passwords are accepted.
 struct NewUserPolicy
 {
     bool autoAssignOrg = true;
     OrgId autoAssignOrgId{1};
     OrgRole autoAssignRole = OrgRole::Viewer;
+    bool requiresStrongPasswords = false; // `[auth.basic] password_policy`
 };
 
 /// People: who there is, what they are called, and who administrates the server. One per worker.
@@ -25,22 +26,26 @@ public:
     /// Fails with NotFound "user not found".
     [[nodiscard]] Result<User> find(UserId id);
     [[nodiscard]] Result<User> findByIdentifier(const QString &loginOrEmail);
+    [[nodiscard]] Result<std::optional<User>> findByConfirmedName(const QString &name) { return m_users.findByConfirmedName(name); }
+    /// Which of "login" and "email" are unconfirmed.
+    [[nodiscard]] Result<QStringList> unconfirmedFieldsOf(const User &user);
     [[nodiscard]] Result<ListPage<User>> list(const ListFilter &filter) { return m_users.list(filter); }
     [[nodiscard]] Result<UserId> idOf(const QString &idOrUid) { return m_users.idOf(idOrUid); }
 
     /// The profile as it would be stored: trimmed, with the e-mail address as login if there is none. Fails with
     /// InvalidInput if it names neither, or a field is too long.
     [[nodiscard]] static Result<UserProfile> checkedProfile(UserProfile profile);
-    /// Fails with InvalidInput @p refusal unless it has at least 4 characters and at most 1024 bytes.
-    [[nodiscard]] static Result<void> checkPassword(const Secret &password, const UserText &refusal);
+    /// Fails with InvalidInput @p refusal unless it has at least 4 characters and at most 1024 bytes, and satisfies the policy.
+    [[nodiscard]] Result<void> checkPassword(const Secret &password, const UserText &refusal) const;
 
     /// @p profile is checked. Without @p orgId the policy says where he goes, without @p role as what. Fails with PreconditionFailed if login or
     /// e-mail is taken, with InvalidInput "organization not found".
-    Result<User> create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role = {});
+    Result<User> create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role = {},
+                        const std::function<Result<void>()> &beforeInsert = {});
     /// Fails with Forbidden for an external user.
     [[nodiscard]] Result<void> requireLocalPassword(UserId id);
     /// Fails with Conflict if login or e-mail is another one's, and with Forbidden if it changes those of an external user.
-    Result<void> setProfile(UserId id, const UserProfile &profile);
+    Result<void> setProfile(UserId id, const UserProfile &profile, NameAuthor author);
     /// Ends the user's sessions but @p kept. Fails as requireLocalPassword().
     Result<void> setPassword(UserId id, const QString &hash, SessionId kept);
     /// The hash of the user's password; nothing if he has none.

@@ -33,21 +33,26 @@ Result<QStringList> AccountHistoryStore::formerAddressesOf(UserId user)
     return unused;
 }
 
-/// The event of an acceptance has the new account's id as its key, and the invited address as its name.
+/// An event's name is the invited address. Its key is the id of the account that joined, by accepting or because it existed already.
 Result<OwnedKind::Items> AccountHistoryStore::invitedBy(const Principal &inviter)
 {
-    QSet<QString> sent;
+    QSet<QString> open; // the addresses whose invitation is the inviter's
     std::set<qint64> accounts;
-    TRY(m_database.forEach(u"SELECT id, object_name, object_key, user_id FROM audit_event WHERE object_kind = 'invitation' AND status = 200"
-                           " AND ((operation = 'POST /api/org/invites' AND user_id = ? AND org_id = ?)"
-                           " OR operation = 'POST /api/user/invite/complete') ORDER BY id"_s,
-                           {inviter.userId, inviter.orgId}, [&](const Row &row) {
-                               const QString address = row.text(1).toLower();
-                               if (row.id<UserId>(3) == inviter.userId)
-                                   sent.insert(address);
-                               else if (sent.remove(address))
-                                   accounts.insert(row.text(2).toLongLong());
-                           }));
+    const auto follow = [&](const Row &row) {
+        const QString address = row.text(1).toLower(), operation = row.text(4);
+        const qint64 account = row.text(2).toLongLong();
+        const bool wasOpen = open.remove(address); // any later event ends it
+        const bool isSent = operation == "POST /api/org/invites"_L1 && row.id<UserId>(3) == inviter.userId;
+        const bool isAccepted = operation == "POST /api/user/invite/complete"_L1 && wasOpen;
+        if (account > 0 && (isSent || isAccepted))
+            accounts.insert(account);
+        else if (isSent)
+            open.insert(address);
+    };
+    // With the status 502, the invitation was stored but not mailed.
+    TRY(m_database.forEach(u"SELECT id, object_name, object_key, user_id, operation FROM audit_event WHERE object_kind = 'invitation'"
+                           " AND status IN (200, 502) AND (org_id = ? OR operation = 'POST /api/user/invite/complete') ORDER BY id"_s,
+                           {inviter.orgId}, follow));
     OwnedKind::Items items;
     for (const qint64 id : accounts) {
         TRY(m_database.forEach(u"SELECT u.login, m.role FROM user_account u JOIN org_user m ON m.user_id = u.id"

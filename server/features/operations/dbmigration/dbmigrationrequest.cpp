@@ -111,6 +111,7 @@ Result<DatabaseOptions> migratedDatabase(const Secret &url, const DatabaseOption
     if (database.kind == DatabaseKind::Sqlite)
         return fail(ErrorCode::InvalidInput,
                     userText("dbMigration.urlIsSqlite", u"url refers to an SQLite file, expected postgres://… or mysql://…"_s));
+    applyDefaultTlsMode(database);
     database.allowsGalera = previous.allowsGalera;
     database.pipelines = previous.pipelines;
     database.statementTimeout = previous.statementTimeout;

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/operations/compatibility/compatibilitystore.h"
 #include "features/operations/health/healthroutes.h"
+#include "platform/config/protections.h"
 #include "platform/feature/buildinfo.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -37,7 +38,7 @@ HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)
     : m_servesMetrics(worker.node.settings->boolean(u"metrics"_s, u"enabled"_s)),
       m_metricsRoutes(*worker.node.registry, deps.get<AdministrationWorker>().statistics, deps.get<AdministrationNode>().statistics,
                       {worker.node.settings->text(u"metrics"_s, u"basic_auth_username"_s),
-                       worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s)})
+                       worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s), hasBrokenMetricsCredentials(*worker.node.settings)})
 {}
 
 void HealthWorker::declare(Router &router)

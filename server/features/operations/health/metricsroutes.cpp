@@ -34,6 +34,8 @@ void MetricsRoutes::declare(Router &router)
 
 bool MetricsRoutes::isAllowed(const Request &request) const
 {
+    if (m_credentials.areBroken)
+        return false;
     if (m_credentials.user.isEmpty())
         return true;
     const std::string_view sent = request.header("authorization");

@@ -18,6 +18,7 @@ public:
     {
         QString user; // empty: everybody may read
         Secret password;
+        bool areBroken = false; // nobody may read
     };
     MetricsRoutes(prometheus::Registry &registry, StatisticsStore &statistics, StatisticsCache &cache, Credentials credentials)
         : m_registry(registry), m_statistics(statistics), m_cache(cache), m_credentials(std::move(credentials))

@@ -31,7 +31,7 @@ bool AccountLink::isReplaceable(const LinkedIdentity &link) const
 
 bool AccountLink::hasSameLogin(const User &account) const
 {
-    return account.login.toLower() == m_external.login.trimmed().toLower();
+    return !account.login.isEmpty() && account.login.toLower() == m_external.login.trimmed().toLower();
 }
 
 Result<std::optional<LinkedIdentity>> AccountLink::find()

@@ -46,7 +46,7 @@ Result<void> AccountUpdate::resync(UserId userId)
         return belongsToAnotherUser(m_outcome.before->login);
     UserProfile profile = profileOfExternal(m_external).value_or(UserProfile());
     for (QString *name : {&profile.login, &profile.email}) {
-        const auto owner = TRY(m_users.findByIdentifier(*name));
+        const auto owner = TRY(m_users.findByConfirmedName(*name));
         if (!owner || owner->id == userId)
             continue;
         qWarning().noquote() << u"The user %1 cannot take the name %2, which another user has"_s.arg(m_outcome.before->login, *name);
@@ -91,7 +91,7 @@ Result<void> AccountUpdate::findAccount(const UserProfile &profile)
     // The names are read before the link. If another node creates this user in between, the link is found.
     std::vector<std::pair<QString, User>> owners;
     for (const QString &name : {profile.email, profile.login}) {
-        const auto owner = TRY(m_users.findByIdentifier(name));
+        const auto owner = TRY(m_users.findByConfirmedName(name));
         if (owner)
             owners.emplace_back(name, *owner);
     }
@@ -122,7 +122,13 @@ Result<bool> AccountUpdate::mayLink(const User &candidate)
     if (m_policy->isAdministratorLogin(candidate.login))
         return false;
     TRY(m_sync.lockUser(candidate.id)); // of two subjects that sign in together, only one may get the account
-    return m_link.mayTake(candidate);
+    const QStringList unconfirmed = TRY(m_users.unconfirmedNamesOf(candidate.id));
+    User confirmed = candidate;
+    for (QString *name : {&confirmed.login, &confirmed.email}) {
+        if (unconfirmed.contains(name->toLower()))
+            name->clear();
+    }
+    return m_link.mayTake(confirmed);
 }
 
 Result<UserId> AccountUpdate::createAccount(const UserProfile &profile)
@@ -168,7 +174,7 @@ Result<UserId> AccountUpdate::updateAccount(const User &account, UserProfile pro
     profile.name = profile.name.isEmpty() ? account.name : profile.name;
     profile.theme = account.theme;
     if (profile.login != account.login || profile.email != account.email || profile.name != account.name)
-        TRY(m_users.setProfile(m_transaction, account.id, profile));
+        TRY(m_users.setProfile(m_transaction, account.id, profile, NameAuthor::Provider));
     if (m_external.isServerAdmin.value_or(account.isAdmin) != account.isAdmin) {
         const auto change = TRY(m_users.setAdmin(m_transaction, account.id, !account.isAdmin));
         if (change == UsersStore::Change::LastAdministrator)

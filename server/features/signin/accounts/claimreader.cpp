@@ -189,7 +189,7 @@ Result<void> ClaimReader::requireAny(const char *key, const Result<QStringList> 
                                      Qt::CaseSensitivity sensitivity)
 {
     const QStringList allowed = m_settings.list(key);
-    if (allowed.isEmpty())
+    if (allowed.isEmpty() || (std::string_view(key) == "allowed_domains" && allowed.contains("*"_L1)))
         return {};
     if (!values) {
         m_completeness = tl::unexpected(values.error());

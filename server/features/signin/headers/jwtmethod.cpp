@@ -109,6 +109,10 @@ QFuture<Result<void>> JwtMethod::verifyWithCurrentKeys(const Jwt &token)
 /// As in Grafana, one of the expected audiences is enough, and any other claim must be equal.
 Result<void> JwtMethod::checkExpectedClaims(const Jwt &token) const
 {
+    if (const QStringList audiences = claimStrings(token.claims()["aud"]); !audiences.isEmpty() && !m_settings.expectsAudience())
+        return refuseSignIn(userText("signIn.unexpectedAudience",
+                                     u"The token is meant for %1, but [auth.jwt] expect_claims names no audience (aud)."_s,
+                                     audiences.join(u", "_s).left(200)));
     const QString text = m_settings.text("expect_claims");
     const JsonDocument expected = TRY(JsonDocument::parse(text.isEmpty() ? "{}" : text.toStdString()));
     for (const JsonMember &claim : expected.root().members()) {

@@ -131,7 +131,6 @@ Result<void> OAuthRoutes::identifyUser(Flow &flow) const
     const AuthorizationRequest authorization = authorizationOf(flow);
     flow.tokens = TRY(exchangeCode(client, flow.request.query("code").value(), authorization.verifier, authorization.redirectUri));
     const auto idToken = TRY(validateIdToken(client, flow.tokens, authorization.nonce, estimatedDatabaseTime(m_worker.node)));
-    flow.user.allowsSignUp = flow.provider.boolean("allow_sign_up");
     if (m_worker.node.settings->boolean(u"auth"_s, u"oauth_allow_insecure_email_lookup"_s))
         flow.user.lookup = ExternalUser::Lookup::Email;
     if (flow.provider.boolean("use_refresh_token") && flow.tokens.refresh.isEmpty() && flow.tokens.lifetime)

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/signin/accounts/accountsync.h"
+#include "features/signin/settings/methodchecks.h"
 #include "model/failurereason.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -46,7 +47,24 @@ Result<void> OAuthUserReader::readAtSignIn()
     m_user.subject = firstNonEmptyClaim({m_user.subject, "mailto:"_L1 + m_user.email.toLower()});
     TRY(checkRestrictions());
     TRY(requireVerifiedEmail());
+    decideSignUp();
     return completeness();
+}
+
+/// Unlike the other restrictions, these do not concern users who already have an account.
+void OAuthUserReader::decideSignUp()
+{
+    if (!m_settings.boolean("allow_sign_up"))
+        return;
+    if (m_settings.admitsThePublic()) {
+        m_user.steps.push_back({u"allow_sign_up"_s, publicSignUpProblem()});
+        return;
+    }
+    const QString required = m_settings.hostedDomain();
+    const QStringList domains = m_hostedDomains ? m_hostedDomains->value_or(QStringList()) : QStringList{m_user.email.section(u'@', -1)};
+    m_user.allowsSignUp = required.isEmpty() || domains.contains(required, Qt::CaseInsensitive);
+    if (!m_user.allowsSignUp)
+        m_user.steps.push_back({u"hosted_domain"_s, userText("signIn.step.notAllowed", u"None of these matches: %1"_s, required)});
 }
 
 Result<void> OAuthUserReader::readAtRefresh()

@@ -28,6 +28,7 @@ private:
     Result<QStringList> fetchGenericTeams();
     Result<void> checkRestrictions();
     Result<void> requireVerifiedEmail() const;
+    void decideSignUp();
     [[nodiscard]] Error missingEmail() const;
 
     // In userpresets.cpp:

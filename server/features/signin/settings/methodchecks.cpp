@@ -128,6 +128,13 @@ Result<void> checkJwtMethod(const MethodSettings &method)
 
 } // namespace
 
+UserText publicSignUpProblem()
+{
+    return userText(
+        "signInSettings.publicSignUp",
+        u"No new users are created, because nothing limits who may sign in with this provider. Set allowed_domains, allowed_groups or another restriction. To admit everyone, set allowed_domains = *."_s);
+}
+
 tl::unexpected<Error> invalidSignInSetting(const QString &key, const UserText &reason)
 {
     return fail(ErrorCode::InvalidInput, withLabel(key, reason));

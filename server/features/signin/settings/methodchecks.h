@@ -10,6 +10,9 @@ namespace mdash {
 [[nodiscard]] Result<void> checkSignInMethod(const MethodSettings &method, const std::vector<SettingKey> &keys);
 
 [[nodiscard]] Result<void> requireSignInSetting(const MethodSettings &method, const char *key);
+/// Why a method that admitsThePublic() creates no users.
+[[nodiscard]] UserText publicSignUpProblem();
+
 /// The error "key: reason".
 [[nodiscard]] tl::unexpected<Error> invalidSignInSetting(const QString &key, const UserText &reason);
 /// The error "key: expected …, got …".

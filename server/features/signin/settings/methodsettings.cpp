@@ -6,9 +6,35 @@
 #include "platform/config/settingkeys.h"
 #include "platform/config/settinglist.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+/// Your own GitLab or GitHub Enterprise counts as public, because the node cannot tell whether it has open registration.
+bool MethodSettings::admitsThePublic() const
+{
+    static const QRegularExpression publicService(
+        uR"(^https://(github\.com|gitlab\.com|accounts\.google\.com|login\.microsoftonline\.com/(common|organizations|consumers))(/|$))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const bool isPublic = kind == MethodKind::GitHub || kind == MethodKind::GitLab || kind == MethodKind::Google ||
+                          text("auth_url").contains(publicService) || text("issuer_url").contains(publicService);
+    const auto isSet = [this](const char *key) { return !list(key).isEmpty(); };
+    return isPublic && hostedDomain().isEmpty() && (!boolean("role_attribute_strict") || boolean("skip_org_role_sync")) &&
+           std::ranges::none_of(std::array{"allowed_domains", "allowed_groups", "allowed_organizations", "team_ids"}, isSet);
+}
+
+QString MethodSettings::hostedDomain() const
+{
+    return text("hosted_domain") == "*"_L1 ? QString() : text("hosted_domain"); // to Google, * means any Workspace
+}
+
+bool MethodSettings::expectsAudience() const
+{
+    const auto claims = JsonDocument::parse(text("expect_claims").toStdString());
+    return claims && claims->root()["aud"].exists();
+}
 
 QString MethodSettings::method() const
 {

@@ -24,6 +24,12 @@ struct MethodSettings
 
     [[nodiscard]] bool isOAuth() const { return kind < MethodKind::Ldap; }
     [[nodiscard]] bool isUsable() const { return boolean("enabled") && problem.isEmpty(); }
+    /// Whether anyone can get an account at the provider, and no setting says who of them may sign in here.
+    [[nodiscard]] bool admitsThePublic() const;
+    /// Google's `hosted_domain`, if it names one.
+    [[nodiscard]] QString hostedDomain() const;
+    /// Whether a JWT's `expect_claims` has `aud`.
+    [[nodiscard]] bool expectsAudience() const;
     /// The name in user_identity.
     [[nodiscard]] QString method() const;
     /// The `name` of an OAuth provider, or "LDAP", "Auth Proxy" or "JWT".

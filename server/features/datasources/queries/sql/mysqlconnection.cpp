@@ -170,7 +170,7 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
         const char *words = mysql_error(session.get());
         return isOfMySqlClient(error) ? sqlUnreachable(source, mySqlConnectReason(error, words)) : sqlConnectionRefused(source, words);
     }
-    if (encrypts && !mysql_get_ssl_cipher(session.get()))
+    if (requiresMysqlTls(QString::fromStdString(source.tlsMode)) && !mysql_get_ssl_cipher(session.get()))
         return sqlUnreachable(source, userText("sql.tlsUnsupported", u"the server does not support TLS"_s));
     return std::make_unique<MySqlConnection>(std::move(session), source);
 }

@@ -40,10 +40,12 @@ Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, c
         source.clientKey = secretOf(settings, "tlsClientKey");
     }
     if (!isPostgres) {
-        source.tlsMode = isSettingOn(json["tlsSkipVerify"]) ? "require" : hasCa || hasOwn ? "verify-full" : "disable";
+        const char *unverified = json["sslmode"].string() == "disable" ? "disable" : "prefer";
+        source.tlsMode = isSettingOn(json["tlsSkipVerify"]) ? "require" : hasCa || hasOwn ? "verify-full" : unverified;
         return {};
     }
-    source.tlsMode = json["sslmode"].string().empty() ? "prefer" : json["sslmode"].string();
+    const char *byDefault = source.caCertificate.isEmpty() ? "prefer" : "verify-full";
+    source.tlsMode = json["sslmode"].string().empty() ? byDefault : json["sslmode"].string();
     const QString modes = u"disable, allow, prefer, require, verify-ca, verify-full"_s;
     if (!modes.split(u", "_s).contains(fromUtf8(source.tlsMode)))
         return invalidSqlSetting(source, userText("sql.invalidSslMode", u"sslmode is \"%1\": expected one of %2"_s, source.tlsMode, modes));

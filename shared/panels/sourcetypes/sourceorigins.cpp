@@ -1,7 +1,6 @@
-#include "features/datasources/datasources/sourceorigins.h"
+#include "panels/sourcetypes/sourceorigins.h"
 
 #include "base/json.h"
-#include "features/datasources/datasources/replicaurls.h"
 
 #include <QSet>
 #include <QUrl>
@@ -12,16 +11,18 @@ namespace mdash {
 namespace {
 
 /// As in the browser's form, pages/datasources/origins.ts.
-QStringList addressesOfSource(const DataSource &source)
+QStringList addressesOfSource(const SourceAddresses &source)
 {
-    QStringList addresses = QStringList{source.url} + replicaUrlsOf(source);
+    QStringList addresses{source.url};
     const auto json = JsonDocument::parse(source.jsonData);
     if (!json)
         return addresses;
     const JsonValue settings = json->root();
     addresses.append(settings["endpoint"].text());
-    for (const JsonValue &allowed : settings["allowedHosts"].elements())
-        addresses.append(allowed.text());
+    for (const char *list : {"replicas", "allowedHosts"}) {
+        for (const JsonValue &address : settings[list].elements())
+            addresses.append(address.text());
+    }
     if (const QString host = settings[settings["host"].string().empty() ? "server" : "host"].text().trimmed(); !host.isEmpty()) {
         const bool isSecure = settings["secure"].boolean() || settings["secure"].string() == "true";
         const QString port = settings["port"].isNumber() ? QString::number(settings["port"].integer()) : settings["port"].text();
@@ -30,7 +31,7 @@ QStringList addressesOfSource(const DataSource &source)
     return addresses;
 }
 
-QSet<QString> originsOfSource(const DataSource &source)
+QSet<QString> originsOfSource(const SourceAddresses &source)
 {
     QSet<QString> origins;
     for (const QString &each : addressesOfSource(source)) {
@@ -46,7 +47,7 @@ QSet<QString> originsOfSource(const DataSource &source)
 
 } // namespace
 
-bool hasNewOrigin(const DataSource &wanted, const DataSource &stored)
+bool hasNewOrigin(const SourceAddresses &wanted, const SourceAddresses &stored)
 {
     return !originsOfSource(stored).contains(originsOfSource(wanted));
 }
