@@ -241,7 +241,7 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     if (!stored)
         return reportFatal(stored.error());
     const auto policy = mdash::signInPolicyOf(*options.settings, mdash::signInSettingsOf(*options.settings, *stored));
-    const auto login = 
+    const auto login =
         mdash::resetPassword(**database, policy, mdash::newUserPolicy(*options.settings), command.login, readSecret(u"New password"_s));
     if (login)
         audit(options, u"admin reset-password"_s, u"user"_s, *login);

@@ -1034,15 +1034,6 @@
         <source>Create</source>
         <translation>Erstellen</translation>
     </message>
-    <message id="admin.viewersSwitch">
-        <source>Block viewers’ own queries</source>
-        <oldsource>Viewers need no right to query</oldsource>
-        <translation>Eigene Abfragen von Betrachtern sperren</translation>
-    </message>
-    <message id="admin.viewersHelp">
-        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role.</source>
-        <translation>Ein: Betrachter sehen ihre Dashboards wie bisher, können aber keine eigenen Abfragen an Datenquellen senden. Programme, die mit dem Token eines Betrachters abfragen, brauchen dann die Rolle Bearbeiter.</translation>
-    </message>
     <message id="why.person">
         <source>Check a user</source>
         <translation>Benutzer prüfen</translation>
@@ -7119,9 +7110,9 @@
         <translation>Gespeichert. Lassen Sie das Feld leer, um den Wert zu behalten.</translation>
     </message>
     <message id="datasources.again">
-        <source>The URL points to another server. Enter this value again.</source>
-        <oldsource>The address leads to another server: enter this again.</oldsource>
-        <translation>Die Adresse führt zu einem anderen Server: Geben Sie dies erneut ein.</translation>
+        <source>An address points to another server. Enter this value again.</source>
+        <oldsource>The URL points to another server. Enter this value again.</oldsource>
+        <translation>Eine Adresse verweist auf einen anderen Server. Geben Sie diesen Wert erneut ein.</translation>
     </message>
     <message id="datasources.header">
         <source>Header</source>
@@ -14720,6 +14711,170 @@
         <source>Width of the span names</source>
         <translation>Breite der Span-Namen</translation>
     </message>
+    <message id="outside.title">
+        <source>No organisation</source>
+        <translation>Keine Organisation</translation>
+    </message>
+    <message id="outside.none">
+        <source>Your account is not a member of any organisation. Ask an administrator to add you.</source>
+        <translation>Ihr Konto ist in keiner Organisation Mitglied. Bitten Sie einen Administrator, Sie hinzuzufügen.</translation>
+    </message>
+    <message id="outside.foreign">
+        <source>This link leads to an organisation that you are not a member of. Ask its administrator to add you.</source>
+        <translation>Dieser Link führt zu einer Organisation, in der Sie nicht Mitglied sind. Bitten Sie deren Administrator, Sie hinzuzufügen.</translation>
+    </message>
+    <message id="unconfirmed.word">
+        <source>Not confirmed: %1.</source>
+        <translation>Nicht bestätigt: %1.</translation>
+    </message>
+    <message id="unconfirmed.effect">
+        <source>An unconfirmed name works for signing in, but matches no invitation and no single sign-on.</source>
+        <translation>Ein unbestätigter Name gilt für die Anmeldung, wird aber keiner Einladung und keinem Single Sign-on zugeordnet.</translation>
+    </message>
+    <message id="unconfirmed.byMail">
+        <source>Open the link that was sent to the address. To get a new link, save your profile again.</source>
+        <translation>Öffnen Sie den Link, der an die Adresse gesendet wurde. Für einen neuen Link speichern Sie Ihr Profil erneut.</translation>
+    </message>
+    <message id="unconfirmed.byAdministrator">
+        <source>Ask a server administrator to confirm it.</source>
+        <translation>Bitten Sie einen Serveradministrator, ihn zu bestätigen.</translation>
+    </message>
+    <message id="unconfirmed.bySaving">
+        <source>The user chose it. Saving this profile confirms it, so check first that it is theirs.</source>
+        <translation>Der Benutzer hat ihn selbst gewählt. Das Speichern dieses Profils bestätigt ihn, prüfen Sie also zuerst, ob er ihm gehört.</translation>
+    </message>
+    <message id="unconfirmed.confirmed">
+        <source>E-mail address confirmed</source>
+        <translation>E-Mail-Adresse bestätigt</translation>
+    </message>
+    <message id="admin.viewerQueries">
+        <source>Viewers who may send their own queries</source>
+        <translation>Betrachter, die eigene Abfragen senden dürfen</translation>
+    </message>
+    <message id="admin.viewerQueriesHelp">
+        <source>Other viewers get only what saved panels show. Whoever sends queries can read all data of every data source, whatever the folder permissions.</source>
+        <translation>Andere Betrachter erhalten nur, was gespeicherte Panels zeigen. Wer Abfragen sendet, kann unabhängig von den Ordnerberechtigungen alle Daten jeder Datenquelle lesen.</translation>
+    </message>
+    <message id="admin.viewersNone">
+        <source>No viewers</source>
+        <translation>Keine Betrachter</translation>
+    </message>
+    <message id="admin.viewersTokens">
+        <source>Service accounts and API keys (default)</source>
+        <translation>Dienstkonten und API-Schlüssel (Standard)</translation>
+    </message>
+    <message id="admin.viewersAll">
+        <source>All viewers, including anonymous users</source>
+        <translation>Alle Betrachter, auch anonyme Benutzer</translation>
+    </message>
+    <message id="admin.changeAccess">
+        <source>Change access</source>
+        <translation>Zugriff ändern</translation>
+    </message>
+    <message id="login.tooManyFailures">
+        <source>Too many failed attempts. Wait a few minutes, then sign in again.</source>
+        <translation>Zu viele Fehlversuche. Warten Sie einige Minuten und melden Sie sich dann erneut an.</translation>
+    </message>
+    <message id="invitation.address">
+        <source>Your account will have the address %1.</source>
+        <translation>Ihr Konto erhält die Adresse %1.</translation>
+    </message>
+    <message id="invitation.hasAccount">
+        <source>%1 already has an account, which can join the organisation.</source>
+        <translation>Für %1 gibt es schon ein Konto, das der Organisation beitreten kann.</translation>
+    </message>
+    <message id="invitation.join">
+        <source>Join the organisation</source>
+        <translation>Der Organisation beitreten</translation>
+    </message>
+    <message id="invitation.accepted">
+        <source>Invitation accepted.</source>
+        <translation>Einladung angenommen.</translation>
+    </message>
+    <message id="invitation.joined">
+        <source>Your account is now a member. Sign in as usual, then switch to the organisation.</source>
+        <translation>Ihr Konto ist jetzt Mitglied. Melden Sie sich wie gewohnt an und wechseln Sie dann zur Organisation.</translation>
+    </message>
+    <message id="invitation.organisations">
+        <source>Go to your organisations</source>
+        <translation>Zu Ihren Organisationen</translation>
+    </message>
+    <message id="browse.chooseFolder">
+        <source>Choose a folder first</source>
+        <translation>Wählen Sie zuerst einen Ordner</translation>
+    </message>
+    <message id="browse.andMore">
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message id="browse.moreAccess">
+        <source>The move widens access</source>
+        <translation>Das Verschieben erweitert den Zugriff</translation>
+    </message>
+    <message id="browse.gain">
+        <source>Accounts that gain access: %1.</source>
+        <translation>Konten, die Zugriff erhalten: %1.</translation>
+    </message>
+    <message id="browse.raised">
+        <source>Accounts with a higher permission: %1.</source>
+        <translation>Konten mit höherer Berechtigung: %1.</translation>
+    </message>
+    <message id="browse.gainAnonymous">
+        <source>Anonymous visitors gain access.</source>
+        <translation>Anonyme Besucher erhalten Zugriff.</translation>
+    </message>
+    <message id="browse.noGain">
+        <source>Nobody gains access.</source>
+        <translation>Niemand erhält zusätzlichen Zugriff.</translation>
+    </message>
+    <message id="browse.gainUnknown">
+        <source>Who gains access is unknown</source>
+        <translation>Wer Zugriff erhält, ist unbekannt</translation>
+    </message>
+    <message id="password.tooShort">
+        <source>Enter a password of at least %1 characters.</source>
+        <translation>Geben Sie ein Passwort mit mindestens %1 Zeichen ein.</translation>
+    </message>
+    <message id="reports.everyHours" numerus="yes">
+        <source>Every %n hours</source>
+        <translation>
+            <numerusform>Jede %n. Stunde</numerusform>
+            <numerusform>Alle %n Stunden</numerusform>
+        </translation>
+        <extra-one>Every %n hour</extra-one>
+        <extra-other>Every %n hours</extra-other>
+    </message>
+    <message id="reports.everyDays" numerus="yes">
+        <source>Every %n days</source>
+        <translation>
+            <numerusform>Jeden %n. Tag</numerusform>
+            <numerusform>Alle %n Tage</numerusform>
+        </translation>
+        <extra-one>Every %n day</extra-one>
+        <extra-other>Every %n days</extra-other>
+    </message>
+    <message id="reports.everyWeeks" numerus="yes">
+        <source>Every %n weeks</source>
+        <translation>
+            <numerusform>Jede %n. Woche</numerusform>
+            <numerusform>Alle %n Wochen</numerusform>
+        </translation>
+        <extra-one>Every %n week</extra-one>
+        <extra-other>Every %n weeks</extra-other>
+    </message>
+    <message id="reports.everyMonths" numerus="yes">
+        <source>Every %n months</source>
+        <translation>
+            <numerusform>Jeden %n. Monat</numerusform>
+            <numerusform>Alle %n Monate</numerusform>
+        </translation>
+        <extra-one>Every %n month</extra-one>
+        <extra-other>Every %n months</extra-other>
+    </message>
+    <message id="sharing.unconfirmedSources">
+        <source>Some panels use a guessed substitute for a missing data source. Visitors get no data there until an editor confirms it.</source>
+        <translation>Einige Panels verwenden einen vermuteten Ersatz für eine fehlende Datenquelle. Besucher erhalten dort keine Daten, bis ein Bearbeiter ihn bestätigt.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15201,6 +15356,10 @@
     <message>
         <source>Column %1</source>
         <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>Enter a password of at least %1 characters.</source>
+        <translation>Geben Sie ein Passwort mit mindestens %1 Zeichen ein.</translation>
     </message>
 </context>
 <context>
@@ -18057,6 +18216,18 @@ Browser: %3</translation>
     <message>
         <source>Your account is ready</source>
         <translation>Ihr Konto ist bereit</translation>
+    </message>
+    <message>
+        <source>Confirm your e-mail address</source>
+        <translation>Bestätigen Sie Ihre E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>This e-mail address was entered for an account at %1.</source>
+        <translation>Diese E-Mail-Adresse wurde für ein Konto auf %1 eingetragen.</translation>
+    </message>
+    <message>
+        <source>The link works only while you are signed in to that account. If it is not yours, ignore this e-mail.</source>
+        <translation>Der Link funktioniert nur, solange Sie bei diesem Konto angemeldet sind. Wenn es nicht Ihres ist, ignorieren Sie diese E-Mail.</translation>
     </message>
 </context>
 <context>
@@ -22942,11 +23113,6 @@ Browser: %3</translation>
         <translation>Quelle ansehen</translation>
     </message>
     <message>
-        <source>expected a user, or an e-mail address of at most %1 characters</source>
-        <comment>invitations.invalidInvitee</comment>
-        <translation>erwartet wird ein Benutzer oder eine E-Mail-Adresse mit höchstens %1 Zeichen</translation>
-    </message>
-    <message>
         <source>name must have at most %1 characters</source>
         <comment>invitations.nameTooLong</comment>
         <translation>der Name darf höchstens %1 Zeichen haben</translation>
@@ -27712,11 +27878,6 @@ Browser: %3</translation>
         <translation>die Gruppe ist jetzt eine Supergruppe: Ändern Sie die Chat-ID in %1</translation>
     </message>
     <message>
-        <source>the receiver queued the request, but could not process it: %1</source>
-        <comment>integrations.requestFailed</comment>
-        <translation>der Empfänger hat die Anfrage angenommen, konnte sie aber nicht verarbeiten: %1</translation>
-    </message>
-    <message>
         <source>the receiver queued the request, but did not confirm that it was processed</source>
         <comment>integrations.requestUnconfirmed</comment>
         <translation>der Empfänger hat die Anfrage angenommen, ihre Verarbeitung aber nicht bestätigt</translation>
@@ -28125,11 +28286,6 @@ Browser: %3</translation>
         <source>Home dashboard of</source>
         <comment>references.homes</comment>
         <translation>Start-Dashboard von</translation>
-    </message>
-    <message>
-        <source>Sent invitations, which stay valid</source>
-        <comment>references.invitations</comment>
-        <translation>Gesendete Einladungen, die gültig bleiben</translation>
     </message>
     <message>
         <source>Snapshots, which stay available</source>
@@ -32460,6 +32616,91 @@ Browser: %3</translation>
         <source>Data sources of type %1 have no proxy: use /api/ds/query</source>
         <comment>queries.typeHasNoProxy</comment>
         <translation>Datenquellen des Typs %1 haben keinen Proxy: Verwenden Sie /api/ds/query</translation>
+    </message>
+    <message>
+        <source>Too many failed attempts. Wait a few minutes, then sign in again.</source>
+        <comment>auth.throttled</comment>
+        <translation>Zu viele Fehlversuche. Warten Sie einige Minuten und melden Sie sich dann erneut an.</translation>
+    </message>
+    <message>
+        <source>These secrets or restrictions are cut or missing, so what they guard may be closed: %1.</source>
+        <comment>cluster.protectionBroken</comment>
+        <translation>Diese Geheimnisse oder Beschränkungen sind abgeschnitten oder fehlen, daher kann gesperrt sein, was sie schützen: %1.</translation>
+    </message>
+    <message>
+        <source>a time in the future, because the report is sent only once</source>
+        <comment>expected.futureTime</comment>
+        <translation>eine Zeit in der Zukunft, weil der Bericht nur einmal gesendet wird</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has stored credentials: add the replicas in its settings, and enter the credentials again</source>
+        <comment>import.replicasNeedSecrets</comment>
+        <translation>„%1“ hat gespeicherte Zugangsdaten: Fügen Sie die Replikate in den Einstellungen der Datenquelle hinzu und geben Sie die Zugangsdaten erneut ein</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but could not process it</source>
+        <comment>integrations.requestFailed</comment>
+        <translation>der Empfänger hat die Anfrage eingereiht, konnte sie aber nicht verarbeiten</translation>
+    </message>
+    <message>
+        <source>This invitation is for %1, so it cannot be accepted as %2</source>
+        <comment>invitations.otherAddress</comment>
+        <translation>Diese Einladung gilt für %1 und kann daher nicht als %2 angenommen werden</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither a user nor an e-mail address of at most %2 characters</source>
+        <comment>invitations.unknownInvitee</comment>
+        <translation>„%1“ ist weder ein Benutzer noch eine E-Mail-Adresse mit höchstens %2 Zeichen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is in a restricted folder, and every viewer could read it at the top level: move it to a folder instead</source>
+        <comment>library.moveWidensAccess</comment>
+        <translation>„%1“ liegt in einem eingeschränkten Ordner, und auf der obersten Ebene könnte jeder Betrachter es lesen: Verschieben Sie es stattdessen in einen Ordner</translation>
+    </message>
+    <message>
+        <source>The data source &quot;%1&quot; needs your OAuth token: sign in with OAuth</source>
+        <comment>query.oauthRequired</comment>
+        <translation>Die Datenquelle „%1“ benötigt Ihr OAuth-Token: Melden Sie sich mit OAuth an</translation>
+    </message>
+    <message>
+        <source>Open invitations that the user sent</source>
+        <comment>references.invitations</comment>
+        <translation>Offene Einladungen, die der Benutzer gesendet hat</translation>
+    </message>
+    <message>
+        <source>its URLs and headers cannot be decrypted: enter them again</source>
+        <comment>routing.settingsUnreadable</comment>
+        <translation>seine URLs und Header können nicht entschlüsselt werden: Geben Sie sie erneut ein</translation>
+    </message>
+    <message>
+        <source>The token is meant for %1, but [auth.jwt] expect_claims names no audience (aud).</source>
+        <comment>signIn.unexpectedAudience</comment>
+        <translation>Das Token ist für %1 bestimmt, aber [auth.jwt] expect_claims nennt keine Zielgruppe (aud).</translation>
+    </message>
+    <message>
+        <source>No new users are created, because nothing limits who may sign in with this provider. Set allowed_domains, allowed_groups or another restriction. To admit everyone, set allowed_domains = *.</source>
+        <comment>signInSettings.publicSignUp</comment>
+        <translation>Es werden keine neuen Benutzer angelegt, weil nichts einschränkt, wer sich mit diesem Anbieter anmelden darf. Setzen Sie allowed_domains, allowed_groups oder eine andere Beschränkung. Um alle zuzulassen, setzen Sie allowed_domains = *.</translation>
+    </message>
+    <message>
+        <source>This link is outdated, or is for another account. Save your profile to get a new one.</source>
+        <comment>users.invalidConfirmation</comment>
+        <translation>Dieser Link ist veraltet oder gilt für ein anderes Konto. Speichern Sie Ihr Profil, um einen neuen zu erhalten.</translation>
+    </message>
+    <message>
+        <source>Expected an e-mail address such as ana@example.org, got &quot;%1&quot;</source>
+        <comment>users.invalidEmail</comment>
+        <translation>Erwartet wurde eine E-Mail-Adresse wie ana@example.org, erhalten wurde „%1“</translation>
+    </message>
+    <message>
+        <source>A user has chosen the name %1, but no e-mail or server administrator has confirmed it</source>
+        <comment>users.nameUnconfirmed</comment>
+        <translation>Ein Benutzer hat den Namen %1 gewählt, aber weder eine E-Mail noch ein Serveradministrator hat ihn bestätigt</translation>
+    </message>
+    <message>
+        <source>The password policy requires at least 12 characters, with an upper-case letter, a lower-case letter, a digit and a symbol</source>
+        <comment>users.passwordPolicy</comment>
+        <translation>Die Passwortrichtlinie verlangt mindestens 12 Zeichen, darunter einen Großbuchstaben, einen Kleinbuchstaben, eine Ziffer und ein Sonderzeichen</translation>
     </message>
 </context>
 <context>
@@ -40967,6 +41208,10 @@ Browser: %3</translation>
         <source>Data source</source>
         <translation>Datenquelle</translation>
     </message>
+    <message>
+        <source>The address has changed. Enter %1 again, so that it goes only where you intend.</source>
+        <translation>Die Adresse hat sich geändert. Geben Sie %1 erneut ein, damit es nur dorthin gelangt, wohin es soll.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::StateTimeline</name>
@@ -41615,10 +41860,6 @@ Browser: %3</translation>
     <message>
         <source>Enter a login or an e-mail address.</source>
         <translation>Geben Sie einen Benutzernamen oder eine E-Mail-Adresse ein.</translation>
-    </message>
-    <message>
-        <source>Enter a password.</source>
-        <translation>Geben Sie ein Passwort ein.</translation>
     </message>
     <message>
         <source>Delete…</source>

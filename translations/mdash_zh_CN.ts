@@ -1031,15 +1031,6 @@
         <source>Create</source>
         <translation>创建</translation>
     </message>
-    <message id="admin.viewersSwitch">
-        <source>Block viewers’ own queries</source>
-        <oldsource>Viewers need no right to query</oldsource>
-        <translation>禁止查看者自行查询</translation>
-    </message>
-    <message id="admin.viewersHelp">
-        <source>Viewers still see their dashboards, but cannot send their own queries to data sources. Programs that query with a viewer’s token then need the Editor role.</source>
-        <translation>开启后：查看者照常查看仪表板，但不能自行向数据源发送查询。使用查看者令牌查询的程序届时需要“编辑者”角色。</translation>
-    </message>
     <message id="why.person">
         <source>Check a user</source>
         <translation>检查用户</translation>
@@ -7067,9 +7058,9 @@
         <translation>已保存。留空则保持不变。</translation>
     </message>
     <message id="datasources.again">
-        <source>The URL points to another server. Enter this value again.</source>
-        <oldsource>The address leads to another server: enter this again.</oldsource>
-        <translation>地址已指向另一台服务器，请重新输入此项。</translation>
+        <source>An address points to another server. Enter this value again.</source>
+        <oldsource>The URL points to another server. Enter this value again.</oldsource>
+        <translation>有地址指向另一台服务器。请重新输入此值。</translation>
     </message>
     <message id="datasources.header">
         <source>Header</source>
@@ -14659,6 +14650,166 @@
         <source>Width of the span names</source>
         <translation>Span 名称的宽度</translation>
     </message>
+    <message id="outside.title">
+        <source>No organisation</source>
+        <translation>没有组织</translation>
+    </message>
+    <message id="outside.none">
+        <source>Your account is not a member of any organisation. Ask an administrator to add you.</source>
+        <translation>您的账户不是任何组织的成员。请让管理员添加您。</translation>
+    </message>
+    <message id="outside.foreign">
+        <source>This link leads to an organisation that you are not a member of. Ask its administrator to add you.</source>
+        <translation>此链接指向您不是其成员的组织。请让该组织的管理员添加您。</translation>
+    </message>
+    <message id="unconfirmed.word">
+        <source>Not confirmed: %1.</source>
+        <translation>未确认：%1。</translation>
+    </message>
+    <message id="unconfirmed.effect">
+        <source>An unconfirmed name works for signing in, but matches no invitation and no single sign-on.</source>
+        <translation>未确认的名称可用于登录，但不会匹配任何邀请或单点登录。</translation>
+    </message>
+    <message id="unconfirmed.byMail">
+        <source>Open the link that was sent to the address. To get a new link, save your profile again.</source>
+        <translation>请打开发送到该地址的链接。要获取新链接，请再次保存个人资料。</translation>
+    </message>
+    <message id="unconfirmed.byAdministrator">
+        <source>Ask a server administrator to confirm it.</source>
+        <translation>请让服务器管理员确认。</translation>
+    </message>
+    <message id="unconfirmed.bySaving">
+        <source>The user chose it. Saving this profile confirms it, so check first that it is theirs.</source>
+        <translation>这是用户自行选择的。保存此个人资料即会确认，因此请先核实它确实属于该用户。</translation>
+    </message>
+    <message id="unconfirmed.confirmed">
+        <source>E-mail address confirmed</source>
+        <translation>电子邮件地址已确认</translation>
+    </message>
+    <message id="admin.viewerQueries">
+        <source>Viewers who may send their own queries</source>
+        <translation>可以发送自己的查询的查看者</translation>
+    </message>
+    <message id="admin.viewerQueriesHelp">
+        <source>Other viewers get only what saved panels show. Whoever sends queries can read all data of every data source, whatever the folder permissions.</source>
+        <translation>其他查看者只能获得已保存面板显示的内容。能发送查询的人可以读取每个数据源的所有数据，不受文件夹权限的限制。</translation>
+    </message>
+    <message id="admin.viewersNone">
+        <source>No viewers</source>
+        <translation>没有查看者</translation>
+    </message>
+    <message id="admin.viewersTokens">
+        <source>Service accounts and API keys (default)</source>
+        <translation>服务账户和 API 密钥（默认）</translation>
+    </message>
+    <message id="admin.viewersAll">
+        <source>All viewers, including anonymous users</source>
+        <translation>所有查看者，包括匿名用户</translation>
+    </message>
+    <message id="admin.changeAccess">
+        <source>Change access</source>
+        <translation>更改访问权限</translation>
+    </message>
+    <message id="login.tooManyFailures">
+        <source>Too many failed attempts. Wait a few minutes, then sign in again.</source>
+        <translation>失败次数过多。请等待几分钟后重新登录。</translation>
+    </message>
+    <message id="invitation.address">
+        <source>Your account will have the address %1.</source>
+        <translation>您的账户将使用地址 %1。</translation>
+    </message>
+    <message id="invitation.hasAccount">
+        <source>%1 already has an account, which can join the organisation.</source>
+        <translation>%1 已有账户，该账户可以加入此组织。</translation>
+    </message>
+    <message id="invitation.join">
+        <source>Join the organisation</source>
+        <translation>加入组织</translation>
+    </message>
+    <message id="invitation.accepted">
+        <source>Invitation accepted.</source>
+        <translation>已接受邀请。</translation>
+    </message>
+    <message id="invitation.joined">
+        <source>Your account is now a member. Sign in as usual, then switch to the organisation.</source>
+        <translation>您的账户现已成为成员。请照常登录，然后切换到该组织。</translation>
+    </message>
+    <message id="invitation.organisations">
+        <source>Go to your organisations</source>
+        <translation>前往您的组织</translation>
+    </message>
+    <message id="browse.chooseFolder">
+        <source>Choose a folder first</source>
+        <translation>请先选择文件夹</translation>
+    </message>
+    <message id="browse.andMore">
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message id="browse.moreAccess">
+        <source>The move widens access</source>
+        <translation>移动会扩大访问权限</translation>
+    </message>
+    <message id="browse.gain">
+        <source>Accounts that gain access: %1.</source>
+        <translation>获得访问权限的账户：%1。</translation>
+    </message>
+    <message id="browse.raised">
+        <source>Accounts with a higher permission: %1.</source>
+        <translation>权限提高的账户：%1。</translation>
+    </message>
+    <message id="browse.gainAnonymous">
+        <source>Anonymous visitors gain access.</source>
+        <translation>匿名访客将获得访问权限。</translation>
+    </message>
+    <message id="browse.noGain">
+        <source>Nobody gains access.</source>
+        <translation>没有人会获得新的访问权限。</translation>
+    </message>
+    <message id="browse.gainUnknown">
+        <source>Who gains access is unknown</source>
+        <translation>无法确定谁会获得访问权限</translation>
+    </message>
+    <message id="password.tooShort">
+        <source>Enter a password of at least %1 characters.</source>
+        <translation>请输入至少 %1 个字符的密码。</translation>
+    </message>
+    <message id="reports.everyHours" numerus="yes">
+        <source>Every %n hours</source>
+        <translation>
+            <numerusform>每 %n 小时</numerusform>
+        </translation>
+        <extra-one>Every %n hour</extra-one>
+        <extra-other>Every %n hours</extra-other>
+    </message>
+    <message id="reports.everyDays" numerus="yes">
+        <source>Every %n days</source>
+        <translation>
+            <numerusform>每 %n 天</numerusform>
+        </translation>
+        <extra-one>Every %n day</extra-one>
+        <extra-other>Every %n days</extra-other>
+    </message>
+    <message id="reports.everyWeeks" numerus="yes">
+        <source>Every %n weeks</source>
+        <translation>
+            <numerusform>每 %n 周</numerusform>
+        </translation>
+        <extra-one>Every %n week</extra-one>
+        <extra-other>Every %n weeks</extra-other>
+    </message>
+    <message id="reports.everyMonths" numerus="yes">
+        <source>Every %n months</source>
+        <translation>
+            <numerusform>每 %n 个月</numerusform>
+        </translation>
+        <extra-one>Every %n month</extra-one>
+        <extra-other>Every %n months</extra-other>
+    </message>
+    <message id="sharing.unconfirmedSources">
+        <source>Some panels use a guessed substitute for a missing data source. Visitors get no data there until an editor confirms it.</source>
+        <translation>部分面板使用了推测的数据源来替代缺失的数据源。在编辑者确认之前，访客在这些面板中看不到数据。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15140,6 +15291,10 @@
     <message>
         <source>Column %1</source>
         <translation>第 %1 列</translation>
+    </message>
+    <message>
+        <source>Enter a password of at least %1 characters.</source>
+        <translation>请输入至少 %1 个字符的密码。</translation>
     </message>
 </context>
 <context>
@@ -17996,6 +18151,18 @@ IP 地址：%2
     <message>
         <source>Your account is ready</source>
         <translation>您的账号已就绪</translation>
+    </message>
+    <message>
+        <source>Confirm your e-mail address</source>
+        <translation>确认您的电子邮件地址</translation>
+    </message>
+    <message>
+        <source>This e-mail address was entered for an account at %1.</source>
+        <translation>有人为 %1 上的账户填写了此电子邮件地址。</translation>
+    </message>
+    <message>
+        <source>The link works only while you are signed in to that account. If it is not yours, ignore this e-mail.</source>
+        <translation>只有登录该账户后此链接才有效。如果该账户不是您的，请忽略此邮件。</translation>
     </message>
 </context>
 <context>
@@ -22881,11 +23048,6 @@ IP 地址：%2
         <translation>查看来源</translation>
     </message>
     <message>
-        <source>expected a user, or an e-mail address of at most %1 characters</source>
-        <comment>invitations.invalidInvitee</comment>
-        <translation>应为某个用户，或不超过 %1 个字符的邮箱地址</translation>
-    </message>
-    <message>
         <source>name must have at most %1 characters</source>
         <comment>invitations.nameTooLong</comment>
         <translation>名称最多 %1 个字符</translation>
@@ -27651,11 +27813,6 @@ IP 地址：%2
         <translation>该群组已升级为超级群组：请将聊天 ID 改为 %1</translation>
     </message>
     <message>
-        <source>the receiver queued the request, but could not process it: %1</source>
-        <comment>integrations.requestFailed</comment>
-        <translation>接收方已将请求加入队列，但无法处理：%1</translation>
-    </message>
-    <message>
         <source>the receiver queued the request, but did not confirm that it was processed</source>
         <comment>integrations.requestUnconfirmed</comment>
         <translation>接收方已将请求加入队列，但未确认已处理</translation>
@@ -28064,11 +28221,6 @@ IP 地址：%2
         <source>Home dashboard of</source>
         <comment>references.homes</comment>
         <translation>用作主页仪表板</translation>
-    </message>
-    <message>
-        <source>Sent invitations, which stay valid</source>
-        <comment>references.invitations</comment>
-        <translation>已发出的邀请（仍然有效）</translation>
     </message>
     <message>
         <source>Snapshots, which stay available</source>
@@ -32399,6 +32551,91 @@ IP 地址：%2
         <source>Data sources of type %1 have no proxy: use /api/ds/query</source>
         <comment>queries.typeHasNoProxy</comment>
         <translation>%1 类型的数据源没有代理：请使用 /api/ds/query</translation>
+    </message>
+    <message>
+        <source>Too many failed attempts. Wait a few minutes, then sign in again.</source>
+        <comment>auth.throttled</comment>
+        <translation>失败次数过多。请等待几分钟后重新登录。</translation>
+    </message>
+    <message>
+        <source>These secrets or restrictions are cut or missing, so what they guard may be closed: %1.</source>
+        <comment>cluster.protectionBroken</comment>
+        <translation>以下机密或限制被截断或缺失，因此其保护的内容可能已关闭：%1。</translation>
+    </message>
+    <message>
+        <source>a time in the future, because the report is sent only once</source>
+        <comment>expected.futureTime</comment>
+        <translation>将来的时间，因为该报告只发送一次</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has stored credentials: add the replicas in its settings, and enter the credentials again</source>
+        <comment>import.replicasNeedSecrets</comment>
+        <translation>“%1”存有凭据：请在其设置中添加副本，并重新输入凭据</translation>
+    </message>
+    <message>
+        <source>the receiver queued the request, but could not process it</source>
+        <comment>integrations.requestFailed</comment>
+        <translation>接收方已将请求加入队列，但无法处理</translation>
+    </message>
+    <message>
+        <source>This invitation is for %1, so it cannot be accepted as %2</source>
+        <comment>invitations.otherAddress</comment>
+        <translation>此邀请发给 %1，因此不能以 %2 的身份接受</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither a user nor an e-mail address of at most %2 characters</source>
+        <comment>invitations.unknownInvitee</comment>
+        <translation>“%1”既不是用户，也不是最多 %2 个字符的电子邮件地址</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is in a restricted folder, and every viewer could read it at the top level: move it to a folder instead</source>
+        <comment>library.moveWidensAccess</comment>
+        <translation>“%1”位于受限文件夹中，移到顶层后所有查看者都能读取：请改为将其移到某个文件夹</translation>
+    </message>
+    <message>
+        <source>The data source &quot;%1&quot; needs your OAuth token: sign in with OAuth</source>
+        <comment>query.oauthRequired</comment>
+        <translation>数据源“%1”需要您的 OAuth 令牌：请通过 OAuth 登录</translation>
+    </message>
+    <message>
+        <source>Open invitations that the user sent</source>
+        <comment>references.invitations</comment>
+        <translation>该用户发出的待接受邀请</translation>
+    </message>
+    <message>
+        <source>its URLs and headers cannot be decrypted: enter them again</source>
+        <comment>routing.settingsUnreadable</comment>
+        <translation>无法解密其 URL 和请求头：请重新输入</translation>
+    </message>
+    <message>
+        <source>The token is meant for %1, but [auth.jwt] expect_claims names no audience (aud).</source>
+        <comment>signIn.unexpectedAudience</comment>
+        <translation>该令牌的受众是 %1，但 [auth.jwt] expect_claims 未指定受众（aud）。</translation>
+    </message>
+    <message>
+        <source>No new users are created, because nothing limits who may sign in with this provider. Set allowed_domains, allowed_groups or another restriction. To admit everyone, set allowed_domains = *.</source>
+        <comment>signInSettings.publicSignUp</comment>
+        <translation>不会创建新用户，因为没有任何设置限制谁可以通过此提供商登录。请设置 allowed_domains、allowed_groups 或其他限制。若要允许所有人，请设置 allowed_domains = *。</translation>
+    </message>
+    <message>
+        <source>This link is outdated, or is for another account. Save your profile to get a new one.</source>
+        <comment>users.invalidConfirmation</comment>
+        <translation>此链接已过期，或属于其他账户。请保存个人资料以获取新链接。</translation>
+    </message>
+    <message>
+        <source>Expected an e-mail address such as ana@example.org, got &quot;%1&quot;</source>
+        <comment>users.invalidEmail</comment>
+        <translation>应为类似 ana@example.org 的电子邮件地址，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>A user has chosen the name %1, but no e-mail or server administrator has confirmed it</source>
+        <comment>users.nameUnconfirmed</comment>
+        <translation>有用户选择了名称 %1，但尚未通过电子邮件或服务器管理员确认</translation>
+    </message>
+    <message>
+        <source>The password policy requires at least 12 characters, with an upper-case letter, a lower-case letter, a digit and a symbol</source>
+        <comment>users.passwordPolicy</comment>
+        <translation>密码策略要求至少 12 个字符，且包含大写字母、小写字母、数字和符号</translation>
     </message>
 </context>
 <context>
@@ -40906,6 +41143,10 @@ IP 地址：%2
         <source>Data source</source>
         <translation>数据源</translation>
     </message>
+    <message>
+        <source>The address has changed. Enter %1 again, so that it goes only where you intend.</source>
+        <translation>地址已更改。请重新输入 %1，以确保它只发送到您指定的位置。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::StateTimeline</name>
@@ -41554,10 +41795,6 @@ IP 地址：%2
     <message>
         <source>Enter a login or an e-mail address.</source>
         <translation>请输入用户名或电子邮件地址。</translation>
-    </message>
-    <message>
-        <source>Enter a password.</source>
-        <translation>请输入密码。</translation>
     </message>
     <message>
         <source>Delete…</source>

@@ -119,7 +119,8 @@ void checkUsableMethod(ConfigReport &report, const MethodSettings &method, bool 
     if (method.admitsThePublic() && method.boolean("allow_sign_up"))
         report.notices.push_back({Level::LostFunction, subject, publicSignUpProblem()});
     if (method.kind == MethodKind::Jwt && !method.expectsAudience())
-        report.notices.push_back({Level::LostFunction, subject, u"tokens that have an aud are refused, because expect_claims names none"_s});
+        report.notices.push_back(
+            {Level::LostFunction, subject, u"tokens that have an aud are refused, because expect_claims names none"_s});
     if (method.kind == MethodKind::Ldap) {
         const LdapConfig ldap = parseLdapConfig(method).value_or(LdapConfig());
         for (const UserText &warning : ldap.warnings)

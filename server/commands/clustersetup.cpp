@@ -115,9 +115,10 @@ public:
     [[nodiscard]] Result<void> install(const ClusterFiles &cluster, bool mayReplace, const AskOperator &ask) const
     {
         if (hasOwnSettings() && contentOfFile(iniPath()) != iniText(cluster, m_ini)) {
-            if (!mayReplace &&
-                !ask(u"%1 has settings of your own. Replace those that the cluster needs? [y/N]"_s.arg(iniPath())).startsWith(u'y', Qt::CaseInsensitive))
-                return fail(ErrorCode::Conflict, u"%1 has settings of your own; --replace replaces those that the cluster needs"_s.arg(iniPath()));
+            if (!mayReplace && !ask(u"%1 has settings of your own. Replace those that the cluster needs? [y/N]"_s.arg(iniPath()))
+                                    .startsWith(u'y', Qt::CaseInsensitive))
+                return fail(ErrorCode::Conflict,
+                            u"%1 has settings of your own; --replace replaces those that the cluster needs"_s.arg(iniPath()));
             TRY(keepCopy(iniPath(), {}));
         }
         for (auto file = cluster.files.begin(); file != cluster.files.end(); ++file)

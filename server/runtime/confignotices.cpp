@@ -165,8 +165,8 @@ void reportConfigNotices(const Settings &settings, OwnFindings &warnings)
     const UserText advice =
         userText("cluster.protectionLostAdvice", u"Run metrics-dashboard-server check-config for details, then correct or remove them."_s);
     const UserText lostText = userText("cluster.protectionLost", u"These security settings have no effect: %1."_s, lost);
-    const UserText brokenText =
-        userText("cluster.protectionBroken", u"These secrets or restrictions are cut or missing, so what they guard may be closed: %1."_s, broken);
+    const UserText brokenText = userText(
+        "cluster.protectionBroken", u"These secrets or restrictions are cut or missing, so what they guard may be closed: %1."_s, broken);
     warnings.set({u"protection-lost"_s, FindingLevel::Yellow, {}, {}, lostText, advice}, !lost.isEmpty());
     warnings.set({u"protection-broken"_s, FindingLevel::Red, {}, {}, brokenText, advice}, !broken.isEmpty());
 }

@@ -60,10 +60,10 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, CrashesNode, SecretsNode, QuotasNode, PeopleNode, UsersNode, AccountsNode, SessionsNode,
                SignInSettingsNode, ContentNode, SearchNode, DashboardsNode, DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode,
                IntegrationsNode, EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode, PlaceholderNode, AlertDeliveryNode,
-               AlertingMonitorNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, PublicDashboardsNode, LiveNode,
-               ReceivedAlertsNode, MetricCheckNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode,
-               ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode, LdapNode,
-               HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
+               AlertingMonitorNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, PublicDashboardsNode,
+               LiveNode, ReceivedAlertsNode, MetricCheckNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc,
+               SourceReportsNode, ResourcesNode, NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode, OAuthNode,
+               LdapNode, HeaderSignInNode, SignInAdminNode, GrafanaImportNode, OutageNode, MaintenanceNode>
 {
     using PartList::PartList;
 };

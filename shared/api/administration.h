@@ -67,9 +67,8 @@ template<>
 inline constexpr auto members<OrganisationPage> =
     MemberList{member("totalCount", &OrganisationPage::totalCount), member("orgs", &OrganisationPage::orgs)};
 template<>
-inline constexpr auto members<OrganisationAccess> = 
-    MemberList{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery),
-               member("tokensMayQuery", &OrganisationAccess::tokensMayQuery)};
+inline constexpr auto members<OrganisationAccess> = MemberList{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery),
+                                                               member("tokensMayQuery", &OrganisationAccess::tokensMayQuery)};
 template<>
 inline constexpr auto members<AccessReason> = MemberList{member("permission", &AccessReason::permission),
                                                          sparse("role", &AccessReason::role),

@@ -88,8 +88,9 @@ Result<UserId> GrafanaImportStore::userWithUid(const QString &uid)
 
 Result<UserId> GrafanaImportStore::userNamed(const QString &name)
 {
-    return firstId(u"SELECT user_id FROM user_identifier WHERE name = ? AND replaced_name IS NULL"_s, {name.toLower()})
-        .map([](qint64 id) { return UserId{id}; });
+    return firstId(u"SELECT user_id FROM user_identifier WHERE name = ? AND replaced_name IS NULL"_s, {name.toLower()}).map([](qint64 id) {
+        return UserId{id};
+    });
 }
 
 Result<bool> GrafanaImportStore::hasTeamNamed(OrgId orgId, const QString &name)

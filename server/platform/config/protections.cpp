@@ -48,13 +48,15 @@ bool hasBrokenMetricsCredentials(const Settings &settings)
            settings.text(metricsSection, metricsUser).isEmpty() != settings.text(metricsSection, metricsPassword).isEmpty();
 }
 
-ConfigNotices brokenProtectionsOf(const Settings &settings)
+static ConfigNotices brokenProtectionsAmong(const Settings &settings, bool (*counts)(const Setting &))
 {
     ConfigNotices notices;
     for (const Setting &setting : settings.all()) {
         const SettingKey &key = *setting.key;
-        if (!setting.damage.isEmpty() && (isGuardKey(key) || key.type == SettingKey::Type::Secret) && isSectionEnabled(settings, key.section))
-            notices.push_back({ConfigNotice::Level::Error, key.name(), u"%1 (%2)"_s.arg(consequenceOfDamage(settings, setting), setting.damage)});
+        const bool isBroken = !setting.damage.isEmpty() && (isGuardKey(key) || key.type == SettingKey::Type::Secret);
+        if (isBroken && counts(setting) && isSectionEnabled(settings, key.section))
+            notices.push_back(
+                {ConfigNotice::Level::Error, key.name(), u"%1 (%2)"_s.arg(consequenceOfDamage(settings, setting), setting.damage)});
     }
     const bool hasUser = !settings.text(metricsSection, metricsUser).isEmpty();
     const QString missing = hasUser ? metricsPassword : metricsUser;
@@ -65,10 +67,17 @@ ConfigNotices brokenProtectionsOf(const Settings &settings)
     return notices;
 }
 
+ConfigNotices brokenProtectionsOf(const Settings &settings)
+{
+    return brokenProtectionsAmong(settings, [](const Setting &) { return true; });
+}
+
 Result<void> requireWholeProtections(const Settings &settings)
 {
+    // The password for another service opens nothing here by its absence, and may not be in use yet.
+    const auto stops = [](const Setting &setting) { return isGuardKey(*setting.key) || !setting.isMissing; };
     QStringList lines;
-    for (const ConfigNotice &notice : brokenProtectionsOf(settings))
+    for (const ConfigNotice &notice : brokenProtectionsAmong(settings, stops))
         lines.append(notice.line());
     if (lines.isEmpty())
         return {};

@@ -14,7 +14,8 @@ namespace mdash {
 /// One error for each secret or restriction that is cut or missing, with the consequence. Ignores the sections that are not enabled.
 [[nodiscard]] ConfigNotices brokenProtectionsOf(const Settings &settings);
 
-/// Fails with InvalidInput if there is one. That must stop only a first start, because an upgrade must not end the notifications.
+/// Fails with InvalidInput if one is cut, or if a guard is missing. That must stop only a first start, because an upgrade must not end the
+/// notifications.
 [[nodiscard]] Result<void> requireWholeProtections(const Settings &settings);
 
 } // namespace mdash

@@ -27,6 +27,7 @@ struct Setting
     QString problem; // why the configured value of a lenient or raised key was replaced
     QString unexpanded; // the value with its $__file{} and $__env{} references
     QString damage{}; // why the value is cut or missing, if it is not what was written
+    bool isMissing = false; // the damage is an unset variable or an empty file
 };
 
 /// A configured key or environment variable that defaults.ini does not declare.

@@ -35,6 +35,12 @@ QString canonicalValue(const SettingKey &key, QString value)
     return canonicalChoice(key, value);
 }
 
+/// Whether @p value is complete although a comment follows it without a space, as in `false;why`.
+bool isWholeBeforeComment(const SettingKey &key, const QString &value)
+{
+    return !value.isEmpty() && (key.type == SettingKey::Type::Boolean || key.type == SettingKey::Type::Duration);
+}
+
 } // namespace
 
 /// Builds Settings step by step; each step sees the values of the ones before.
@@ -204,7 +210,7 @@ private:
             const QString cut = u"%1: the value of %2 is cut off at # or ;, which starts a comment; enclose it in triple "
                                 "quotes (\"\"\"a#b\"\"\") to keep it whole"_s.arg(origin, entry.key);
             m_result.m_warnings.append(cut);
-            if (Setting *setting = find(entry.section, entry.key))
+            if (Setting *setting = find(entry.section, entry.key); setting && !isWholeBeforeComment(*setting->key, entry.value))
                 setting->damage = cut;
         }
         return {};
@@ -218,6 +224,8 @@ private:
                 if (auto done = applyVariable(setting, prefix + setting.key->variable()); !done)
                     return done;
             }
+            if (setting.key->section == "feature_toggles"_L1) // Grafana also reads a toggle's name in its own letter case
+                TRY(applyVariable(setting, u"GF_FEATURE_TOGGLES_"_s + setting.key->key));
         }
         warnOfUnknownVariables();
         return {};
@@ -321,9 +329,12 @@ private:
         setting.value = canonicalValue(*setting.key, expanded.value); // readers compare exactly
         if (const auto expected = problemWith(*setting.key, setting.value))
             return tl::unexpected(wrongValue(setting, *expected, unset));
-        if (isGuardKey(*setting.key) && setting.damage.isEmpty())
+        const bool isGuard = isGuardKey(*setting.key), isSecret = setting.key->type == SettingKey::Type::Secret;
+        if ((isGuard || isSecret) && setting.damage.isEmpty()) {
             setting.damage = missingPartOf(setting, unset);
-        if (setting.key->isLenient && !setting.damage.isEmpty() && (isGuardKey(*setting.key) || setting.key->type == SettingKey::Type::Secret))
+            setting.isMissing = !setting.damage.isEmpty();
+        }
+        if (setting.key->isLenient && !setting.damage.isEmpty() && (isGuard || isSecret))
             return fail(ErrorCode::InvalidInput, setting.damage);
         return {};
     }
@@ -331,9 +342,12 @@ private:
     /// A list that still has entries is only narrower than it should be.
     static QString missingPartOf(const Setting &setting, const QStringList &unset)
     {
-        if (!unset.isEmpty() && (setting.value.isEmpty() || setting.key->type == SettingKey::Type::Secret))
-            return u"%1: %2 needs the environment variable %3, which is not set"_s.arg(setting.origin, setting.key->key, unset.join(u", "_s));
-        if (setting.value.isEmpty() && setting.unexpanded.contains("$__file{"_L1))
+        const bool isList = setting.key->type == SettingKey::Type::List || setting.key->type == SettingKey::Type::Networks;
+        const bool isEmpty = isList ? splitSettingList(setting.value).isEmpty() : setting.value.isEmpty();
+        if (!unset.isEmpty() && (isEmpty || !isList))
+            return u"%1: %2 needs the environment variable %3, which is not set"_s.arg(setting.origin, setting.key->key,
+                                                                                       unset.join(u", "_s));
+        if (isEmpty && setting.unexpanded.contains("$__file{"_L1))
             return u"%1: the file with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
         return {};
     }

@@ -41,27 +41,36 @@ std::vector<DataSourceEntry> DataSourceList::ofType(std::string_view type) const
     const auto isOfType = [type](const auto &entry) { return plainSourceType(entry.type) == plainSourceType(type); };
     std::ranges::copy_if(m_entries, std::back_inserter(found), isOfType);
     std::ranges::copy_if(m_former, std::back_inserter(found), isOfType);
-    if (!m_former.empty())
-        std::ranges::stable_sort(found, {}, &DataSourceEntry::name);
+    if (m_frozenAt)
+        std::ranges::stable_sort(found, {},
+                                 [this](const DataSourceEntry &entry) { return std::pair(entry.createdAt > *m_frozenAt, entry.name); });
     return found;
+}
+
+void DataSourceList::freeze(std::vector<DataSourceEntry> former, std::int64_t time)
+{
+    m_former = std::move(former);
+    m_frozenAt = time;
+    for (DataSourceEntry &entry : m_entries) { // provisioning may have deleted it and created it again
+        if (std::ranges::count(m_former, entry.name, &DataSourceEntry::name) > 0)
+            entry.createdAt = 0;
+    }
 }
 
 const DataSourceEntry *DataSourceList::defaultOf(std::string_view type) const
 {
-    const auto isOfType = [type](const auto &entry) { return type.empty() || plainSourceType(entry.type) == plainSourceType(type); };
-    const DataSourceEntry *first = nullptr;
     for (const DataSourceEntry &entry : m_entries) {
-        if (!isOfType(entry))
-            continue;
-        if (entry.isDefault)
+        if (entry.isDefault && (type.empty() || plainSourceType(entry.type) == plainSourceType(type)))
             return &entry;
-        if (!first && !type.empty())
-            first = &entry;
     }
-    const auto cameFirst = [&](const DataSourceEntry &former) {
-        return isOfType(former) && former.uid != first->uid && former.name != first->name && (former.isDefault || former.name < first->name);
-    };
-    return first && std::ranges::none_of(m_former, cameFirst) ? first : nullptr;
+    const std::vector<DataSourceEntry> candidates = type.empty() ? std::vector<DataSourceEntry>() : ofType(type);
+    if (candidates.empty())
+        return nullptr;
+    const auto formerDefault = std::ranges::find_if(candidates, &DataSourceEntry::isDefault);
+    const DataSourceEntry &chosen = formerDefault == candidates.end() ? candidates.front() : *formerDefault;
+    const auto found =
+        std::ranges::find_if(m_entries, [&](const DataSourceEntry &entry) { return entry.uid == chosen.uid || entry.name == chosen.name; });
+    return found == m_entries.end() ? nullptr : &*found;
 }
 
 Error sourceNotFound(const SourceRef &ref)

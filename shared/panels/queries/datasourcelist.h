@@ -4,6 +4,7 @@
 #include "panels/variables/interpolate.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct DataSourceEntry
     bool isDefault = false;
     std::string minInterval{}; // least distance of points that makes sense, "15s"; empty = any
     std::int64_t id = 0, version = 0; // 0 for a built-in one
+    std::int64_t createdAt = 0; // database ms
     friend bool operator==(const DataSourceEntry &, const DataSourceEntry &) = default;
 };
 
@@ -31,19 +33,21 @@ public:
     /// The source that @p ref means once its variables are replaced: by uid, else by name. An empty uid, and a variable that
     /// nobody could replace, mean the default source of its type. nullptr if there is none.
     [[nodiscard]] const DataSourceEntry *find(const SourceRef &ref) const;
-    /// With those of reserve().
+    /// With the former ones of freeze().
     [[nodiscard]] std::vector<DataSourceEntry> ofType(std::string_view type) const;
     [[nodiscard]] const std::vector<DataSourceEntry> &all() const { return m_entries; }
 
     /// From now on @p ref means the source with @p uid, if there is one.
     void standIn(const SourceRef &ref, const std::string &uid);
-    /// Keeps the places of data sources that are gone. What would have chosen one of them then finds nothing, instead of the next one.
-    void reserve(std::vector<DataSourceEntry> former) { m_former = std::move(former); }
+    /// Keeps each implicit choice of a data source as it was at @p time, in database ms. One that would have chosen one of @p former finds
+    /// nothing instead of the next one, and data sources that are newer come last.
+    void freeze(std::vector<DataSourceEntry> former, std::int64_t time);
 
 private:
     [[nodiscard]] const DataSourceEntry *defaultOf(std::string_view type) const;
 
     std::vector<DataSourceEntry> m_entries, m_former;
+    std::optional<std::int64_t> m_frozenAt;
     std::map<std::pair<std::string, std::string>, std::size_t> m_standIns; // uid and type of a reference -> index of an entry
 };
 

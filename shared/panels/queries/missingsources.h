@@ -33,12 +33,18 @@ struct SourceChoice
 /// Returns the distinct data sources of the queries, variables and annotations of @p dashboard, except those selected by a variable.
 [[nodiscard]] std::vector<NamedSource> namedSources(const DashboardModel &dashboard);
 
+/// A data source as it was before it was deleted or renamed.
+struct FormerSource : DataSourceEntry
+{
+    std::int64_t removedAt = 0; // database ms
+};
+
 /// What decides about substitutes.
 struct SubstituteRules
 {
     /// If they are unknown, the default data source is not guessed, because it might contradict a choice.
     std::optional<std::vector<SourceChoice>> choices;
-    std::vector<DataSourceEntry> former{}; // nothing is guessed for the uid or name of one of these
+    std::vector<FormerSource> former{}; // nothing is guessed for the uid or name of one of these
     bool guesses = true;
 };
 

@@ -17,8 +17,9 @@ namespace mdash {
 namespace {
 
 /// Leaves the time axis and the series of a time series panel.
-void keepDrawnSeries(PanelFrames &frames, bool hasLegend)
+void keepDrawnSeries(PanelFrames &frames, const JsonValue &options)
 {
+    const bool hasLegend = options["legend"]["showLegend"].boolean(true), hasTooltip = options["tooltip"]["mode"].string() != "none";
     std::erase_if(frames, [](const PanelFrame &frame) { return !frame.first(FieldType::Time); });
     for (PanelFrame &frame : frames) {
         PanelFrame drawn;
@@ -27,7 +28,8 @@ void keepDrawnSeries(PanelFrames &frames, bool hasLegend)
         for (const PanelField &field : frame.fields) {
             if (!field.isNumber() && field.field.type() != FieldType::Boolean)
                 continue;
-            if (const view::Hidden hidden = readHidden(field.options.custom); hidden.viz && hidden.tooltip && (hidden.legend || !hasLegend))
+            const view::Hidden hidden = readHidden(field.options.custom);
+            if (hidden.viz && (hidden.tooltip || !hasTooltip) && (hidden.legend || !hasLegend))
                 continue;
             drawn.fields.push_back(field);
             if (field.options.custom["transform"].string() == "constant") // the panel shows only the first value
@@ -53,7 +55,7 @@ PanelFrames dataFramesOf(const PanelModel &panel, Frames frames, const DataChoic
     } else if (choice.isRestricted) {
         if (PanelFrames split = splitLongFrames(fields, panel.fieldConfig, context, notices); !split.empty())
             fields = std::move(split);
-        keepDrawnSeries(fields, panel.options["legend"]["showLegend"].boolean(true));
+        keepDrawnSeries(fields, panel.options);
     }
     return fields;
 }

@@ -113,6 +113,26 @@ def test_provisioning_follows_its_folders(site):
     assert site.readers("old") <= INSIDERS
 
 
+def test_a_folder_that_is_renamed_in_the_files_keeps_its_readers(site):
+    def files(name):
+        return {"dashboards/a.yaml": {"providers": [{"name": "one", "folder": name, "options": {"path": "../one"}}]},
+                "one/old.json": board("old"), f"one/a-{name}.json": board(name.lower()),
+                "alerting/a.yaml": {"groups": [{"name": "all", "folder": f"{name} rules", "rules": [threshold_rule("rule", isPaused=True)]}]}}
+
+    def folder_of_rule():
+        return site("GET", f"{PROVISIONING}/alert-rules/rule")["folderUID"]
+
+    site.provision(files("Finance"))
+    site.close(site.folder_of("old"))
+    site.close(folder_of_rule())
+
+    site.provision(files("Treasury"))
+
+    assert site.path_of("old") == "Treasury" and site.readers("old") == site.readers("treasury") == INSIDERS
+    assert site("GET", f"/api/folders/{folder_of_rule()}")["title"] == "Treasury rules"
+    assert site.readers(folder_of_rule(), "folders") == INSIDERS
+
+
 def test_a_providers_folder_is_a_path_unless_a_folder_has_that_title(site):
     site("POST", "/api/folders", {"uid": "ci", "title": "CI/CD"})
     providers = [{"name": name, "folder": folder, "options": {"path": f"../{name}"}} for name, folder in (("ci", "CI/CD"), ("hr", "HR/Pay"))]

@@ -413,7 +413,7 @@ def refusals(call):
 def test_the_event_of_every_write_route_agrees_with_the_database(make_node, tmp_path):
     settings = {"enterprise.license_public_keys": make_key(tmp_path / "key"), "quota.enabled": "true", "quota.org_user": "-1"}
     with Mailbox() as mailbox, HttpMock(respond) as mock:
-        call = AuditedCalls(make_node(**mailbox.settings(), **settings).start())
+        call = AuditedCalls(make_node(**mailbox.settings(), **settings, **{"database.migration_api_enabled": "true"}).start())
         instance = call.get("/api/licensing/token")["instance"]
         call("POST", "/api/licensing/token", {"token": issue(instance, key=tmp_path / "key")})
         users(call, mailbox)

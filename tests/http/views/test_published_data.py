@@ -43,6 +43,10 @@ WITHHELD = {
         "options": {"reduceOptions": {"calcs": ["sum"]}, "graphMode": "none"}, "fieldConfig": {"defaults": {"min": 0, "max": 10}}}),
     "the texts behind a count": ("stat", "email\n" + "hidden-mail\n" * 4711, {
         "options": {"reduceOptions": {"calcs": ["count"], "fields": "email"}}}),
+    "the texts behind a distinct count": ("stat", "email\n" + "\n".join(f"hidden-{n}" for n in range(4711)), {
+        "options": {"reduceOptions": {"calcs": ["distinctCount"], "fields": "email"}}}),
+    "the rows behind a range": ("stat", "pay\n987654\n992365", {"options": {"reduceOptions": {"calcs": ["range"]}, "graphMode": "none"}}),
+    "the rows after the first text": ("stat", "name\nn4711\nhidden-name", {"options": {"reduceOptions": {"calcs": ["first"], "fields": "name"}}}),
     "a series that is hidden everywhere": ("timeseries", SERIES, {"fieldConfig": by_pattern("/-name/", "custom.hideFrom", EVERYWHERE)}),
     "a column that a bar chart ignores": ("barchart", ORDERS, {"options": {"xField": "customer", "tooltip": {"mode": "none"}}}),
 }
@@ -188,6 +192,17 @@ def test_a_variable_does_not_move_a_link_to_the_next_data_source(empty_site, cur
     assert shows_data(site.visitors_view(link))
     site.call("DELETE", "/api/datasources/uid/a-production")
     assert not shows_data(site.visitors_view(link))
+
+
+def test_a_variable_whose_data_source_was_deleted_earlier_is_not_published_with_another(empty_site):
+    site = empty_site
+    for name in ("production", "staging"):
+        site.source(name)
+    variable = {"type": "datasource", "name": "source", "query": TESTDATA, "current": {"value": "production"}}
+    path = site.save(panel_of("table", ORDERS, "$source"), templating={"list": [variable]})
+    site.call("DELETE", "/api/datasources/uid/production")
+
+    assert not shows_data(site.visitors_view(site.publish(path))) and not shows_data(site.visitors_view(site.snapshot(path)))
 
 
 def test_visitors_get_a_substitute_only_once_an_editor_has_chosen_it(empty_site):

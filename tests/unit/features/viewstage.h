@@ -83,7 +83,7 @@ public:
             {{"p", "Prom", "prometheus", true, ""}, {"s", "Sql", "postgres", false, ""}, {"l", "Loki", "loki", false, ""}});
     }
     Result<std::vector<SourceChoice>> sourceChoices(DashboardId) override { return {}; }
-    Result<std::vector<DataSourceEntry>> formerSources(OrgId, qint64) override { return {}; }
+    Result<std::vector<FormerSource>> formerSources(OrgId) override { return {}; }
     Result<void> keepSourceChoices(OrgId, DashboardId, const std::vector<SourceChoice> &) override { return {}; }
     Result<LibraryState> library(const Principal &, const QStringList &) override { return {}; }
     Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &, const Scope &) override { return {}; }

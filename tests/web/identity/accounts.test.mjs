@@ -7,7 +7,11 @@ import { launch, open, picture } from '../support.mjs'
 let browser, node, admin, ina
 
 async function api(method, path, data, orgId = 1) {
-  const response = await admin.context.request.fetch(`${node.url}/api/${path}`, { method, data, headers: { 'X-Grafana-Org-Id': `${orgId}` } })
+  const response = await admin.context.request.fetch(`${node.url}/api/${path}`, {
+    method,
+    data,
+    headers: { 'X-Grafana-Org-Id': `${orgId}` },
+  })
   assert.ok(response.ok(), `${path}: ${await response.text()}`)
   return response.json()
 }

@@ -76,7 +76,10 @@ describe('scheduled reports', () => {
 
   it('name their custom interval, and fit a phone', async () => {
     const [report] = await api('GET', 'reports')
-    await api('PUT', `reports/${report.id}`, { ...report, schedule: { ...report.schedule, frequency: 'custom', intervalFrequency: 'weeks', intervalAmount: 2 } })
+    await api('PUT', `reports/${report.id}`, {
+      ...report,
+      schedule: { ...report.schedule, frequency: 'custom', intervalFrequency: 'weeks', intervalAmount: 2 },
+    })
     const phone = await open({ browser, mock: node }, '/reports', { viewport: { width: 390, height: 800 } })
     const { x, width } = await phone.page.locator('td', { hasText: 'Retrying' }).boundingBox()
     assert.ok(x + width <= 390, `the last column ends at ${x + width}`)

@@ -84,14 +84,15 @@ void RuleEditorRoutes::declare(Router &router)
                 changes.worded(userText("auditAction.restoredEarlierVersion", u"{actor} restored {object} to an earlier version"_s)), 1_KiB,
                 handler(this, &RuleEditorRoutes::restore)});
     router.add({Method::Post, "/api/alerting/bulk-edit", write,
-                Effect::command("alert-rule").wideningAccess()
+                Effect::command("alert-rule")
+                    .wideningAccess()
                     .unless(hasDryRunField)
                     .worded(userText("auditAction.changedSeveralAlertRules", u"{actor} changed several alert rules"_s)),
                 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
     router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
     router.add({Method::Post, deleted + "/:uid/restore", create,
-                changes.wideningAccess().worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
-                handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails, "alert_rule"});
+                changes.wideningAccess().worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)),
+                1_KiB, handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails, "alert_rule"});
     router.add({Method::Delete, deleted + "/:uid", erase,
                 Effect::writes({"alert-rule", "uid"})
                     .worded(userText("auditAction.permanentlyDeleted", u"{actor} permanently deleted {object}"_s)),

@@ -133,6 +133,7 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, U
     for (const ProvisioningFile &file : files)
         wanted.read(file);
     TRY(adoptFolders(wanted.groups));
+    m_folders.beginPass();
     bool isComplete = true;
     const auto note = [&](const UserText &what, const Result<void> &done) {
         if (!done)
@@ -178,18 +179,24 @@ Result<void> AlertRuleFiles::adoptFolders(const std::vector<Group> &groups)
     return {};
 }
 
-Result<void> AlertRuleFiles::adoptFolder(const Group &group)
+Result<std::vector<AlertRule>> AlertRuleFiles::storedRulesOf(const Group &group)
 {
     QStringList uids;
     for (const AlertRule &rule : group.group.rules)
         uids.append(rule.uid);
-    const auto stored = TRY(m_store.findEach(group.orgId, uids));
+    return m_store.findEach(group.orgId, uids);
+}
+
+Result<void> AlertRuleFiles::adoptFolder(const Group &group)
+{
+    const auto stored = TRY(storedRulesOf(group));
     const auto rule = std::ranges::find_if(stored, [](const AlertRule &each) { return each.provenance == "file"_L1; });
     const auto path = TRY(FoldersStore(m_database).path(group.orgId, rule == stored.end() ? QString() : rule->folderUid));
     if (path.empty())
         return {};
     const FolderPlace place = TRY(m_groups.placeOf(group.orgId, group.folder));
-    const bool isNamed = group.folderUid.isEmpty() ? place.missing.isEmpty() && place.uid == rule->folderUid : group.folderUid == rule->folderUid;
+    const bool isNamed =
+        group.folderUid.isEmpty() ? place.missing.isEmpty() && place.uid == rule->folderUid : group.folderUid == rule->folderUid;
     // Otherwise either the file names another folder than before, or the folder was renamed or moved.
     const bool hasFormerName = TRY(PlacesStore(m_database).isRememberedForRules(group.orgId, path.back().id));
     const bool isEdited = std::ranges::any_of(path, [](const FolderEntry &each) { return each.version > 1; });
@@ -215,6 +222,9 @@ Result<void> AlertRuleFiles::applyGroup(const Group &group)
 {
     const QString folderUid = TRY(folderOf(group));
     TRY(m_folders.remember(group.orgId, group.folderName(), folderUid));
+    const auto stored = TRY(storedRulesOf(group));
+    for (const AlertRule &rule : stored)
+        TRY(m_folders.prepareMove(group.orgId, rule.folderUid, folderUid));
     AlertRuleGroup wanted = group.group;
     wanted.folderUid = folderUid;
     return m_groups.replace(provisioner(group.orgId), std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create)

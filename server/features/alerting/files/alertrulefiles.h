@@ -29,6 +29,7 @@ private:
     struct Group;
     class Reader;
     Result<void> adoptFolders(const std::vector<Group> &groups);
+    Result<std::vector<AlertRule>> storedRulesOf(const Group &group);
     Result<void> adoptFolder(const Group &group);
     Result<QString> folderOf(const Group &group);
     Result<void> applyGroup(const Group &group);

@@ -137,7 +137,8 @@ Result<QFuture<AlertImportReport>> AlertImportService::importAndCheck(const Prin
 {
     if (!m_deps.metricQueries || (request.dryRun && !request.replicas.isEmpty())) // replicas that are not stored cannot be asked
         return import(caller, request, purpose).map(&readyFuture<AlertImportReport>);
-    const auto check = std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, forwardedSessionOf(caller), MetricCheck::patienceOfUser);
+    const auto check =
+        std::make_shared<MetricCheck>(*m_deps.metricQueries, caller.orgId, forwardedSessionOf(caller), MetricCheck::patienceOfUser);
     AlertRulesStore stored(m_deps.database);
     TRY(check->addRecorded(stored));
     const auto now = TRY(SilencesStore(m_deps.database).now());

@@ -202,11 +202,12 @@ Result<void> RulesMerge::addReplicas()
                                                       u"\"%1\" is provisioned: add jsonData.replicas to its file"_s, chosen->name)));
     const DataSource stored = TRY(m_deps.sources.byId(m_caller.orgId, chosen->id));
     if (!stored.secretNames.isEmpty() && hasNewOrigin(draft.source, stored))
-        return fail(ErrorCode::InvalidInput,
-                    withLabel(u"replicas"_s,
-                              userText("import.replicasNeedSecrets",
-                                       u"\"%1\" has stored credentials: add the replicas in its settings, and enter the credentials again"_s,
-                                       chosen->name)));
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"replicas"_s,
+                      userText("import.replicasNeedSecrets",
+                               u"\"%1\" has stored credentials: add the replicas in its settings, and enter the credentials again"_s,
+                               chosen->name)));
     if (m_request.dryRun)
         return checkDataSource(draft.source);
     return m_deps.sources.update(m_caller.orgId, *chosen, std::move(draft), false).map([](const DataSource &) {});

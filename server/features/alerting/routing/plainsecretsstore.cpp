@@ -17,8 +17,7 @@ Result<void> encryptPlainSecretsOf(StoredIntegration &integration, OrgId orgId, 
     const IntegrationType &type = integrationTypeOf(integration.type);
     std::map<std::string, Secret> secrets;
     const std::string others = changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) {
-        const bool isMoved = type.wasOnlyStored() && type.isSecret(name) && !value.string().empty() &&
-                             integration.sealedSettings.isEmpty();
+        const bool isMoved = type.wasOnlyStored() && type.isSecret(name) && !value.string().empty() && integration.sealedSettings.isEmpty();
         if (isMoved)
             secrets.emplace(name, value.text().toUtf8());
         return isMoved ? std::nullopt : std::optional(value.json());

@@ -48,7 +48,8 @@ void CompatibilityRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/admin/compatibility", Access::serverAdmin(), 1_KiB, handler(this, &CompatibilityRoutes::get)});
     router.add({Method::Put, "/api/admin/compatibility", Access::serverAdmin(),
-                Effect::writes({"alerting", {}, "/api/admin/compatibility"}).wideningAccess(), 16_KiB, handler(this, &CompatibilityRoutes::set)});
+                Effect::writes({"alerting", {}, "/api/admin/compatibility"}).wideningAccess(), 16_KiB,
+                handler(this, &CompatibilityRoutes::set)});
 }
 
 Result<Response> CompatibilityRoutes::get(const Request &, const Principal &)

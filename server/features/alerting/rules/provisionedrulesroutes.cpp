@@ -61,8 +61,8 @@ void ProvisionedRulesRoutes::declare(Router &router)
     router.add({Method::Put, rules + "/:uid", write, changesRule.wideningAccess(), 2_MiB, handler(this, &ProvisionedRulesRoutes::update)});
     router.add({Method::Delete, rules + "/:uid", write, changesRule, 1_KiB, handler(this, &ProvisionedRulesRoutes::remove)});
     router.add({Method::Get, group, read, 1_KiB, handler(this, &ProvisionedRulesRoutes::getGroup)});
-    router.add({Method::Put, group, write, changesGroup.wideningAccess().worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB,
-                handler(this, &ProvisionedRulesRoutes::replaceGroup)});
+    router.add({Method::Put, group, write, changesGroup.wideningAccess().worded(userText("auditAction.saved", u"{actor} saved {object}"_s)),
+                16_MiB, handler(this, &ProvisionedRulesRoutes::replaceGroup)});
     router.add({Method::Delete, group, write, changesGroup, 1_KiB, handler(this, &ProvisionedRulesRoutes::removeGroup)});
 }
 

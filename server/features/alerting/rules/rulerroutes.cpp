@@ -71,7 +71,8 @@ void RulerRoutes::declare(Router &router)
     router.add({Method::Get, rules + "/:folder", read, 1_KiB, handler(this, &RulerRoutes::listFolder)});
     router.add({Method::Get, rules + "/:folder/:group", read, 1_KiB, handler(this, &RulerRoutes::getGroup)});
     router.add({Method::Post, rules + "/:folder", write,
-                changes.wideningAccess().worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB, handler(this, &RulerRoutes::putGroup)});
+                changes.wideningAccess().worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB,
+                handler(this, &RulerRoutes::putGroup)});
     router.add({Method::Delete, rules + "/:folder", write,
                 changes.worded(userText("auditAction.deletedAllAlertRules", u"{actor} deleted all alert rules in the folder {related}"_s)),
                 1_KiB, handler(this, &RulerRoutes::remove)});

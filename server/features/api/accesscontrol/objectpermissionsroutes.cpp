@@ -64,13 +64,15 @@ void ObjectPermissionsRoutes::declare(Router &router)
     const Access dashboards = Access::to("dashboards:read");
     router.add({Method::Get, "/api/folders/:uid/permissions", folders, 0, handler(this, &ObjectPermissionsRoutes::listFolder)});
     router.add({Method::Post, "/api/folders/:uid/permissions", folders,
-                Effect::writes({"folder", "uid", "/api/folders/:uid/permissions"}).wideningAccess()
+                Effect::writes({"folder", "uid", "/api/folders/:uid/permissions"})
+                    .wideningAccess()
                     .worded(userText("auditAction.changedPermissions", u"{actor} changed the permissions for {object}"_s)),
                 1_MiB, handler(this, &ObjectPermissionsRoutes::replaceFolder)});
     for (const std::string place : {"/api/dashboards/uid/:uid/permissions", "/api/dashboards/id/:id/permissions"}) {
         router.add({Method::Get, place, dashboards, 0, handler(this, &ObjectPermissionsRoutes::listDashboard)});
         router.add({Method::Post, place, dashboards,
-                    Effect::writes({"dashboard", "uid id", place}).wideningAccess()
+                    Effect::writes({"dashboard", "uid id", place})
+                        .wideningAccess()
                         .worded(userText("auditAction.changedPermissions", u"{actor} changed the permissions for {object}"_s)),
                     1_MiB, handler(this, &ObjectPermissionsRoutes::replaceDashboard)});
     }

@@ -35,7 +35,8 @@ void FoldersRoutes::declare(Router &router)
     router.add({Method::Put, "/api/folders/:uid", reads, changes, 64_KiB, handler(this, &FoldersRoutes::update)});
     router.add({Method::Delete, "/api/folders/:uid", reads, changes, 1_KiB, handler(this, &FoldersRoutes::remove)});
     router.add({Method::Post, "/api/folders/:uid/move", reads,
-                changes.wideningAccess().worded(userText("auditAction.movedTopLevel", u"{actor} moved {object} to the top level"_s), "parentUid", "")
+                changes.wideningAccess()
+                    .worded(userText("auditAction.movedTopLevel", u"{actor} moved {object} to the top level"_s), "parentUid", "")
                     .worded(userText("auditAction.movedFolder", u"{actor} moved {object} into the folder {related}"_s)),
                 16_KiB, handler(this, &FoldersRoutes::move)});
     router.add({Method::Get, "/api/folders/:uid/counts", reads, 0, handler(this, &FoldersRoutes::counts)});

@@ -76,7 +76,8 @@ void LibraryRoutes::declare(Router &router)
     router.add({Method::Post, all, Access::to("library.panels:create"), changes, 2_MiB, handler(this, &LibraryRoutes::save)});
     router.add({Method::Get, all + "/name/:name", reads, 0, handler(this, &LibraryRoutes::named)});
     router.add({Method::Get, one, reads, 0, handler(this, &LibraryRoutes::read)});
-    router.add({Method::Patch, one, Access::to("library.panels:write"), changes.wideningAccess(), 2_MiB, handler(this, &LibraryRoutes::save)});
+    router.add(
+        {Method::Patch, one, Access::to("library.panels:write"), changes.wideningAccess(), 2_MiB, handler(this, &LibraryRoutes::save)});
     router.add({Method::Delete, one, Access::to("library.panels:delete"), changes, 1_KiB, handler(this, &LibraryRoutes::remove)});
     router.add({Method::Get, one + "/connections", reads, 0, handler(this, &LibraryRoutes::connections)});
 }

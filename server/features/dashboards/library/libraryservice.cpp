@@ -191,11 +191,12 @@ Result<void> LibraryService::requireOpenToViewers(OrgId orgId, const LibraryElem
     const auto folders = TRY(m_permissions.folders({.orgId = orgId, .role = OrgRole::Viewer}));
     if (libraryFolderIn(folders, element.folder.id).permission >= Right::View)
         return {};
-    return fail(ErrorCode::Conflict,
-                userText("library.moveWidensAccess",
-                         u"\"%1\" is in a restricted folder, and every viewer could read it at the top level: move it to a folder instead"_s,
-                         element.name),
-                u"library.moreOpen"_s);
+    return fail(
+        ErrorCode::Conflict,
+        userText("library.moveWidensAccess",
+                 u"\"%1\" is in a restricted folder, and every viewer could read it at the top level: move it to a folder instead"_s,
+                 element.name),
+        u"library.moreOpen"_s);
 }
 
 Result<void> LibraryService::requireUnused(const Principal &caller, const LibraryElement &element)

@@ -27,6 +27,7 @@ struct DataSource
     int version = 1;
     bool isReadOnly = false;
     QStringList secretNames; // sorted; which secrets are stored
+    qint64 createdAt = 0; // database ms
 };
 
 /// What a client sends to make or change one.

@@ -23,7 +23,7 @@ namespace {
 
 const QString selectSource =
     u"SELECT id, uid, name, type, access, url, user_name, database_name, basic_auth, basic_auth_user, with_credentials, is_default,"
-    " json_data, version, read_only FROM data_source WHERE org_id = ?"_s;
+    " json_data, version, read_only, created_at FROM data_source WHERE org_id = ?"_s;
 
 DataSource readSource(const Row &row)
 {
@@ -43,6 +43,7 @@ DataSource readSource(const Row &row)
     source.jsonData = row.utf8(12);
     source.version = static_cast<int>(row.integer(13));
     source.isReadOnly = row.truth(14);
+    source.createdAt = row.integer(15);
     return source;
 }
 
@@ -180,7 +181,8 @@ Result<QStringList> DataSourcesStore::secretsFromFile(DataSourceId id)
 
 Result<void> DataSourcesStore::setSecretFromFile(DataSourceId id, const QString &name, bool isFromFile)
 {
-    return m_database.execute(u"UPDATE data_source_secret SET from_file = ? WHERE data_source_id = ? AND name = ?"_s, {isFromFile, id, name})
+    return m_database
+        .execute(u"UPDATE data_source_secret SET from_file = ? WHERE data_source_id = ? AND name = ?"_s, {isFromFile, id, name})
         .map([](qint64) {});
 }
 

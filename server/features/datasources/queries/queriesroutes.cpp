@@ -114,8 +114,8 @@ Reply QueriesRoutes::options(const Request &request, const Principal &caller)
     const TimeRange range = TRY(parseTimeRange(text("from", u"now-1h"_s), text("to", u"now"_s), m_clock.now(), QTimeZone::utc()));
     if (hasPostingQuery(query.root()))
         return refusePostingQuery();
-    const auto values =
-        m_queries.variableValues(caller.orgId, {{}, request.param("uid").toStdString()}, query.root().json(), range, forwardedSessionOf(caller));
+    const auto values = m_queries.variableValues(caller.orgId, {{}, request.param("uid").toStdString()}, query.root().json(), range,
+                                                 forwardedSessionOf(caller));
     return thenOn(m_executor, values, [](const Result<std::vector<std::string>> &found) -> Result<Response> {
         if (!found)
             return tl::unexpected(found.error());

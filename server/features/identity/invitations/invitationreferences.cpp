@@ -21,14 +21,14 @@ void InvitationsWorker::declareReferences(References &references)
                          .describe = [](const QString &role) { return userText("offboarding.invitedAs", u"Role: %1"_s, role); }});
     references.addShares(
         [this, &database = references.database()](const Principal &, const ReferenceTargets &targets, DashboardShares &shares) {
-            return database.forEach(
-                u"SELECT role, COUNT(*) FROM invitation i WHERE org_id = ? AND created_at > DBNOW - ? AND %1"
-                " GROUP BY role ORDER BY role"_s.arg(invitationHasAuthor(u"i"_s)),
-                {targets.orgId, store.lifetimeMs()}, [&](const Row &row) {
-                    shares.notes.append(userText("audience.invitations",
-                                                 u"Open invitations as %1: %2. Whoever accepts one gets the access of that role."_s,
-                                                 row.text(0), row.integer(1)));
-                });
+            return database.forEach(u"SELECT role, COUNT(*) FROM invitation i WHERE org_id = ? AND created_at > DBNOW - ? AND %1"
+                                    " GROUP BY role ORDER BY role"_s.arg(invitationHasAuthor(u"i"_s)),
+                                    {targets.orgId, store.lifetimeMs()}, [&](const Row &row) {
+                                        shares.notes.append(
+                                            userText("audience.invitations",
+                                                     u"Open invitations as %1: %2. Whoever accepts one gets the access of that role."_s,
+                                                     row.text(0), row.integer(1)));
+                                    });
         });
 }
 

@@ -35,8 +35,8 @@ void InvitationsRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"invitation"});
     router.add({Method::Get, "/api/org/invites", adds, 1_KiB, handler(this, &InvitationsRoutes::list)});
     router.add({Method::Post, "/api/org/invites", adds,
-                Effect::writes({"invitation", "userId"}).worded(userText("auditAction.invited", u"{actor} invited {name}"_s)),
-                16_KiB, [this](const Request &request, const Principal &caller) { return invite(request, caller); }});
+                Effect::writes({"invitation", "userId"}).worded(userText("auditAction.invited", u"{actor} invited {name}"_s)), 16_KiB,
+                [this](const Request &request, const Principal &caller) { return invite(request, caller); }});
     router.add({Method::Patch, "/api/org/invites/:code/revoke", adds,
                 changes.worded(userText("auditAction.revoked", u"{actor} revoked {object}"_s)), 1_KiB,
                 handler(this, &InvitationsRoutes::revoke)});

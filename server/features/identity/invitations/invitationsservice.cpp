@@ -84,8 +84,9 @@ Result<UserProfile> InvitationsService::checkSignUp(const Invitation &invitation
     const QString &invited = invitation.offer.email;
     for (const QString &address : {wanted.email, wanted.login.contains(u'@') ? wanted.login : QString()}) {
         if (!address.isEmpty() && address.trimmed().compare(invited, Qt::CaseInsensitive) != 0)
-            return fail(ErrorCode::InvalidInput,
-                        userText("invitations.otherAddress", u"This invitation is for %1, so it cannot be accepted as %2"_s, invited, address));
+            return fail(
+                ErrorCode::InvalidInput,
+                userText("invitations.otherAddress", u"This invitation is for %1, so it cannot be accepted as %2"_s, invited, address));
     }
     TRY(m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s)));
     wanted.email = invited;

@@ -14,8 +14,10 @@ const DeclaredTables invitationTables{{.name = u"invitation"_s, .audited = {{"in
 
 namespace {
 
-const QString invitationColumns = u"SELECT i.id, i.code, i.org_id, i.email, i.name, i.role, i.invited_by, u.login, u.email, u.name, i.created_at, i.mailed_at"
-                        " FROM invitation i LEFT JOIN user_account u ON u.id = i.invited_by WHERE i.created_at > DBNOW - ? AND "_s + invitationHasAuthor(u"i"_s);
+const QString invitationColumns =
+    u"SELECT i.id, i.code, i.org_id, i.email, i.name, i.role, i.invited_by, u.login, u.email, u.name, i.created_at, i.mailed_at"
+    " FROM invitation i LEFT JOIN user_account u ON u.id = i.invited_by WHERE i.created_at > DBNOW - ? AND "_s +
+    invitationHasAuthor(u"i"_s);
 const QString openInvitations = u"FROM invitation i WHERE org_id = ? AND created_at > SCANNOW - ? AND "_s + invitationHasAuthor(u"i"_s);
 
 Invitation readInvitation(const Row &row)
@@ -87,8 +89,8 @@ Result<std::optional<Invitation>> InvitationsStore::find(const QString &code)
 Result<std::vector<QString>> InvitationsStore::addresses(OrgId orgId, bool onlyMailed)
 {
     const QString mailed = onlyMailed ? u" AND mailed_at IS NOT NULL"_s : QString();
-    return m_database.select(u"SELECT email %1%2"_s.arg(openInvitations, mailed),
-                             {orgId, m_lifetime}, [](const Row &row) { return row.text(0); });
+    return m_database.select(u"SELECT email %1%2"_s.arg(openInvitations, mailed), {orgId, m_lifetime},
+                             [](const Row &row) { return row.text(0); });
 }
 
 Result<void> InvitationsStore::noteMailed(const QString &code)

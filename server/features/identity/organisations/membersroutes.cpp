@@ -39,7 +39,8 @@ void MembersRoutes::declare(Router &router)
     route(Method::Get, "/api/org/users/lookup",
           "org.users:read|folders.permissions:write|teams.permissions:write|serviceaccounts.permissions:write", &MembersRoutes::lookup);
     router.add({Method::Post, "/api/org/users", Access::to("org.users:add"),
-                changes.wideningAccess().worded(userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
+                changes.wideningAccess().worded(
+                    userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
                 16_KiB, handler(this, &MembersRoutes::add), WithoutDatabase::Fails, "org_user"});
     route(Method::Patch, "/api/org/users/:userId", "org.users:write", &MembersRoutes::setRole, changes.wideningAccess());
     route(Method::Delete, "/api/org/users/:userId", "org.users:remove", &MembersRoutes::removeFromOwn, removes);
@@ -48,7 +49,8 @@ void MembersRoutes::declare(Router &router)
     route(Method::Get, "/api/orgs/:orgId/users/search", "org.users:read", &MembersRoutes::search);
     // Others add people by the path above, where quotas count.
     router.add({Method::Post, "/api/orgs/:orgId/users", Access::serverAdmin(),
-                changes.wideningAccess().worded(userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
+                changes.wideningAccess().worded(
+                    userText("auditAction.addedToOrganisation", u"{actor} added {name} to the organisation {related}"_s)),
                 16_KiB, handler(this, &MembersRoutes::add)});
     route(Method::Patch, "/api/orgs/:orgId/users/:userId", "org.users:write", &MembersRoutes::setRole, changes.wideningAccess());
     route(Method::Delete, "/api/orgs/:orgId/users/:userId", "org.users:remove", &MembersRoutes::removeFromAny, removes);

@@ -25,7 +25,8 @@ Mail confirmationLetter(const User &user, const Language &language, const QStrin
                   {{language.translate("Mail", "Hello,")},
                    {entered.arg(rootUrl)},
                    {confirm, link},
-                   {language.translate("Mail", "The link works only while you are signed in to that account. If it is not yours, ignore this e-mail.")}},
+                   {language.translate(
+                       "Mail", "The link works only while you are signed in to that account. If it is not yours, ignore this e-mail.")}},
                   language.tag());
 }
 

@@ -53,7 +53,8 @@ Result<void> IdentifiersStore::replace(const User &user, const UserProfile &prof
     for (const auto &[name, replaced] : wanted) {
         if (present.contains(name) && present.at(name) == replaced)
             continue;
-        TRY(release(name, wanted, author == NameAuthor::Self)); // or any user could lock out another
+        // Otherwise any user could lock out another. An address is its owner's to take.
+        TRY(release(name, wanted, author == NameAuthor::Self && !name.contains(u'@')));
         TRY(insert(user.id, name, replaced));
     }
     return {};

@@ -8,7 +8,8 @@ namespace mdash {
 
 QString invitationHasAuthor(const QString &alias)
 {
-    return u"((%1.invited_by = 0 AND (%1.api_key_id = 0 OR %1.api_key_id IN (SELECT id FROM api_token WHERE revoked_at IS NULL)))"
+    return u"((%1.invited_by = 0 AND (%1.api_key_id = 0 OR %1.api_key_id IN (SELECT id FROM api_token WHERE revoked_at IS NULL"
+           " AND (expires_at IS NULL OR expires_at > DBNOW))))"
            " OR EXISTS (SELECT 1 FROM user_account a WHERE a.id = %1.invited_by AND a.is_disabled = 0 AND (a.is_admin = 1"
            " OR EXISTS (SELECT 1 FROM org_user o WHERE o.user_id = a.id AND o.org_id = %1.org_id AND o.role = 'Admin'))))"_s.arg(alias);
 }

@@ -26,9 +26,9 @@ Result<std::vector<PossibleCaller>> enabledAccountsOf(Database &database, OrgId 
 void PeopleWorker::declareReferences(References &references)
 {
     references.addColumns(References::Handling::Reported, {"org_user.user_id"});
-    references.addColumns(References::Handling::Internal, {"user_identifier.user_id", "user_identity.user_id", "identity_conflict.user_id",
-                                                           "identity_group.user_id", "password_reset.user_id",
-                                                           "password_reset.invited_by", "quota.user_id"});
+    references.addColumns(References::Handling::Internal,
+                          {"user_identifier.user_id", "user_identity.user_id", "identity_conflict.user_id", "identity_group.user_id",
+                           "password_reset.user_id", "password_reset.invited_by", "quota.user_id"});
     references.addDependants({u"members"_s, userText("references.members", u"Members"_s)}, Referent::Organisation,
                              u"SELECT m.org_id AS target, u.login FROM org_user m JOIN user_account u ON u.id = m.user_id"_s);
     references.addDependants({u"onlyAdmin"_s, userText("references.onlyAdmin", u"Organisations without another Admin"_s)}, Referent::User,

@@ -117,7 +117,12 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
          user.passwordHash.isEmpty() ? std::nullopt : std::optional(user.passwordHash), user.orgId, user.isAdmin, user.profile.theme});
     if (!id)
         return tl::unexpected(id.error());
-    TRY(IdentifiersStore(m_database).replace({UserId{*id}}, user.profile, NameAuthor::Administrator));
+    const User given{
+        .id = UserId{*id}, .login = user.hasChosenLogin ? user.profile.email : user.profile.login, .email = user.profile.email};
+    IdentifiersStore identifiers(m_database);
+    TRY(identifiers.replace(given, {given.login, given.email}, NameAuthor::Administrator));
+    if (user.hasChosenLogin)
+        TRY(identifiers.replace(given, user.profile, NameAuthor::Self));
     if (user.orgId.isSet()) {
         const auto member =
             m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,

@@ -39,6 +39,7 @@ public:
         OrgId orgId;
         OrgRole role = OrgRole::Viewer;
         bool isAdmin = false;
+        bool hasChosenLogin = false; // only the address is confirmed
         std::function<Result<void>()> beforeInsert{}; // runs in the same transaction
     };
     /// Makes the user, his identifiers and his membership. Fails with Conflict if login or e-mail is anybody's.

@@ -253,8 +253,9 @@ Result<std::vector<std::pair<Grantee, Right>>> PermissionsStore::takeInherited(O
     const auto read = [](const Row &row) {
         return std::pair(Grantee{row.id<UserId>(0), row.id<TeamId>(1)}, rightOfNumber(-row.integer(2)).value_or(Right::None));
     };
-    auto noted = TRY(m_database.select(u"SELECT user_id, team_id, granted FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
-                                       {orgId, inheritedKindText(object), object.id}, read));
+    auto noted =
+        TRY(m_database.select(u"SELECT user_id, team_id, granted FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
+                              {orgId, inheritedKindText(object), object.id}, read));
     TRY(forgetInherited(orgId, object));
     return noted;
 }

@@ -29,7 +29,8 @@ void TeamGroupsRoutes::declare(Router &router)
     router.add({Method::Get, groups, read, 1_KiB, handler(this, &TeamGroupsRoutes::list)});
     router.add({Method::Get, groups + "/search", read, 1_KiB, handler(this, &TeamGroupsRoutes::search)});
     router.add({Method::Post, groups, write,
-                changes.wideningAccess().worded(userText("auditAction.addedExternalGroupTeam", u"{actor} added an external group to the team {name}"_s)),
+                changes.wideningAccess().worded(
+                    userText("auditAction.addedExternalGroupTeam", u"{actor} added an external group to the team {name}"_s)),
                 16_KiB, handler(this, &TeamGroupsRoutes::add)});
     router.add(
         {Method::Delete, groups, write,

@@ -15,11 +15,12 @@ void TeamMembersRoutes::declare(Router &router)
     const Effect changes = Effect::command("team", "id");
     router.add({Method::Get, members, Access::to("teams:read"), 1_KiB, handler(this, &TeamMembersRoutes::list)});
     router.add({Method::Post, members, write,
-                changes.wideningAccess().worded(userText("auditAction.addedToTeam", u"{actor} added {related} to the team {name}"_s)), 16_KiB,
-                handler(this, &TeamMembersRoutes::add)});
-    router.add({Method::Put, members, write,
-                changes.wideningAccess().worded(userText("auditAction.replacedMembersTeam", u"{actor} replaced the members of the team {name}"_s)), 256_KiB,
-                handler(this, &TeamMembersRoutes::replace)});
+                changes.wideningAccess().worded(userText("auditAction.addedToTeam", u"{actor} added {related} to the team {name}"_s)),
+                16_KiB, handler(this, &TeamMembersRoutes::add)});
+    router.add(
+        {Method::Put, members, write,
+         changes.wideningAccess().worded(userText("auditAction.replacedMembersTeam", u"{actor} replaced the members of the team {name}"_s)),
+         256_KiB, handler(this, &TeamMembersRoutes::replace)});
     router.add({Method::Put, members + "/:userId", write,
                 changes.worded(userText("auditAction.changedRoleTeam", u"{actor} changed the role of {related} in the team {name}"_s)),
                 16_KiB, handler(this, &TeamMembersRoutes::setPermission)});

@@ -57,8 +57,7 @@ Reply AdminUsersRoutes::create(const Request &request, const Principal &)
         return refused(readable.error());
     if (!profile)
         return refused(profile.error());
-    if (const auto good = m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
-        !good)
+    if (const auto good = m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s)); !good)
         return refused(good.error());
     return continueOn(m_worker, m_hasher.hash(password), [this, profile = *profile, orgId](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_users.create(profile, phc, orgId); }).map([](const User &made) {

@@ -22,8 +22,8 @@ Result<User> wantedUser(UsersService &users, const QString &login)
 
 } // namespace
 
-Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const NewUserPolicy &passwords,
-                              const QString &login, const Secret &password)
+Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const NewUserPolicy &passwords, const QString &login,
+                              const Secret &password)
 {
     CurrentSignInPolicy current;
     current.set(policy);

@@ -9,6 +9,6 @@ namespace mdash {
 /// user's sessions. Returns the login. Fails with NotFound, with Forbidden for an external user, or with InvalidInput if the password is
 /// too weak.
 [[nodiscard]] Result<QString> resetPassword(Database &database, const SignInPolicy &policy, const NewUserPolicy &passwords,
-                              const QString &login, const Secret &password);
+                                            const QString &login, const Secret &password);
 
 } // namespace mdash

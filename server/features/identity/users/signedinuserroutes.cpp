@@ -90,8 +90,7 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
                 return finished(tl::unexpected(verdict.error()));
             if (!verdict->matches)
                 return finished(fail(ErrorCode::Unauthenticated, userText("users.invalidOldPassword", u"Invalid old password"_s)));
-            if (const auto good =
-                    m_users.checkPassword(fresh, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
+            if (const auto good = m_users.checkPassword(fresh, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
                 !good)
                 return finished(tl::unexpected(good.error()));
             return storePassword(fresh, caller);

@@ -24,7 +24,8 @@ Argon2Cost hashingCost(const Settings &settings)
 FirstStart::Options firstStartOptions(const Settings &settings)
 {
     return {!settings.boolean(u"security"_s, u"disable_initial_admin_creation"_s), settings.text(u"security"_s, u"admin_user"_s),
-            settings.secret(u"security"_s, u"admin_password"_s), settings.text(u"security"_s, u"admin_email"_s), requireWholeProtections(settings)};
+            settings.secret(u"security"_s, u"admin_password"_s), settings.text(u"security"_s, u"admin_email"_s),
+            requireWholeProtections(settings)};
 }
 
 } // namespace

@@ -157,12 +157,13 @@ Result<UsersService::Place> UsersService::placeFor(OrgId wanted, const UserProfi
 }
 
 Result<User> UsersService::create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role,
-                                  const std::function<Result<void>()> &beforeInsert)
+                                  const std::function<Result<void>()> &takeInvitation)
 {
     const auto place = placeFor(orgId, profile);
     if (!place)
         return tl::unexpected(place.error());
-    const auto id = m_users.insert({profile, passwordHash, place->orgId, role.value_or(place->role), false, beforeInsert});
+    const auto id =
+        m_users.insert({profile, passwordHash, place->orgId, role.value_or(place->role), false, bool(takeInvitation), takeInvitation});
     if (!id && id.error().code == ErrorCode::Conflict)
         return nameTaken(profile);
     return id.and_then([this](UserId made) { return find(made); });

@@ -38,10 +38,11 @@ public:
     /// Fails with InvalidInput @p refusal unless it has at least 4 characters and at most 1024 bytes, and satisfies the policy.
     [[nodiscard]] Result<void> checkPassword(const Secret &password, const UserText &refusal) const;
 
-    /// @p profile is checked. Without @p orgId the policy says where he goes, without @p role as what. Fails with PreconditionFailed if login or
-    /// e-mail is taken, with InvalidInput "organization not found".
+    /// @p takeInvitation, if set, runs in the same transaction, and the login is then the user's own choice.
+    /// @p profile is checked. Without @p orgId the policy says where he goes, without @p role as what. Fails with PreconditionFailed if
+    /// login or e-mail is taken, with InvalidInput "organization not found".
     Result<User> create(const UserProfile &profile, const QString &passwordHash, OrgId orgId, std::optional<OrgRole> role = {},
-                        const std::function<Result<void>()> &beforeInsert = {});
+                        const std::function<Result<void>()> &takeInvitation = {});
     /// Fails with Forbidden for an external user.
     [[nodiscard]] Result<void> requireLocalPassword(UserId id);
     /// Fails with Conflict if login or e-mail is another one's, and with Forbidden if it changes those of an external user.

@@ -38,7 +38,8 @@ HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)
     : m_servesMetrics(worker.node.settings->boolean(u"metrics"_s, u"enabled"_s)),
       m_metricsRoutes(*worker.node.registry, deps.get<AdministrationWorker>().statistics, deps.get<AdministrationNode>().statistics,
                       {worker.node.settings->text(u"metrics"_s, u"basic_auth_username"_s),
-                       worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s), hasBrokenMetricsCredentials(*worker.node.settings)})
+                       worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s),
+                       hasBrokenMetricsCredentials(*worker.node.settings)})
 {}
 
 void HealthWorker::declare(Router &router)

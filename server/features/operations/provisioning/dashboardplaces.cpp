@@ -83,7 +83,10 @@ Result<QString> DashboardPlaces::folderFor(const DashboardProvider &provider, co
         present->place = placeOfDashboardFile(provider, present->path);
     if (present && present->place == placeOfDashboardFile(provider, path))
         return present->folderUid;
-    return namedFolder(provider, path);
+    const QString named = TRY(namedFolder(provider, path));
+    if (present)
+        TRY(m_provisioned.prepareMove(provider.orgId, present->folderUid, named, present->id));
+    return named;
 }
 
 Result<void> DashboardPlaces::record(const DashboardProvider &provider, const QString &path, DashboardId id)
@@ -128,6 +131,7 @@ Result<void> DashboardPlaces::adoptFolder(const DashboardProvider &provider, con
 
 Result<void> DashboardPlaces::adopt(const DashboardProvider &provider)
 {
+    m_provisioned.beginPass();
     const auto dashboards = TRY(m_places.withoutPlace(provider.orgId, provider.name));
     std::multimap<Evidence, PlacesStore::Placed> byEvidence; // the strongest first
     for (const PlacesStore::Placed &dashboard : dashboards) {
@@ -137,7 +141,8 @@ Result<void> DashboardPlaces::adopt(const DashboardProvider &provider)
     for (const auto &[evidence, dashboard] : byEvidence) {
         if (evidence == Evidence::Named || evidence == Evidence::Renamed)
             TRY(adoptFolder(provider, dashboard, evidence));
-        TRY(m_places.setPlace(dashboard.id, evidence == Evidence::NamedAnew ? u"another"_s : placeOfDashboardFile(provider, dashboard.path)));
+        TRY(m_places.setPlace(dashboard.id,
+                              evidence == Evidence::NamedAnew ? u"another"_s : placeOfDashboardFile(provider, dashboard.path)));
     }
     return {};
 }

@@ -25,7 +25,7 @@ Result<QMap<QString, Secret>> FileSecrets::changes(OrgId orgId, const DataSource
     QMap<QString, Secret> changes;
     for (const QString &name : present.keys() + file.secrets.keys()) {
         const bool isRedacted = file.secrets.value(name).reveal().toStdString() == redacted;
-        const bool isTyped = !file.secrets.contains(name) && !fromFile.contains(name);
+        const bool isTyped = !file.secrets.contains(name) && !fromFile.contains(name) && !stored.isReadOnly;
         if ((isRedacted || isTyped) && !isMoved)
             continue;
         const Secret wanted = isRedacted ? Secret() : file.secrets.value(name);

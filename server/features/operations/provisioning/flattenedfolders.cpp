@@ -7,16 +7,6 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
-
-void narrowAccessTo(ObjectAccess &access, const ObjectAccess &limit)
-{
-    std::erase_if(access, [&](const auto &each) { return !limit.contains(each.first); });
-    for (auto &[grantee, right] : access)
-        right = std::min(right, limit.at(grantee));
-}
-
-} // namespace
 
 Result<bool> FlattenedFolders::mayMove()
 {
@@ -40,7 +30,7 @@ Result<void> FlattenedFolders::mirror(const std::vector<DashboardProvider> &prov
             return moved;
         if (!moved)
             tell(u"the dashboards of the directory %1 stay in the folder \"%2\": %3"_s.arg(name.second.join(u'/'), directory.flat.title,
-                                                                                         QString(moved.error().detail)));
+                                                                                           QString(moved.error().detail)));
     }
     return {};
 }

@@ -10,7 +10,8 @@ namespace {
 
 QString hashOfFolderName(const FolderName &name)
 {
-    const QStringList parts = QStringList{name.isForRules ? u"rules"_s : u"path"_s, name.uid} + (name.uid.isEmpty() ? name.titles : QStringList());
+    const QStringList parts =
+        QStringList{name.isForRules ? u"rules"_s : u"path"_s, name.uid} + (name.uid.isEmpty() ? name.titles : QStringList());
     return QString::fromLatin1(sha256Hex(parts.join(u'\n').toUtf8()));
 }
 
@@ -28,7 +29,8 @@ PlacesStore::Placed readPlacedDashboard(const Row &row)
 Result<std::optional<PlacesStore::Remembered>> PlacesStore::folder(OrgId orgId, const FolderName &name)
 {
     return m_database.selectOne(u"SELECT folder_id, is_flattened FROM provisioned_folder WHERE org_id = ? AND name_hash = ?"_s,
-                                {orgId, hashOfFolderName(name)}, [](const Row &row) { return Remembered{row.id<FolderId>(0), row.truth(1)}; });
+                                {orgId, hashOfFolderName(name)},
+                                [](const Row &row) { return Remembered{row.id<FolderId>(0), row.truth(1)}; });
 }
 
 Result<void> PlacesStore::remember(OrgId orgId, const FolderName &name, const Remembered &folder)
@@ -65,7 +67,8 @@ Result<std::vector<PlacesStore::Placed>> PlacesStore::withoutPlace(OrgId orgId, 
 
 Result<void> PlacesStore::setPlace(DashboardId id, const QString &place)
 {
-    return m_database.execute(u"UPDATE dashboard_provisioning SET place = ?, place_checksum = checksum WHERE dashboard_id = ?"_s, {place, id})
+    return m_database
+        .execute(u"UPDATE dashboard_provisioning SET place = ?, place_checksum = checksum WHERE dashboard_id = ?"_s, {place, id})
         .map([](qint64) {});
 }
 

@@ -1,6 +1,7 @@
 #include "features/operations/provisioning/provisionedfolders.h"
 
 #include "base/try.h"
+#include "features/dashboards/folders/folderrules.h"
 #include "features/dashboards/trash/trashservice.h"
 #include "features/operations/provisioning/provisionedkind.h"
 #include "platform/crypto/random.h"
@@ -10,6 +11,37 @@
 Q_DECLARE_LOGGING_CATEGORY(lcProvisioning)
 
 namespace mdash {
+
+void narrowAccessTo(ObjectAccess &access, const ObjectAccess &limit)
+{
+    std::erase_if(access, [&](const auto &each) { return !limit.contains(each.first); });
+    for (auto &[grantee, right] : access)
+        right = std::min(right, limit.at(grantee));
+}
+
+Result<void> ProvisionedFolders::prepareMove(OrgId orgId, const QString &fromUid, const QString &toUid, DashboardId topLevelObject)
+{
+    if (m_created.empty() || fromUid == toUid)
+        return {};
+    std::vector<FolderId> from = TRY(m_folders.path(orgId, fromUid).map(idsOf));
+    const SecuredObject origin =
+        from.empty() ? SecuredObject::dashboard(topLevelObject, {}) : SecuredObject::folder(from.back(), {from.begin(), from.end() - 1});
+    const ObjectAccess before = TRY(m_permissions.accessTo(orgId, origin));
+    const std::vector<FolderId> to = TRY(m_folders.path(orgId, toUid).map(idsOf));
+    for (auto folder = to.begin(); folder != to.end(); ++folder) {
+        if (!m_created.contains(*folder))
+            continue;
+        ObjectAccess access = m_created.at(*folder).value_or(before);
+        narrowAccessTo(access, before);
+        if (access == m_created.at(*folder))
+            continue;
+        const SecuredObject target = SecuredObject::folder(*folder, {to.begin(), folder});
+        TRY(m_permissions.replace(orgId, target, {}));
+        TRY(m_database.transact([&](Transaction &) { return m_permissions.giveAccess(orgId, target, access); }));
+        m_created[*folder] = std::move(access);
+    }
+    return {};
+}
 
 Result<std::optional<FolderEntry>> ProvisionedFolders::recall(OrgId orgId, const FolderName &name)
 {
@@ -73,6 +105,8 @@ Result<FolderEntry> ProvisionedFolders::findOrCreate(OrgId orgId, NewFolder want
         if (theirs)
             return *theirs;
     }
+    if (created && !replacesLost)
+        m_created.emplace(created->folder.id, std::nullopt);
     return created.map([](const FolderView &view) { return view.folder; });
 }
 

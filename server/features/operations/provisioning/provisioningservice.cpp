@@ -152,7 +152,9 @@ Result<void> ProvisioningService::catchUp(const Rules &rules)
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
     for (ProvisionedKind *kind : m_others)
-        TRY(kind->adopt([&] { return readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread); }));
+        TRY(kind->adopt([&] {
+            return readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread);
+        }));
     return m_flattened.mirror(providers, rules.publish);
 }
 
@@ -420,7 +422,8 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
 {
     const auto isOfFile = [&](const auto &each) { return each.externalId == file.path; };
     if (std::ranges::none_of(known, isOfFile)) {
-        const auto restored = m_missingFiles.restore(provider, file.path, file.content, [&] { return m_places.namedFolder(provider, file.path); });
+        const auto restored =
+            m_missingFiles.restore(provider, file.path, file.content, [&] { return m_places.namedFolder(provider, file.path); });
         if (!restored)
             return tl::unexpected(restored.error());
         if (*restored)
@@ -445,8 +448,9 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     save.overwrite = true;
     save.isProvisioning = true;
     save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) {
-        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates)
-            .and_then([&] { return m_places.record(provider, file.path, entry.id); });
+        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates).and_then([&] {
+            return m_places.record(provider, file.path, entry.id);
+        });
     };
     const auto saved = m_dashboards.save(provisioner(provider.orgId), save);
     if (!saved)

@@ -115,7 +115,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::catchUp()
     using CaughtUp = ProvisioningHash::CaughtUp;
     if (m_hash.caughtUp == CaughtUp::Yes)
         return Outcome::Applied;
-    const CaughtUp wanted = TRY(m_provisioning.mayMoveFlattened().map([](bool may) { return may ? CaughtUp::Yes : CaughtUp::ExceptFlattened; }));
+    const CaughtUp wanted =
+        TRY(m_provisioning.mayMoveFlattened().map([](bool may) { return may ? CaughtUp::Yes : CaughtUp::ExceptFlattened; }));
     if (m_hash.caughtUp == wanted)
         return Outcome::Applied;
     const auto lease = TRY(m_leases.take(m_database, leaseName, leaseTime));

@@ -7,8 +7,8 @@
 
 #include <QSet>
 
-#include <mutex>
 #include <atomic>
+#include <mutex>
 
 namespace mdash {
 

@@ -63,7 +63,8 @@ Result<DataSourceList> FeatureSources::dataSources(OrgId orgId)
                  source.isDefault,
                  {},
                  source.id.value,
-                 source.version},
+                 source.version,
+                 source.createdAt},
                 source.jsonData);
         for (const DataSourceSettings &source : builtInDataSources())
             add({source.uid, source.name, source.type, false}, source.jsonData);
@@ -87,12 +88,12 @@ Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
         .map([](SourceChoiceList list) { return std::move(list.choices); });
 }
 
-Result<std::vector<DataSourceEntry>> FeatureSources::formerSources(OrgId orgId, qint64 since)
+Result<std::vector<FormerSource>> FeatureSources::formerSources(OrgId orgId)
 {
-    auto found = m_choices.formerSources(orgId, since);
-    if (found && since == 0) {
+    auto found = m_choices.formerSources(orgId);
+    if (found) {
         m_seen.putFormer(orgId, *found);
-    } else if (!found && found.error().code == ErrorCode::Unavailable) {
+    } else if (found.error().code == ErrorCode::Unavailable) {
         if (auto seen = m_seen.former(orgId))
             return *std::move(seen);
     }

@@ -33,7 +33,7 @@ public:
     Result<std::vector<NamedDashboard>> dashboardsTagged(const Principal &caller, const std::vector<std::string> &tags) override;
     Result<DataSourceList> dataSources(OrgId orgId) override;
     Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) override;
-    Result<std::vector<DataSourceEntry>> formerSources(OrgId orgId, qint64 since) override;
+    Result<std::vector<FormerSource>> formerSources(OrgId orgId) override;
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
     Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;

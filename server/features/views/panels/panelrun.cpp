@@ -283,6 +283,12 @@ void withholdHiddenSeries(view::Body &body)
         slices->hiddenItems.clear();
     if (auto *bars = std::get_if<view::BarsBody>(&body))
         bars->hiddenSeries.clear();
+    if (auto *logs = std::get_if<view::LogsBody>(&body); logs && logs->details == "none" && !logs->showLabels) {
+        for (view::LogLine &line : logs->lines) {
+            line.labels.clear();
+            line.detail.clear();
+        }
+    }
     auto *graph = std::get_if<view::TimeSeriesBody>(&body);
     if (!graph || graph->candles) // candles refer to series by index
         return;
@@ -290,8 +296,8 @@ void withholdHiddenSeries(view::Body &body)
     for (const view::Series &series : graph->series)
         edgesOfFills.insert(series.fillBelowTo);
     const auto isNeverShown = [&](const view::Series &series) {
-        return series.hidden.viz && series.hidden.tooltip && (series.hidden.legend || !graph->legend.shown) &&
-               !edgesOfFills.contains(series.name);
+        return series.hidden.viz && (series.hidden.tooltip || graph->tooltip.mode == "none") &&
+               (series.hidden.legend || !graph->legend.shown) && !edgesOfFills.contains(series.name);
     };
     graph->series.erase(std::remove_if(graph->series.begin(), graph->series.end(), isNeverShown), graph->series.end());
 }

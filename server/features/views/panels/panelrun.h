@@ -30,7 +30,7 @@ struct PanelRequest
 /// Without the detail of an internal error.
 [[nodiscard]] view::PanelError panelErrorOf(const Error &error);
 
-/// Removes the series that the panel hides, for callers who may not query and so have no other way to read them.
+/// Removes the series and log labels that the panel hides, for callers who may not query and so have no other way to read them.
 void withholdHiddenSeries(view::Body &body);
 
 /// The panel with its answers, turned into what is drawn. @p scope: variables, built-ins and the repeat's values. Pure.

@@ -54,8 +54,8 @@ public:
     [[nodiscard]] virtual Result<std::vector<NamedDashboard>> dashboardsTagged(const Principal &caller, const std::vector<std::string> &tags) = 0;
     [[nodiscard]] virtual Result<DataSourceList> dataSources(OrgId orgId) = 0;
     [[nodiscard]] virtual Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) = 0;
-    /// Those that were deleted or renamed at or after @p since, in database ms.
-    [[nodiscard]] virtual Result<std::vector<DataSourceEntry>> formerSources(OrgId orgId, qint64 since) = 0;
+    /// As they were before they were deleted or renamed.
+    [[nodiscard]] virtual Result<std::vector<FormerSource>> formerSources(OrgId orgId) = 0;
     virtual Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) = 0;
     /// Of those among @p uids that @p caller may see.
     [[nodiscard]] virtual Result<LibraryState> library(const Principal &caller, const QStringList &uids) = 0;

@@ -60,6 +60,21 @@ void applyDateDefaults(const DateSettings &dates, const DashboardModel &model, c
         request.weekStart = dates.weekStart;
 }
 
+/// Those of @p former that existed when the dashboard was published, or that a variable has as its saved value.
+std::vector<DataSourceEntry> sourcesMissedBy(const DashboardModel &model, const std::vector<FormerSource> &former, qint64 publishedAt)
+{
+    std::set<std::string> saved;
+    for (const VariableModel &variable : model.variables) {
+        if (variable.kind == VariableKind::DataSource)
+            saved.insert(variable.currentValues.begin(), variable.currentValues.end());
+    }
+    std::vector<DataSourceEntry> missed;
+    std::ranges::copy_if(former, std::back_inserter(missed), [&](const FormerSource &source) {
+        return source.removedAt >= publishedAt || saved.contains(source.uid) || saved.contains(source.name);
+    });
+    return missed;
+}
+
 bool fits(const VariableOption &option, const QString &search)
 {
     return search.isEmpty() || QString::fromStdString(option.text).contains(search, Qt::CaseInsensitive);
@@ -142,10 +157,10 @@ std::vector<MissingSource> PanelsService::addStandInsOf(OrgId orgId, const Loade
     if (std::ranges::all_of(named, [&](const NamedSource &each) { return sources.find(each.ref) != nullptr; }))
         return {};
     const auto choices = loaded.stored.id.isSet() ? m_parts.sources.sourceChoices(loaded.stored.id) : std::vector<SourceChoice>();
-    const auto former = guesses ? m_parts.sources.formerSources(orgId, 0) : std::vector<DataSourceEntry>();
+    const auto former = guesses ? m_parts.sources.formerSources(orgId) : std::vector<FormerSource>();
     return addSubstitutes(sources, named,
                           {.choices = choices ? std::optional(*choices) : std::nullopt,
-                           .former = former.value_or(std::vector<DataSourceEntry>()),
+                           .former = former.value_or(std::vector<FormerSource>()),
                            .guesses = guesses && former.has_value()});
 }
 
@@ -153,7 +168,7 @@ Result<void> PanelsService::keepGuessedSources(OrgId orgId, const Loaded &loaded
 {
     DataSourceList sources = TRY(m_parts.sources.dataSources(orgId));
     std::vector<SourceChoice> choices = TRY(m_parts.sources.sourceChoices(loaded.stored.id));
-    const std::vector<DataSourceEntry> former = TRY(m_parts.sources.formerSources(orgId, 0));
+    const std::vector<FormerSource> former = TRY(m_parts.sources.formerSources(orgId));
     const std::size_t chosen = choices.size();
     for (const MissingSource &missing : addSubstitutes(sources, loaded.dashboard->sources, {choices, former})) {
         if (!missing.isChosen && !missing.uid.empty())
@@ -246,9 +261,10 @@ Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, 
     if (!sources)
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
-    if (terms.publishedAt) {
-        std::vector<DataSourceEntry> former = TRY(m_parts.sources.formerSources(caller.orgId, *terms.publishedAt));
-        sources->reserve(std::move(former));
+    if (terms.isPublished() && terms.asksSources) {
+        const std::vector<FormerSource> former = TRY(m_parts.sources.formerSources(caller.orgId));
+        const qint64 time = terms.publishedAt.value_or(std::numeric_limits<qint64>::max());
+        sources->freeze(sourcesMissedBy(*loaded.dashboard->model, former, time), time);
     }
     auto missing = addStandInsOf(caller.orgId, loaded, *sources, !terms.isPublished());
     if (request.shownVersion == loaded.stored.version) // another version may have other defaults

@@ -18,7 +18,9 @@ struct AskableSource
 class RunSources
 {
 public:
-    RunSources(PanelSources &sources, const Principal &caller) : m_sources(sources), m_orgId(caller.orgId), m_session(forwardedSessionOf(caller)) {}
+    RunSources(PanelSources &sources, const Principal &caller)
+        : m_sources(sources), m_orgId(caller.orgId), m_session(forwardedSessionOf(caller))
+    {}
 
     /// Fails with NotFound, or with NotImplemented and messageId "panels.unsupportedSource" if nobody can ask its type.
     [[nodiscard]] Result<AskableSource> find(const std::string &uid);

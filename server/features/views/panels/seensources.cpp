@@ -22,7 +22,7 @@ std::optional<DataSourceList> SeenSources::list(OrgId orgId)
     return found == m_lists.end() ? std::nullopt : std::optional(found->second);
 }
 
-void SeenSources::putFormer(OrgId orgId, const std::vector<DataSourceEntry> &former)
+void SeenSources::putFormer(OrgId orgId, const std::vector<FormerSource> &former)
 {
     const std::lock_guard lock(m_mutex);
     if (m_former.size() >= mostSources)
@@ -30,7 +30,7 @@ void SeenSources::putFormer(OrgId orgId, const std::vector<DataSourceEntry> &for
     m_former.insert_or_assign(orgId.value, former);
 }
 
-std::optional<std::vector<DataSourceEntry>> SeenSources::former(OrgId orgId)
+std::optional<std::vector<FormerSource>> SeenSources::former(OrgId orgId)
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_former.find(orgId.value);

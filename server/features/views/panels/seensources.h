@@ -2,6 +2,7 @@
 
 #include "features/datasources/datasources/datasourceregistry.h"
 #include "panels/queries/datasourcelist.h"
+#include "panels/queries/missingsources.h"
 
 #include <map>
 #include <mutex>
@@ -19,8 +20,8 @@ public:
 
     void putList(OrgId orgId, const DataSourceList &list);
     [[nodiscard]] std::optional<DataSourceList> list(OrgId orgId);
-    void putFormer(OrgId orgId, const std::vector<DataSourceEntry> &former);
-    [[nodiscard]] std::optional<std::vector<DataSourceEntry>> former(OrgId orgId);
+    void putFormer(OrgId orgId, const std::vector<FormerSource> &former);
+    [[nodiscard]] std::optional<std::vector<FormerSource>> former(OrgId orgId);
     void putSettings(OrgId orgId, const std::string &uid, const Settings &settings);
     [[nodiscard]] Settings settings(OrgId orgId, const std::string &uid); // nullptr if unknown
     void clear();
@@ -28,7 +29,7 @@ public:
 private:
     std::mutex m_mutex; // guards the rest
     std::map<qint64, DataSourceList> m_lists;
-    std::map<qint64, std::vector<DataSourceEntry>> m_former;
+    std::map<qint64, std::vector<FormerSource>> m_former;
     std::map<std::pair<qint64, std::string>, Settings> m_settings;
 };
 

@@ -23,13 +23,15 @@ Result<void> SourceChoicesStore::put(OrgId orgId, DashboardId id, const QString 
     return {};
 }
 
-Result<std::vector<DataSourceEntry>> SourceChoicesStore::formerSources(OrgId orgId, qint64 since)
+Result<std::vector<FormerSource>> SourceChoicesStore::formerSources(OrgId orgId)
 {
-    return m_database.select(u"SELECT DISTINCT uid, name, type, is_default FROM former_source WHERE org_id = ? AND removed_at >= ?"_s,
-                             {orgId, since}, [](const Row &row) {
-                                 return DataSourceEntry{row.text(0).toStdString(), row.text(1).toStdString(), row.text(2).toStdString(),
-                                                        row.truth(3)};
-                             });
+    const auto read = [](const Row &row) {
+        return FormerSource{{row.text(0).toStdString(), row.text(1).toStdString(), row.text(2).toStdString(), row.truth(3)},
+                            row.integer(4)};
+    };
+    return m_database.select(u"SELECT uid, name, type, is_default, MAX(removed_at) FROM former_source WHERE org_id = ?"
+                             " GROUP BY uid, name, type, is_default"_s,
+                             {orgId}, read);
 }
 
 } // namespace mdash

@@ -14,8 +14,7 @@ public:
 
     [[nodiscard]] Result<std::optional<QString>> find(DashboardId id);
     Result<void> put(OrgId orgId, DashboardId id, const QString &json);
-    /// The data sources as they were before they were deleted or renamed, at or after @p since, in database ms.
-    [[nodiscard]] Result<std::vector<DataSourceEntry>> formerSources(OrgId orgId, qint64 since);
+    [[nodiscard]] Result<std::vector<FormerSource>> formerSources(OrgId orgId);
 
 private:
     Database &m_database;

@@ -12,7 +12,9 @@
 #include "panels/views/viewlegend.h"
 #include "panels/views/viewtable.h"
 
+#include <cmath>
 #include <map>
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -48,6 +50,51 @@ Column blankedColumn(const Column &values)
     return blank;
 }
 
+/// Keeps only which rows are equal.
+Column pseudonymisedColumn(const Column &values)
+{
+    std::map<Reduced, std::size_t> numbers;
+    Column result(values.type());
+    for (std::size_t row = 0; row < values.size(); ++row) {
+        const bool isNaN = values.type() == FieldType::Number && std::isnan(values.numbers()[row]);
+        if (values.isNull(row) || isNaN || (values.type() != FieldType::String && values.type() != FieldType::Number)) {
+            result.appendFrom(values, row);
+            continue;
+        }
+        const std::size_t number = numbers.emplace(valueAt(values, row), numbers.size() + 1).first->second;
+        if (values.type() == FieldType::String)
+            result.append(std::to_string(number));
+        else
+            result.append(static_cast<double>(number));
+    }
+    return result;
+}
+
+/// Keeps the least and the greatest number, in the first two rows.
+Column extremesOf(const Column &values)
+{
+    Column result = blankedColumn(values);
+    const Reduced least = reduce(values, "min"), greatest = reduce(values, "max");
+    if (values.type() != FieldType::Number || values.size() < 3 || !std::holds_alternative<double>(least))
+        return values;
+    result.setNumber(0, std::get<double>(least));
+    result.setNumber(1, std::get<double>(greatest));
+    return result;
+}
+
+/// One row from which @p reducer gets the same result, or two for a reducer that takes a difference.
+Column columnOfTotal(const Column &values, std::string_view reducer, bool startsAtZero)
+{
+    if (values.size() < 2)
+        return values;
+    const Reduced total = values.type() == FieldType::Number || values.type() == FieldType::String ? reduce(values, reducer) : Reduced();
+    if (const auto *number = std::get_if<double>(&total); number && values.type() == FieldType::Number)
+        return startsAtZero ? Column::numbers({0, *number}) : Column::numbers({*number});
+    if (const auto *text = std::get_if<std::string>(&total); text && !startsAtZero)
+        return Column::strings({*text});
+    return startsAtZero ? values.selected({0, values.size() - 1}) : values.selected({values.size() - 1});
+}
+
 class Withholding
 {
 public:
@@ -61,8 +108,9 @@ public:
         withholdInNestedTables();
         withholdUnusedFields();
         withholdMaskedTexts();
+        withholdNames();
         withholdLabels();
-        if (showsSingleValues(m_panel) && !m_panel.options["reduceOptions"]["values"].boolean())
+        if (showsSingleValues(m_panel))
             withholdReducedRows();
         if (m_data.isChanged)
             removePlaceholders();
@@ -102,7 +150,7 @@ private:
         if (m_panel.type == "table")
             return isHiddenInTable(field);
         const view::Hidden hidden = readHidden(field.options.custom);
-        return hidden.viz && (m_panel.type != "timeseries" || hidden.tooltip);
+        return hidden.viz && (m_panel.type != "timeseries" || hidden.tooltip || m_panel.options["tooltip"]["mode"].string() == "none");
     }
 
     /// By name, so that a column of many frames takes one drawing.
@@ -140,7 +188,6 @@ private:
 
     void withholdUnusedFields()
     {
-        constexpr int mostDrawings = 100;
         const auto doubtful = doubtfulFields();
         FieldPlaces all;
         for (const auto &[name, places] : doubtful)
@@ -150,13 +197,15 @@ private:
         for (const auto &each : doubtful) {
             const FieldPlaces &places = each.second;
             const auto replace = [&](Frames &frames) { replaceByPlaceholders(frames, places); };
-            const auto blank = [&](Frames &frames) {
-                for (const auto &[frame, field] : places)
-                    frames[frame].fields[field].values = blankedColumn(frames[frame].fields[field].values);
+            const auto attemptColumns = [&](Column (*edit)(const Column &)) {
+                return attempt([&](Frames &frames) {
+                    for (const auto &[frame, field] : places)
+                        frames[frame].fields[field].values = edit(frames[frame].fields[field].values);
+                });
             };
             if (m_drawings < mostDrawings) {
-                if (!attempt(replace))
-                    attempt(blank);
+                if (!attempt(replace) && !attemptColumns(blankedColumn))
+                    attemptColumns(extremesOf); // a gauge takes its range from all fields
             } else if (isHidden(m_resolved[places.front().frame].fields[places.front().field])) {
                 replace(m_data.frames);
                 m_data.isChanged = true;
@@ -164,15 +213,13 @@ private:
         }
     }
 
-    /// Calls @p edit for each field that is not withheld, in one attempt.
-    void attemptOnFields(const std::function<void(Field &, const PanelField &)> &edit)
+    /// Calls @p edit for each field, in one attempt.
+    bool attemptOnFields(const std::function<void(Field &, const PanelField &)> &edit)
     {
-        attempt([&](Frames &frames) {
+        return attempt([&](Frames &frames) {
             for (std::size_t i = 0; i < frames.size(); ++i) {
-                for (std::size_t k = 0; k < frames[i].fields.size(); ++k) {
-                    if (!isPlaceholder(frames[i].fields[k]))
-                        edit(frames[i].fields[k], m_resolved[i].fields[k]);
-                }
+                for (std::size_t k = 0; k < frames[i].fields.size(); ++k)
+                    edit(frames[i].fields[k], m_resolved[i].fields[k]);
             }
         });
     }
@@ -199,32 +246,64 @@ private:
         });
     }
 
-    /// Those that the name of their series does not show.
-    void withholdLabels()
+    /// Those that the data source gave, where the panel has replaced them.
+    void withholdNames()
     {
-        attemptOnFields([](Field &field, const PanelField &resolved) {
-            if (field.labels)
-                std::erase_if(*field.labels, [&](const auto &label) { return resolved.name.find(label.second) == std::string::npos; });
-        });
-    }
-
-    /// The rows behind a total, unless the panel draws them as a sparkline.
-    void withholdReducedRows()
-    {
-        const std::vector<JsonValue> reducers = m_panel.options["reduceOptions"]["calcs"].elements();
-        const std::string_view reducer = reducers.empty() ? "lastNotNull" : reducers.front().string();
-        attempt([&](Frames &frames) {
-            for (Frame &frame : frames) {
-                const std::size_t rows = frame.rows();
-                for (Field &field : frame.fields) {
-                    const Reduced total = field.type() == FieldType::Number ? reduce(field.values, reducer) : Reduced();
-                    if (const double *number = std::get_if<double>(&total); number && rows > 1)
-                        field.values = Column::numbers({*number});
-                    else if (rows > 1)
-                        field.values = field.values.selected({rows - 1});
+        attempt([this](Frames &frames) {
+            for (std::size_t i = 0; i < frames.size(); ++i) {
+                for (std::size_t k = 0; k < frames[i].fields.size(); ++k) {
+                    std::string &name = frames[i].fields[k].config.displayNameFromDS;
+                    if (name.empty() || name == m_resolved[i].fields[k].name)
+                        continue;
+                    if (frames[i].name == name)
+                        frames[i].name = m_resolved[i].fields[k].name;
+                    name = m_resolved[i].fields[k].name;
                 }
             }
         });
+    }
+
+    /// Those that the name of their series does not show. A link may need some of them.
+    void withholdLabels()
+    {
+        std::set<std::string> keys;
+        const auto attemptKey = [&](const std::optional<std::string> &only) {
+            return attemptOnFields([&](Field &field, const PanelField &resolved) {
+                if (!field.labels)
+                    return;
+                std::erase_if(*field.labels, [&](const auto &label) {
+                    const bool isUnnamed = resolved.name.find(label.second) == std::string::npos;
+                    if (isUnnamed && !only)
+                        keys.insert(label.first);
+                    return isUnnamed && only.value_or(label.first) == label.first;
+                });
+            });
+        };
+        if (attemptKey(std::nullopt))
+            return;
+        for (auto key = keys.begin(); key != keys.end() && m_drawings < mostDrawings; ++key)
+            attemptKey(*key);
+    }
+
+    /// The rows behind a total, unless the panel draws them as a sparkline. Each attempt suits some of the reducers.
+    void withholdReducedRows()
+    {
+        const JsonValue options = m_panel.options["reduceOptions"];
+        if (options["values"].boolean()) {
+            attempt([limit = static_cast<std::size_t>(options["limit"].integer(25))](Frames &frames) {
+                for (Frame &frame : frames)
+                    keepFirstRows(frame, limit);
+            });
+            return;
+        }
+        const std::vector<JsonValue> reducers = options["calcs"].elements();
+        const std::string_view reducer = reducers.empty() ? "lastNotNull" : reducers.front().string();
+        const auto attemptTotals = [&](bool startsAtZero) {
+            return attemptOnFields(
+                [&](Field &field, const PanelField &) { field.values = columnOfTotal(field.values, reducer, startsAtZero); });
+        };
+        if (!attemptTotals(false) && !attemptTotals(true))
+            attemptOnFields([](Field &field, const PanelField &) { field.values = pseudonymisedColumn(field.values); });
     }
 
     void withholdInNestedTables()
@@ -247,6 +326,11 @@ private:
             if (!column.nestedRows(row).empty())
                 field.values = field.values.selected(column.nestedRows(row));
         }
+        if (table.meta.type != "table") { // a sparkline shows only numbers
+            table.name.clear();
+            for (Field &field : table.fields)
+                field = plainField({}, field.values);
+        }
         const PanelFrames resolved = resolveFieldOptions({table}, m_panel.fieldConfig, {.nested = true}, m_context, m_ignoredNotices);
         for (std::size_t k = 0; table.meta.type == "table" && k < table.fields.size(); ++k) {
             if (isHiddenInTable(resolved.front().fields[k]))
@@ -262,6 +346,8 @@ private:
                 std::erase_if(frame.fields, isPlaceholder);
         });
     }
+
+    static constexpr int mostDrawings = 100;
 
     const PanelModel &m_panel;
     const ViewContext &m_context;

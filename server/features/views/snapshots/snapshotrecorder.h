@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// Builds a snapshot's JSON from one view. Each panel is recorded as displayed, with variables interpolated and its visible data in place of
-/// its queries and transformations.
+/// Builds a snapshot's JSON from one view. Each panel is recorded as displayed, with variables interpolated and its visible data in place
+/// of its queries and transformations.
 class SnapshotRecorder
 {
 public:

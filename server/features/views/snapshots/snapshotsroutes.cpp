@@ -56,7 +56,8 @@ void SnapshotsRoutes::declare(Router &router)
     const Effect changes = Effect::writes({"snapshot", "id"});
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
-    router.add({Method::Post, "/api/snapshots", Access::to("snapshots:create"), changes, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
+    router.add({Method::Post, "/api/snapshots", Access::to("snapshots:create"), changes, SnapshotsService::maxBytes,
+                handler(this, &SnapshotsRoutes::post)});
     router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
                            handler(this, &SnapshotsRoutes::takeSnapshot)}));
     router.add(forViewers({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)}));
@@ -115,10 +116,10 @@ Reply SnapshotsRoutes::read(const Request &request, const Principal &)
     ViewRequest everything;
     everything.openRows = allRowsOpen(*loaded->model);
     everything.everyTab = true;
-    return responseAfterView(m_panels, show(snapshot, loaded, everything, recorder),
-                             [this, snapshot, recorder, response](const ViewOutline &outline) {
-                                 return (recorder->hasWithheld() ? recorder->dashboard(outline) : m_snapshots.dashboardOf(snapshot)).map(response);
-                             });
+    return responseAfterView(
+        m_panels, show(snapshot, loaded, everything, recorder), [this, snapshot, recorder, response](const ViewOutline &outline) {
+            return (recorder->hasWithheld() ? recorder->dashboard(outline) : m_snapshots.dashboardOf(snapshot)).map(response);
+        });
 }
 
 Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &)

@@ -9,7 +9,8 @@ import { organisationId, user } from './session'
 const PAGES_WITHOUT_ORGANISATION = ['profile', 'admin', 'cluster', 'visit', 'apidocs']
 
 /** Whether `page` needs an organisation, and the signed-in user is not a member of this tab's. */
-export const isOutside = (page: string): boolean => Boolean(user.value) && !organisationId.value && !PAGES_WITHOUT_ORGANISATION.includes(page)
+export const isOutside = (page: string): boolean =>
+  Boolean(user.value) && !organisationId.value && !PAGES_WITHOUT_ORGANISATION.includes(page)
 
 function goHome(): void {
   setTabOrganisation(undefined)

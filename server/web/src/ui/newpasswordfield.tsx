@@ -8,7 +8,14 @@ const SHORTEST = 8
 export const newPasswordProblem = (password: string): string | undefined =>
   [...password].length < SHORTEST ? t('password.tooShort', SHORTEST) : undefined
 
-type Props = { label: string; value: string; onValue: (value: string) => void; help?: string; error?: string | undefined; autofocus?: boolean }
+type Props = {
+  label: string
+  value: string
+  onValue: (value: string) => void
+  help?: string
+  error?: string | undefined
+  autofocus?: boolean
+}
 
 /** A form that skips the browser's validation must call `newPasswordProblem` itself. */
 export function NewPasswordField({ error, ...field }: Props): JSX.Element {

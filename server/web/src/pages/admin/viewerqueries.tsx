@@ -30,7 +30,13 @@ function ViewerQueriesForm({ stored }: { stored: string }): JSX.Element {
       submitLabel={t('admin.changeAccess')}
       save={() => setViewerAccess({ viewersMayQuery: chosen === 'all', tokensMayQuery: chosen !== 'none' })}
     >
-      <SelectField label={t('admin.viewerQueries')} help={t('admin.viewerQueriesHelp')} options={options} value={chosen} onValue={setChosen} />
+      <SelectField
+        label={t('admin.viewerQueries')}
+        help={t('admin.viewerQueriesHelp')}
+        options={options}
+        value={chosen}
+        onValue={setChosen}
+      />
     </FormCard>
   )
 }

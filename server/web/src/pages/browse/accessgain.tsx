@@ -14,12 +14,26 @@ function listed({ count, names = [] }: MovePreview['gain']): string {
 export function AccessGain({ moved, folderUid }: { moved: Moved; folderUid: string }): JSX.Element | null {
   const { value, error, loading } = useData(JSON.stringify([moved, folderUid]), (signal) => previewMove(moved, folderUid, signal))
   if (loading || error?.kind === 'missing') return null
-  if (error || !value) return <Banner state="warning" word={t('browse.gainUnknown')}>{error && errorSentence(error)}</Banner>
+  if (error || !value)
+    return (
+      <Banner state="warning" word={t('browse.gainUnknown')}>
+        {error && errorSentence(error)}
+      </Banner>
+    )
   const sentences = [
     value.opensToAnonymous && t('browse.gainAnonymous'),
     value.gain.count > 0 && t('browse.gain', listed(value.gain)),
     value.raised.count > 0 && t('browse.raised', listed(value.raised)),
   ].filter(Boolean)
-  if (sentences.length === 0) return <p class="soft" role="status">{t('browse.noGain')}</p>
-  return <Banner state="warning" word={t('browse.moreAccess')}>{sentences.join(' ')}</Banner>
+  if (sentences.length === 0)
+    return (
+      <p class="soft" role="status">
+        {t('browse.noGain')}
+      </p>
+    )
+  return (
+    <Banner state="warning" word={t('browse.moreAccess')}>
+      {sentences.join(' ')}
+    </Banner>
+  )
 }

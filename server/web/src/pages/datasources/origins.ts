@@ -6,7 +6,11 @@ export const NO_URL = '__IGNORE_URL__'
 type Addressed = { url: string; jsonData?: Record<string, unknown> | undefined }
 
 function originOf(address: string): string {
-  try { return new URL(address.includes('://') ? address : `http://${address}`).origin.replace(/^null$/, address) } catch { return address }
+  try {
+    return new URL(address.includes('://') ? address : `http://${address}`).origin.replace(/^null$/, address)
+  } catch {
+    return address
+  }
 }
 
 function originsOf({ url, jsonData = {} }: Addressed): string[] {
