@@ -55,6 +55,7 @@ def users(call, mailbox):
     call("PUT", "/api/user", {"login": "clerk", "email": "moved@example.org", "name": "Given"}, by=session)
     code = re.search(r"confirm=(\w+)", text_of(mailbox.wait_for(2, 60)[1]))[1]
     call("POST", "/api/user/email/confirm", {"code": code}, by=session)
+    call("PUT", f"/api/users/{user}", {"login": "clerk", "email": "clerk@example.org", "name": "Given"})
     call("PUT", f"{one}/permissions", {"isGrafanaAdmin": True})
     call("PUT", f"{one}/quotas/org_user", {"limit": 5})
     for action in ("disable", "enable", "logout"):
