@@ -1,5 +1,6 @@
 #include "platform/storage/sqlfailure.h"
 
+#include <QRegularExpression>
 #include <QSqlError>
 
 #include <array>
@@ -140,6 +141,13 @@ SqlFailure classifyMysql(int code)
     }
 }
 
+/// MariaDB's library has one code for a refused certificate and for a socket that failed under TLS. The latter's text ends in errno.
+bool isCutTlsConnection(const QSqlError &error)
+{
+    static const QRegularExpression socketFailure(uR"(\(\d+\)$|unexpected eof)"_s);
+    return error.nativeErrorCode() == "2026"_L1 && error.databaseText().contains(socketFailure);
+}
+
 } // namespace
 
 SqlFailure classify(DatabaseKind kind, const QSqlError &error)
@@ -148,7 +156,7 @@ SqlFailure classify(DatabaseKind kind, const QSqlError &error)
     switch (kind) {
     case DatabaseKind::Sqlite: return classifySqlite(code);
     case DatabaseKind::Postgres: return classifyPostgres(code);
-    case DatabaseKind::Mysql: return classifyMysql(code.toInt());
+    case DatabaseKind::Mysql: return isCutTlsConnection(error) ? SqlFailure::ConnectionLost : classifyMysql(code.toInt());
     }
     return SqlFailure::Mistake;
 }
