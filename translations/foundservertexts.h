@@ -1820,6 +1820,7 @@ QT_TRANSLATE_NOOP3("Server", "expected json, yaml or hcl, got \"%1\"", "provisio
 QT_TRANSLATE_NOOP3("Server", "Some items in the provisioning files were not applied (%1): %2", "provisioning.itemsNotApplied"),
 QT_TRANSLATE_NOOP3("Server", "expected the key %1, got only %2", "provisioning.keyMissing"),
 QT_TRANSLATE_NOOP3("Server", "this key has no effect, so the policy matches every alert", "provisioning.matchesEverything"),
+QT_TRANSLATE_NOOP3("Server", "its new folder has more readers, so the dashboard stays in its old one: restrict the new folder, or give its readers access to the dashboard", "provisioning.moveHeld"),
 QT_TRANSLATE_NOOP3("Server", "mute timing %1", "provisioning.muteTiming"),
 QT_TRANSLATE_NOOP3("Server", "there is no mute timing \"%1\"", "provisioning.muteTimingNotFound"),
 QT_TRANSLATE_NOOP3("Server", "this key is unknown, and the contact point lists no receivers", "provisioning.noReceiversList"),

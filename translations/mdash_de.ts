@@ -32702,6 +32702,11 @@ Browser: %3</translation>
         <comment>users.passwordPolicy</comment>
         <translation>Die Passwortrichtlinie verlangt mindestens 12 Zeichen, darunter einen Großbuchstaben, einen Kleinbuchstaben, eine Ziffer und ein Sonderzeichen</translation>
     </message>
+    <message>
+        <source>its new folder has more readers, so the dashboard stays in its old one: restrict the new folder, or give its readers access to the dashboard</source>
+        <comment>provisioning.moveHeld</comment>
+        <translation>der neue Ordner hat mehr Leser, daher bleibt das Dashboard im alten: Schränken Sie den neuen Ordner ein, oder geben Sie seinen Lesern Zugriff auf das Dashboard</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -32637,6 +32637,11 @@ IP 地址：%2
         <comment>users.passwordPolicy</comment>
         <translation>密码策略要求至少 12 个字符，且包含大写字母、小写字母、数字和符号</translation>
     </message>
+    <message>
+        <source>its new folder has more readers, so the dashboard stays in its old one: restrict the new folder, or give its readers access to the dashboard</source>
+        <comment>provisioning.moveHeld</comment>
+        <translation>新文件夹的读者更多，因此仪表板仍留在原文件夹中：请限制新文件夹的权限，或授予其读者访问该仪表板的权限</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -196,3 +196,36 @@ def test_a_secret_goes_when_it_leaves_the_file_or_the_file_names_another_host(si
     site("PUT", "/api/datasources/uid/p", site("GET", "/api/datasources/uid/p") | {"secureJsonData": {"typed": "4"}})
     assert secrets_after("http://127.0.0.1:9/prefix", first="1", second="[REDACTED]") == {"first", "second", "typed"}
     assert secrets_after(replicas=["http://127.0.0.1:10"], first="1", second="[REDACTED]") == {"first"}
+
+
+@pytest.mark.parametrize("provider", ["tree", "renamed"])
+def test_a_file_without_a_uid_keeps_its_dashboard_when_its_directory_is_renamed(site, provider):
+    def found():
+        return [each["uid"] for each in site("GET", "/api/search?type=dash-db")]
+
+    site.provision({"dashboards/a.yaml": TREE, "tree/HR/a.json": {"title": "Salaries"}})
+    [uid] = found()
+    site.close(site.folder_of(uid))
+
+    (site.node.folder / "provisioning/tree/HR").rename(site.node.folder / "provisioning/tree/People")
+    site.provision({"dashboards/a.yaml": {"providers": [TREE["providers"][0] | {"name": provider}]}})
+
+    assert (found(), site.path_of(uid), site.readers(uid)) == ([uid], "People", INSIDERS)
+
+
+def test_a_dashboard_waits_for_its_move_while_the_new_folder_has_more_readers(site):
+    site.provision({"dashboards/a.yaml": TREE, "tree/HR/a.json": board("pay"), "tree/People/b.json": board("news")})
+    site.close(site.folder_of("pay"))
+
+    (site.node.folder / "provisioning/tree/HR/a.json").unlink()
+    site.provision({"tree/People/a.json": board("pay", description="edited")})
+    version = site("GET", "/api/dashboards/uid/pay")["dashboard"]["version"]
+    [warning] = site("POST", "/api/admin/provisioning/dashboards/reload")["warnings"]
+
+    stored = site("GET", "/api/dashboards/uid/pay")["dashboard"]
+    assert "People/a.json" in warning and "more readers" in warning
+    assert (site.path_of("pay"), site.readers("pay"), stored["description"], stored["version"]) == ("HR", INSIDERS, "edited", version)
+
+    site.close(site.folder_of("news"))
+    site.provision({})
+    assert (site.path_of("pay"), site.readers("pay")) == ("People", INSIDERS)

@@ -101,10 +101,12 @@ class World:
         self.reload()
 
     def edit_provisioning(self):
-        """No edit names a new place for an existing object."""
-        path, edit = self.random.choice(sorted(self.files)), self.random.choice(["change", "change", "add", "remove", "rules"])
+        path, edit = self.random.choice(sorted(self.files)), self.random.choice(["change", "move", "add", "remove", "rules"])
         if edit == "remove":
             (self.node.folder / "provisioning/tree" / path).unlink(missing_ok=True)
+        elif edit == "move":
+            (self.node.folder / "provisioning/tree" / path).unlink(missing_ok=True)
+            self.edit_file(f"{self.random.choice([*DIRECTORIES, self.fresh()])}/{self.files.pop(path)}.json")
         elif edit == "rules":
             self.edit_rules()
         else:

@@ -12,6 +12,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+const QString anotherPlace = u"another"_s; // than the files name
+
 QString providerPlaceText(const DashboardProvider &provider)
 {
     return provider.hasFoldersFromFiles ? u"*"_s : provider.folderUid + u'/' + provider.folder;
@@ -74,24 +76,53 @@ Result<QString> DashboardPlaces::namedFolder(const DashboardProvider &provider, 
     return m_provisioned.obtain(provider.orgId, name);
 }
 
-Result<QString> DashboardPlaces::folderFor(const DashboardProvider &provider, const QString &path, const QString &checksum,
-                                           const QString &uid)
+Result<DashboardPlaces::Destination> DashboardPlaces::folderFor(const DashboardProvider &provider, const QString &path,
+                                                                const QString &checksum, const QString &uid)
 {
     auto present = TRY(m_places.dashboard(provider.orgId, uid));
     // What adopt() did not see, because it was in the trash or its provider had another name.
     if (present && present->place.isEmpty() && (present->provider == provider.name || present->checksum == checksum))
         present->place = placeOfDashboardFile(provider, present->path);
     if (present && present->place == placeOfDashboardFile(provider, path))
-        return present->folderUid;
+        return Destination{present->folderUid};
     const QString named = TRY(namedFolder(provider, path));
-    if (present)
-        TRY(m_provisioned.prepareMove(provider.orgId, present->folderUid, named, present->id));
-    return named;
+    if (!present)
+        return Destination{named};
+    TRY(m_provisioned.prepareMove(provider.orgId, present->folderUid, named, present->id));
+    const bool isHeld = TRY(m_provisioned.wouldOpen(provider.orgId, present->id, present->folderUid, named));
+    return Destination{isHeld ? present->folderUid : named, isHeld};
 }
 
-Result<void> DashboardPlaces::record(const DashboardProvider &provider, const QString &path, DashboardId id)
+Result<std::optional<PlacesStore::Placed>> DashboardPlaces::predecessor(const DashboardProvider &provider, const QString &path,
+                                                                        const QString &checksum, const QString &title,
+                                                                        const std::vector<DashboardProvider> &providers)
 {
-    return m_places.setPlace(id, placeOfDashboardFile(provider, path));
+    using Placed = PlacesStore::Placed;
+    std::vector<Placed> orphans = TRY(m_places.titled(provider.orgId, title));
+    std::erase_if(orphans, [&](const Placed &each) {
+        return std::ranges::any_of(providers, [&](const DashboardProvider &one) {
+            const bool isItsProvider = one.orgId == provider.orgId && one.name == each.provider;
+            return isItsProvider && (QFile::exists(QDir(one.path).filePath(each.path)) || !isReadableDirectory(one.path));
+        });
+    });
+    if (orphans.empty())
+        return std::nullopt;
+    const auto likeness = [&](const Placed &each) {
+        return std::tuple(each.checksum == checksum, each.path == path, each.path.section(u'/', -1) == path.section(u'/', -1));
+    };
+    const Placed best = std::ranges::max(orphans, {}, likeness);
+    for (const Placed &each : orphans) { // any of them may be the one
+        if (each.id != best.id && likeness(each) == likeness(best)) {
+            const QString named = TRY(namedFolder(provider, path));
+            TRY(m_provisioned.prepareMove(provider.orgId, each.folderUid, named, each.id));
+        }
+    }
+    return best;
+}
+
+Result<void> DashboardPlaces::record(const DashboardProvider &provider, const QString &path, DashboardId id, bool isHeld)
+{
+    return m_places.setPlace(id, isHeld ? anotherPlace : placeOfDashboardFile(provider, path));
 }
 
 /// Release 4 kept only the checksum, which cannot tell an edited file from a provider with another folder. In doubt, nothing moves.
@@ -142,7 +173,7 @@ Result<void> DashboardPlaces::adopt(const DashboardProvider &provider)
         if (evidence == Evidence::Named || evidence == Evidence::Renamed)
             TRY(adoptFolder(provider, dashboard, evidence));
         TRY(m_places.setPlace(dashboard.id,
-                              evidence == Evidence::NamedAnew ? u"another"_s : placeOfDashboardFile(provider, dashboard.path)));
+                              evidence == Evidence::NamedAnew ? anotherPlace : placeOfDashboardFile(provider, dashboard.path)));
     }
     return {};
 }

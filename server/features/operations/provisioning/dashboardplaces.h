@@ -20,10 +20,18 @@ public:
 
     /// The uid of the folder that the files name for @p path. Creates it if it is missing.
     Result<QString> namedFolder(const DashboardProvider &provider, const QString &path);
+    struct Destination
+    {
+        QString folderUid;
+        bool isHeld = false; // it stays in its folder for now, because the named one has more readers
+    };
     /// The same, unless the existing dashboard @p uid stays where it is.
-    Result<QString> folderFor(const DashboardProvider &provider, const QString &path, const QString &checksum, const QString &uid);
+    Result<Destination> folderFor(const DashboardProvider &provider, const QString &path, const QString &checksum, const QString &uid);
+    /// For a new file without a uid: the dashboard of that title whose own file is gone, since that is what a rename looks like.
+    Result<std::optional<PlacesStore::Placed>> predecessor(const DashboardProvider &provider, const QString &path, const QString &checksum,
+                                                           const QString &title, const std::vector<DashboardProvider> &providers);
     /// Call in the transaction that saves the dashboard, after it is marked as provisioned.
-    Result<void> record(const DashboardProvider &provider, const QString &path, DashboardId id);
+    Result<void> record(const DashboardProvider &provider, const QString &path, DashboardId id, bool isHeld);
     /// Records the places and folders of the dashboards that release 4 provisioned. Call before the provider's files are applied.
     Result<void> adopt(const DashboardProvider &provider);
 

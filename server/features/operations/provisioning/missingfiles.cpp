@@ -23,12 +23,12 @@ QString missingFileName(const DashboardProvider &provider, const QString &path)
 
 } // namespace
 
-QString uidInDashboardFile(const std::string &content)
+QString textInDashboardFile(const std::string &content, const char *key)
 {
     return JsonDocument::parse(content)
         .and_then([&](const JsonDocument &file) { return flatDashboard(file.root(), content); })
         .and_then([](const std::string &flat) { return JsonDocument::parse(flat); })
-        .map([](const JsonDocument &flat) { return flat.root()["uid"].text(); })
+        .map([&](const JsonDocument &flat) { return flat.root()[key].text(); })
         .value_or(QString());
 }
 
@@ -51,13 +51,15 @@ Result<void> MissingFiles::follow(const DashboardProvider &provider, const Provi
 }
 
 Result<std::optional<MissingFiles::Provisioned>> MissingFiles::restore(const DashboardProvider &provider, const QString &path,
-                                                                       const std::string &content,
+                                                                       const std::string &content, const QString &checksum,
                                                                        const std::function<Result<QString>()> &folderOfFile)
 {
     const auto trashed = TRY(m_store.trashedBy(provider.orgId, provider.name));
-    const QString uid = trashed.empty() ? QString() : uidInDashboardFile(content);
-    const auto found =
-        std::ranges::find_if(trashed, [&](const Provisioned &each) { return uid.isEmpty() ? each.externalId == path : each.uid == uid; });
+    const QString uid = trashed.empty() ? QString() : textInDashboardFile(content, "uid");
+    auto found =
+        uid.isEmpty() ? std::ranges::find(trashed, path, &Provisioned::externalId) : std::ranges::find(trashed, uid, &Provisioned::uid);
+    if (found == trashed.end() && uid.isEmpty())
+        found = std::ranges::find(trashed, checksum, &Provisioned::checksum);
     if (found == trashed.end())
         return std::nullopt;
     const auto done = m_trash.restoreProvisioned(provisioner(provider.orgId), found->id, folderOfFile);

@@ -9,8 +9,8 @@ namespace mdash {
 class DashboardsService;
 class TrashService;
 
-/// Empty if the file has no uid.
-[[nodiscard]] QString uidInDashboardFile(const std::string &content);
+/// The dashboard's uid or title, for example. Empty if the file has none.
+[[nodiscard]] QString textInDashboardFile(const std::string &content, const char *key);
 
 /// Handles provisioned dashboards whose files disappear. They stay for a grace period and then move to the trash. They are restored if the
 /// file reappears in the same provider. One per worker.
@@ -30,7 +30,7 @@ public:
     /// Restores the dashboard of the file @p path with the JSON @p content, if it is in the trash. That never widens access.
     /// @p folderOfFile finds or creates the provider's target folder.
     Result<std::optional<Provisioned>> restore(const DashboardProvider &provider, const QString &path, const std::string &content,
-                                               const std::function<Result<QString>()> &folderOfFile);
+                                               const QString &checksum, const std::function<Result<QString>()> &folderOfFile);
 
 private:
     DashboardsStore m_store;

@@ -16,12 +16,12 @@ QString hashOfFolderName(const FolderName &name)
 }
 
 const QString placedDashboards =
-    u"SELECT d.id, p.provider, p.external_id, p.checksum, CASE WHEN p.place_checksum = p.checksum THEN p.place ELSE '' END, d.folder_uid"
-    " FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id WHERE d.org_id = ? AND "_s;
+    u"SELECT d.id, p.provider, p.external_id, p.checksum, CASE WHEN p.place_checksum = p.checksum THEN p.place ELSE '' END, d.folder_uid,"
+    " d.uid FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id WHERE d.org_id = ? AND "_s;
 
 PlacesStore::Placed readPlacedDashboard(const Row &row)
 {
-    return {row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3), row.text(4), row.text(5)};
+    return {row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3), row.text(4), row.text(5), row.text(6)};
 }
 
 } // namespace
@@ -57,6 +57,11 @@ Result<bool> PlacesStore::hasFlattened()
 Result<std::optional<PlacesStore::Placed>> PlacesStore::dashboard(OrgId orgId, const QString &uid)
 {
     return m_database.selectOne(placedDashboards + u"d.uid = ?"_s, {orgId, uid}, readPlacedDashboard);
+}
+
+Result<std::vector<PlacesStore::Placed>> PlacesStore::titled(OrgId orgId, const QString &title)
+{
+    return m_database.select(placedDashboards + u"d.title = ? ORDER BY d.id"_s, {orgId, title}, readPlacedDashboard);
 }
 
 Result<std::vector<PlacesStore::Placed>> PlacesStore::withoutPlace(OrgId orgId, const QString &provider)

@@ -36,10 +36,11 @@ public:
         DashboardId id;
         QString provider, path, checksum;
         QString place; // empty if release 4 wrote the row last
-        QString folderUid;
+        QString folderUid, uid;
     };
     /// Nothing unless the dashboard exists and is provisioned.
     [[nodiscard]] Result<std::optional<Placed>> dashboard(OrgId orgId, const QString &uid);
+    [[nodiscard]] Result<std::vector<Placed>> titled(OrgId orgId, const QString &title);
     /// The provider's dashboards that release 4 wrote last.
     [[nodiscard]] Result<std::vector<Placed>> withoutPlace(OrgId orgId, const QString &provider);
     Result<void> setPlace(DashboardId id, const QString &place);

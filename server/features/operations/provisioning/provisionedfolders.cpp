@@ -43,6 +43,22 @@ Result<void> ProvisionedFolders::prepareMove(OrgId orgId, const QString &fromUid
     return {};
 }
 
+Result<bool> ProvisionedFolders::wouldOpen(OrgId orgId, DashboardId id, const QString &fromUid, const QString &toUid)
+{
+    if (fromUid == toUid || toUid.isEmpty()) // a move to the top level keeps the readers
+        return false;
+    const auto accessIn = [&](const QString &folderUid) {
+        return m_folders.path(orgId, folderUid).map(idsOf).and_then([&](const std::vector<FolderId> &path) {
+            return m_permissions.accessTo(orgId, SecuredObject::dashboard(id, path));
+        });
+    };
+    const ObjectAccess before = TRY(accessIn(fromUid));
+    const ObjectAccess after = TRY(accessIn(toUid));
+    if (before.contains({.role = OrgRole::Viewer}))
+        return false;
+    return std::ranges::any_of(after, [&](const auto &each) { return each.first.role != OrgRole::Admin && !before.contains(each.first); });
+}
+
 Result<std::optional<FolderEntry>> ProvisionedFolders::recall(OrgId orgId, const FolderName &name)
 {
     const auto remembered = TRY(m_places.folder(orgId, name));

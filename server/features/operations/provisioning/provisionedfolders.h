@@ -30,6 +30,8 @@ public:
     /// Call before the files move something from the folder @p fromUid to @p toUid. Nobody has chosen the permissions of a folder that this
     /// pass has created, so it gets those of what moves into it. @p topLevelObject is the object itself, if it comes from the top level.
     Result<void> prepareMove(OrgId orgId, const QString &fromUid, const QString &toUid, DashboardId topLevelObject = {});
+    /// Whether the dashboard @p id would get new readers by a move from the folder @p fromUid to @p toUid.
+    [[nodiscard]] Result<bool> wouldOpen(OrgId orgId, DashboardId id, const QString &fromUid, const QString &toUid);
 
 private:
     /// If @p replacesLost, a new folder has no permissions of its own, because those of the deleted one are unknown.

@@ -280,7 +280,7 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     if (const QString directory = m_root + u"/dashboards"_s; !isReadableDirectory(directory))
         return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
-    const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    const auto &providers = m_providers = readDashboardProviders(m_root, m_environment, unread);
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
     TRY(m_flattened.mirror(providers, rules.publish));
@@ -422,8 +422,8 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
 {
     const auto isOfFile = [&](const auto &each) { return each.externalId == file.path; };
     if (std::ranges::none_of(known, isOfFile)) {
-        const auto restored =
-            m_missingFiles.restore(provider, file.path, file.content, [&] { return m_places.namedFolder(provider, file.path); });
+        const auto restored = m_missingFiles.restore(provider, file.path, file.content, file.checksum,
+                                                     [&] { return m_places.namedFolder(provider, file.path); });
         if (!restored)
             return tl::unexpected(restored.error());
         if (*restored)
@@ -432,32 +432,38 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     const auto before = std::ranges::find_if(known, isOfFile);
     if (before != known.end() && before->checksum == file.checksum)
         return {};
-    const QString uid = before != known.end() ? before->uid : uidInDashboardFile(file.content);
-    const auto folder = m_places.folderFor(provider, file.path, file.checksum, uid);
-    if (!folder)
-        return tl::unexpected(folder.error());
-    if (auto own = checkOwner(provider, file, *folder, known); !own)
-        return own;
-    SaveDashboard save;
-    const auto model = withTopLevelMembers(file.content, {{"id", before != known.end() ? std::to_string(before->id.value) : "null"}});
-    if (!model)
-        return tl::unexpected(model.error());
-    save.model = *model;
-    save.folderUid = *folder;
-    save.message = userText("provisioning.fromFile", u"Provisioned from a file"_s);
-    save.overwrite = true;
-    save.isProvisioning = true;
-    save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) {
-        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates).and_then([&] {
-            return m_places.record(provider, file.path, entry.id);
-        });
-    };
-    const auto saved = m_dashboards.save(provisioner(provider.orgId), save);
-    if (!saved)
-        return tl::unexpected(saved.error());
-    std::erase_if(known, [&](const auto &each) { return each.id == saved->entry.id; });
-    known.push_back({saved->entry.id, saved->entry.uid, file.path, file.checksum});
-    return {};
+    const QString uidOfFile = textInDashboardFile(file.content, "uid");
+    std::optional<DashboardsStore::Provisioned> own = before != known.end() ? std::optional(*before) : std::nullopt;
+    if (!own && uidOfFile.isEmpty()) {
+        const QString title = textInDashboardFile(file.content, "title").trimmed();
+        const auto renamed = TRY(m_places.predecessor(provider, file.path, file.checksum, title, m_providers));
+        if (renamed)
+            own = {renamed->id, renamed->uid, renamed->path, renamed->checksum};
+    }
+    const auto destination = TRY(m_places.folderFor(provider, file.path, file.checksum, own ? own->uid : uidOfFile));
+    // Another checksum than the file's makes each pass try the move again.
+    const QString checksum = destination.isHeld ? QString::fromLatin1(sha256Hex(file.checksum.toUtf8())) : file.checksum;
+    if (before == known.end() || before->checksum != checksum) {
+        TRY(checkOwner(provider, file, destination.folderUid, known));
+        SaveDashboard save;
+        save.model = TRY(withTopLevelMembers(file.content, {{"id", own ? std::to_string(own->id.value) : "null"}}));
+        save.folderUid = destination.folderUid;
+        save.message = userText("provisioning.fromFile", u"Provisioned from a file"_s);
+        save.overwrite = true;
+        save.isProvisioning = true;
+        save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) -> Result<void> {
+            TRY(m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, checksum, provider.allowsUiUpdates));
+            return m_places.record(provider, file.path, entry.id, destination.isHeld);
+        };
+        const auto saved = TRY(m_dashboards.save(provisioner(provider.orgId), save));
+        std::erase_if(known, [&](const auto &each) { return each.id == saved.entry.id; });
+        known.push_back({saved.entry.id, saved.entry.uid, file.path, checksum});
+    }
+    if (!destination.isHeld)
+        return {};
+    return fail(ErrorCode::Conflict,
+                userText("provisioning.moveHeld", u"its new folder has more readers, so the dashboard stays in its old one: restrict the "
+                                                  "new folder, or give its readers access to the dashboard"_s));
 }
 
 } // namespace mdash
