@@ -349,6 +349,8 @@ private:
                                                                                        unset.join(u", "_s));
         if (isEmpty && setting.unexpanded.contains("$__file{"_L1))
             return u"%1: the file with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
+        if (isEmpty && (setting.unexpanded.contains("${"_L1) || setting.unexpanded.contains("$__env{"_L1)))
+            return u"%1: the environment variable with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
         return {};
     }
 

@@ -92,10 +92,11 @@ def test_strict_fails_on_a_lost_protection_or_a_sign_in_problem(make_node, ini, 
 @pytest.mark.parametrize("ini, reason", [
     (GENERIC + "allowed_domains = $__file{/no/such/file}", "/no/such/file"),
     (GENERIC + "allowed_domains = ${NO_SUCH_VARIABLE}", "NO_SUCH_VARIABLE, which is not set"),
+    (GENERIC + "allowed_domains = ${EMPTY}", "allowed_domains is empty"),
     (PROXY + "whitelist = proxy.example.org", "expected networks"),
 ])
 def test_an_unusable_restriction_stops_a_first_start(make_node, ini, reason):
-    done = check(make_node(), ini)
+    done = check(make_node(), ini, EMPTY="")
     assert done.returncode == 1 and "stops the first start" in done.stderr and reason in done.stderr
 
 
