@@ -71,6 +71,7 @@ export async function startTraceStage(responses) {
     url,
     explore: (datasource, ...queries) =>
       page.goto(`${node.url}/explore?${new URLSearchParams({ left: JSON.stringify({ datasource, queries, range }) })}`),
+    openAs: (user, path) => open({ browser, mock: node }, path, { user }),
     stop: () => Promise.all([browser.close(), node.stop(), server.close()]),
   }
 }

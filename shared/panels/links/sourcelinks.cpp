@@ -3,9 +3,12 @@
 #include "base/commontexts.h"
 #include "base/regex.h"
 #include "base/regexbudget.h"
+#include "base/utf8.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/upgrade/jsontree.h"
 #include "panels/views/viewexemplars.h"
+
+#include <QRegularExpression>
 
 #include <set>
 
@@ -88,20 +91,35 @@ void appendUrlLink(Field &field, const JsonValue &entry)
                             {{"origin", "Datasource"}, {"title", entry["urlDisplayLabel"].string()}, {"url", url}, {"targetBlank", true}}));
 }
 
-void appendQueryLink(Field &field, const JsonValue &entry, std::string_view query)
+/// Makes @p link run @p query on the data source @p uid. False if the reader gets no such link.
+bool leadToQuery(JsonTree &link, std::string_view uid, JsonTree query, const LinkRights &rights)
 {
-    const JsonTree target = JsonTree::object({{"datasourceUid", entry["datasourceUid"].string()}, {"query", query}});
-    appendFieldLink(field,
-                    JsonTree::object({{"origin", "Datasource"}, {"title", entry["urlDisplayLabel"].string()}, {"internal", target}}));
+    if (rights.mayExplore) {
+        link.set("internal", JsonTree::object({{"datasourceUid", uid}, {"query", std::move(query)}}));
+        return true;
+    }
+    static const QRegularExpression oneVariable(uR"(^\s*(\$\{[\w.]+\}|\$\w+)\s*$)"_s);
+    const auto id = oneVariable.match(fromUtf8((query.isObject() ? query.at("query") : query).text()));
+    if (!id.hasMatch() || !rights.isTraceSource(uid))
+        return false;
+    link.set("url", "/traces/" + std::string(uid) + '/' + id.captured(1).toStdString() + "?orgId=${__org.id}&from=${__from}&to=${__to}");
+    return true;
+}
+
+void appendQueryLink(Field &field, const JsonValue &entry, std::string_view query, const LinkRights &rights)
+{
+    JsonTree link = JsonTree::object({{"origin", "Datasource"}, {"title", entry["urlDisplayLabel"].string()}});
+    if (leadToQuery(link, entry["datasourceUid"].string(), query, rights))
+        appendFieldLink(field, link);
 }
 
 /// With a data source, `url` is the query.
-void appendLogLink(Field &field, const JsonValue &entry, bool mayExplore)
+void appendLogLink(Field &field, const JsonValue &entry, const LinkRights &rights)
 {
     if (entry["datasourceUid"].string().empty())
         appendUrlLink(field, entry);
-    else if (mayExplore)
-        appendQueryLink(field, entry, entry["url"].string());
+    else
+        appendQueryLink(field, entry, entry["url"].string(), rights);
 }
 
 std::string firstMatchingLabel(const std::string &labels, const Regex &pattern)
@@ -137,7 +155,7 @@ std::optional<Field> derivedField(const Frame &frame, const LinkEntry &entry)
 }
 
 /// Entries with one name share a field, and the matcher of the first.
-void addDerivedFields(Frame &frame, const std::vector<LinkEntry> &entries, bool mayExplore)
+void addDerivedFields(Frame &frame, const std::vector<LinkEntry> &entries, const LinkRights &rights)
 {
     std::set<std::string_view> names;
     for (const LinkEntry &first : entries) {
@@ -146,51 +164,51 @@ void addDerivedFields(Frame &frame, const std::vector<LinkEntry> &entries, bool 
             continue;
         for (const LinkEntry &entry : entries) {
             if (entry.json["name"].string() == field->name)
-                appendLogLink(*field, entry.json, mayExplore);
+                appendLogLink(*field, entry.json, rights);
         }
         frame.fields.push_back(*std::move(field));
     }
 }
 
-void addDocumentLinks(Frame &frame, const std::vector<LinkEntry> &entries, bool mayExplore)
+void addDocumentLinks(Frame &frame, const std::vector<LinkEntry> &entries, const LinkRights &rights)
 {
     for (const LinkEntry &entry : entries) {
         for (Field &field : frame.fields) {
             if (entry.pattern->matches(field.name))
-                appendLogLink(field, entry.json, mayExplore);
+                appendLogLink(field, entry.json, rights);
         }
     }
 }
 
-void addExemplarLinks(Frame &frame, const std::vector<LinkEntry> &entries, bool mayExplore)
+void addExemplarLinks(Frame &frame, const std::vector<LinkEntry> &entries, const LinkRights &rights)
 {
     for (const LinkEntry &entry : entries) {
         const auto field = std::ranges::find(frame.fields, entry.json["name"].string(), &Field::name);
         if (field == frame.fields.end())
             continue;
-        if (mayExplore && !entry.json["datasourceUid"].string().empty())
-            appendQueryLink(*field, entry.json, "${__value.raw}");
+        if (!entry.json["datasourceUid"].string().empty())
+            appendQueryLink(*field, entry.json, "${__value.raw}", rights);
         appendUrlLink(*field, entry.json);
     }
 }
 
 } // namespace
 
-void addSourceLinks(Frames &frames, const JsonValue &jsonData, bool mayExplore)
+void addSourceLinks(Frames &frames, const JsonValue &jsonData, const LinkRights &rights)
 {
     UserTextList problems;
     RegexBudget budget;
     const std::vector<LinkEntry> documentLinks = readLinkEntries(jsonData, dataLinksSetting, problems);
     for (Frame &frame : frames) {
         if (isExemplarFrame(frame))
-            addExemplarLinks(frame, readLinkEntries(jsonData, exemplarsSetting, problems), mayExplore);
+            addExemplarLinks(frame, readLinkEntries(jsonData, exemplarsSetting, problems), rights);
         else if (frame.meta.preferredVisualisationType == "logs")
-            addDerivedFields(frame, readLinkEntries(jsonData, derivedFieldsSetting, problems), mayExplore);
-        addDocumentLinks(frame, documentLinks, mayExplore);
+            addDerivedFields(frame, readLinkEntries(jsonData, derivedFieldsSetting, problems), rights);
+        addDocumentLinks(frame, documentLinks, rights);
     }
     if (budget.hasFailed())
         problems.append(budget.result().error().detail);
-    if (mayExplore && !problems.empty())
+    if (rights.mayExplore && !problems.empty())
         noteMissingLinks(frames, problems.front());
 }
 
@@ -200,7 +218,7 @@ void noteMissingLinks(Frames &frames, const UserText &reason)
         frames.front().meta.notices.push_back({"warning", userText("links.missing", u"Some links are missing. %1"_s, reason)});
 }
 
-void addCorrelationLinks(Frames &frames, const CorrelationLink &correlation, bool mayExplore)
+void addCorrelationLinks(Frames &frames, const CorrelationLink &correlation, const LinkRights &rights)
 {
     const auto document = JsonDocument::parse(correlation.config);
     const JsonValue config = document ? document->root() : JsonValue();
@@ -209,9 +227,7 @@ void addCorrelationLinks(Frames &frames, const CorrelationLink &correlation, boo
     if (config["type"].string() == "external") {
         link.set("url", config["target"]["url"].string());
         link.set("targetBlank", true);
-    } else if (mayExplore) {
-        link.set("internal", JsonTree::object({{"datasourceUid", correlation.targetUid}, {"query", JsonTree(config["target"])}}));
-    } else {
+    } else if (!leadToQuery(link, correlation.targetUid, JsonTree(config["target"]), rights)) {
         return;
     }
     for (Frame &frame : frames) {

@@ -29,9 +29,10 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from mockservices.httpmock import HttpMock
+from node import PASSWORD
 from sourceservers.largesources import Jaeger, tempo
 from sourceservers.recordings import recorded, sent
-from sourceclient import BEGIN, SourceClient, custom_variable
+from sourceclient import BEGIN, SourceClient, custom_variable, lines_of
 
 pytestmark = pytest.mark.only_on("sqlite")
 SLOW, FAST = "ab" * 16, "cd" * 16
@@ -229,3 +230,14 @@ def test_a_span_links_to_its_logs(node, scripted, kind, settings, text):
     [link] = source.api("POST", source.path + "/span-links", json=body).json()
     assert text in (link.get("problem") or pane_of(link)["queries"][0].values())
     assert link.get("problem") or pane_of(link)["range"] == {"from": str(BEGIN - 1000), "to": str(BEGIN + 1000)}
+
+
+def test_a_viewer_opens_a_trace_by_its_id_and_cannot_search(node, sources):
+    node.api()("POST", "/api/admin/users", json={"login": "reader", "password": PASSWORD}).raise_for_status()
+    viewer = node.api("reader")
+    for source in sources.values():
+        found, search = (lines_of(viewer("GET", f"{source.path}/traces/{text}"))["panel"]["view"] for text in (SLOW, "{}"))
+        assert len(found["table"]["trace"]["spans"]) == 3 and "queries" not in found
+        assert search["state"] == "error"
+    metrics = SourceClient(node, "prometheus", "http://127.0.0.1:9")
+    assert viewer("GET", f"{metrics.path}/traces/ab").status_code == 404

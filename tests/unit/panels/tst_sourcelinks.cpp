@@ -20,7 +20,7 @@ std::string linkJson(std::string text)
 
 Frames withLinkSettings(Frames frames, const std::string &settings, bool mayExplore = true)
 {
-    addSourceLinks(frames, JsonDocument::parse(linkJson(settings)).value().root(), mayExplore);
+    addSourceLinks(frames, JsonDocument::parse(linkJson(settings)).value().root(), {mayExplore});
     return frames;
 }
 
@@ -207,7 +207,7 @@ private Q_SLOTS:
         const std::string config = linkJson("{'field':'Line','transformations':[" + steps.toStdString() + "],'target':") +
                                    JsonTree::object({{"expr", query.toStdString()}}).json() + '}';
         Frames frames = lokiLine(line.toStdString());
-        addCorrelationLinks(frames, {"loki", target.toStdString(), "More", config}, true);
+        addCorrelationLinks(frames, {"loki", target.toStdString(), "More", config}, {true});
         QTEST(destinationsOfLinks(linksOfLine(frames)), "expected");
     }
 

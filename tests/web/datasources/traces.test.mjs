@@ -91,6 +91,19 @@ it('links to a span, from it to its logs, and back', async () => {
   await role('link', 'Logs: logs').waitFor()
 })
 
+it('leads a Viewer from a line of a saved panel to its trace', async () => {
+  const datasource = { uid: 'logs' }
+  const panels = [{ id: 1, type: 'logs', datasource, targets: [{ refId: 'A', expr: '*' }], gridPos: { w: 24, h: 16 } }]
+  await stage.api('dashboards/db', { dashboard: { uid: 'lines', title: 'Lines', panels } })
+  await stage.api('admin/users', { login: 'reader', password: 'reader' })
+  const tab = await stage.openAs('reader', '/d/lines')
+  await tab.page.getByText('card declined').click()
+  await tab.page.getByRole('link', { name: /trace_id/ }).click()
+  await tab.page.getByRole('treeitem', { name: /step 0/ }).click()
+  await picture(tab.page, 'trace-of-viewer')
+  assert.deepEqual([...tab.errors, ...(await axe(tab.page))], [])
+})
+
 for (const [uid, typed, word] of [
   ['logs', 'serv', 'service.name'],
   ['tempo', '{span.h', 'span.http.route'],

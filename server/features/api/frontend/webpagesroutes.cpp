@@ -19,10 +19,10 @@ constexpr std::string_view Html = "text/html; charset=utf-8";
 
 // First segments of the addresses that the browser UI, and people's bookmarks, have.
 // clang-format off
-constexpr std::array<std::string_view, 32> PageRoots{
+constexpr std::array<std::string_view, 33> PageRoots{
     "a", "admin", "alerting", "annotations", "api-docs", "configuration", "connections", "d", "d-edit", "d-solo", "dashboard",
     "dashboards", "datasources", "explore", "goto", "home", "import", "invite", "library-panels", "live", "login", "org", "orgs",
-    "playlists", "plugins", "profile", "public-dashboards", "reports", "signup", "teams", "user", "users"};
+    "playlists", "plugins", "profile", "public-dashboards", "reports", "signup", "teams", "traces", "user", "users"};
 // clang-format on
 
 /// A page with what this node writes into it; none if the file is not embedded.

@@ -60,6 +60,7 @@ void PanelsRoutes::declare(Router &router)
                 handler(this, &PanelsRoutes::spanLinks)});
     router.add(
         forViewers({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)}));
+    router.add({Method::Get, "/api/datasources/uid/:uid/traces/:id", reads, 0, handler(this, &PanelsRoutes::trace)});
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,
                 handler(this, &PanelsRoutes::missingSources)});
@@ -120,6 +121,12 @@ QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Pr
     return whenFinished(m_panels.options(caller, wanted), [](const Result<OptionsPage> &page) {
         return page.map([](const OptionsPage &found) { return Response::json(writeOptions(found)); });
     });
+}
+
+Result<Response> PanelsRoutes::trace(const Request &request, const Principal &caller)
+{
+    return m_panels.trace(caller, request.param("uid").toStdString(), request.param("id").toStdString(), viewInAddress(request))
+        .map(viewLinesResponse);
 }
 
 Result<Response> PanelsRoutes::spanLinks(const Request &request, const Principal &caller)

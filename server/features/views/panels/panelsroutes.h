@@ -19,6 +19,7 @@ public:
 private:
     Result<Response> view(const Request &request, const Principal &caller);
     Result<Response> preview(const Request &request, const Principal &caller);
+    Result<Response> trace(const Request &request, const Principal &caller);
     Result<Response> spanLinks(const Request &request, const Principal &caller);
     Result<Response> missingSources(const Request &request, const Principal &caller);
     Result<Response> chooseSources(const Request &request, const Principal &caller);

@@ -250,6 +250,26 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
     return begin(std::move(view));
 }
 
+Result<std::shared_ptr<BodyStream>> PanelsService::trace(const Principal &caller, const std::string &sourceUid, const std::string &id,
+                                                         ViewRequest request)
+{
+    const DataSourceList sources = TRY(m_parts.sources.dataSources(caller.orgId));
+    const DataSourceEntry *source = findTraceSource(sources, sourceUid);
+    if (!source)
+        return fail(ErrorCode::NotFound, userText("links.targetNotFound", u"The link's data source \"%1\" was not found."_s, sourceUid));
+    // With this query type, the data source refuses any text but an ID.
+    const char *byId = queryLanguageOf(source->type) == QueryLanguage::TraceQl ? "traceId" : "";
+    const JsonTree query = JsonTree::object({{"refId", "A"}, {"queryType", byId}, {"query", id}});
+    const JsonTree panel = JsonTree::object({{"type", "traces"},
+                                             {"datasource", JsonTree::object({{"uid", source->uid}, {"type", source->type}})},
+                                             {"targets", JsonTree::array({query})}});
+    std::string dashboard = R"({"schemaVersion":41,"panels":[)" + withMembersOfObject(panel.json(), {{"id", "1"}}) + "]}";
+    Loaded loaded{{}, TRY(modelFor(caller, {}, 0, dashboard))};
+    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), mayQuery(caller)));
+    view.isPreview = true;
+    return begin(std::move(view));
+}
+
 Result<PanelsService::Prepared> PanelsService::prepare(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
                                                        ViewTerms terms)
 {

@@ -47,6 +47,9 @@ public:
     [[nodiscard]] Result<std::shared_ptr<BodyStream>> view(const Principal &caller, const QString &uid, ViewRequest request);
     /// As view(), for dashboard JSON that is not stored. The caller must have been let to query.
     [[nodiscard]] Result<std::shared_ptr<BodyStream>> preview(const Principal &caller, std::string dashboard, ViewRequest request);
+    /// One trace as a panel, also for callers who may not query: its ID comes from a saved panel, and cannot be guessed.
+    [[nodiscard]] Result<std::shared_ptr<BodyStream>> trace(const Principal &caller, const std::string &sourceUid, const std::string &id,
+                                                            ViewRequest request);
     /// Options of a variable that a page did not get at once; of an ad-hoc filter, labels and their values. Fails also with NotFound if
     /// there is no such variable.
     [[nodiscard]] QFuture<Result<OptionsPage>> options(const Principal &caller, const OptionsRequest &request);

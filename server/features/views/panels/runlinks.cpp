@@ -12,7 +12,7 @@ void RunLinks::addTo(QueryResults &results, const PanelModel &panel, const Panel
         if (result == results.end() || !source)
             continue;
         if (const auto settings = JsonDocument::parse(source->settings->jsonData))
-            addSourceLinks(result->second.frames, settings->root(), m_subject.mayQuery);
+            addSourceLinks(result->second.frames, settings->root(), rights());
         if (panel.type == "logs" || panel.type == "table")
             addCorrelations(result->second.frames, planned.source.uid);
     }
@@ -27,8 +27,22 @@ void RunLinks::addCorrelations(Frames &frames, const std::string &sourceUid)
         return noteMissingLinks(frames, correlations.error().detail);
     for (const CorrelationLink &correlation : *correlations) {
         if (correlation.sourceUid == sourceUid)
-            addCorrelationLinks(frames, correlation, m_subject.mayQuery);
+            addCorrelationLinks(frames, correlation, rights());
     }
+}
+
+LinkRights RunLinks::rights() const
+{
+    return {m_subject.mayQuery, [this](std::string_view uid) { return findTraceSource(m_list, std::string(uid)) != nullptr; }};
+}
+
+const DataSourceEntry *findTraceSource(const DataSourceList &list, const std::string &uid)
+{
+    const DataSourceEntry *source = uid.empty() ? nullptr : list.find({uid, {}});
+    if (!source || source->uid != uid)
+        return nullptr;
+    const QueryLanguage language = queryLanguageOf(source->type);
+    return language == QueryLanguage::TraceQl || language == QueryLanguage::SpanSearch ? source : nullptr;
 }
 
 ExploreTargets RunLinks::exploreTargets() const

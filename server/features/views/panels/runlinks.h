@@ -21,6 +21,7 @@ public:
     [[nodiscard]] ExploreTargets exploreTargets() const;
 
 private:
+    [[nodiscard]] LinkRights rights() const;
     void addCorrelations(Frames &frames, const std::string &sourceUid);
 
     PanelSources &m_sources;
@@ -28,6 +29,9 @@ private:
     const DataSourceList &m_list;
     std::optional<Result<std::vector<CorrelationLink>>> m_correlations; // read on first use
 };
+
+/// Null unless @p uid is a data source of traces.
+[[nodiscard]] const DataSourceEntry *findTraceSource(const DataSourceList &list, const std::string &uid);
 
 /// Both arguments must outlive the result.
 [[nodiscard]] ExploreTargets exploreTargetsIn(const DataSourceList &list, PanelSources &sources);

@@ -36,6 +36,7 @@ export const routes: Route[] = [
   { pattern: 'connections/datasources/edit/:uid', page: 'datasource', load: source },
   { pattern: 'profile/:tab?', page: 'profile', load: () => import('../pages/profile/page') },
   { pattern: 'explore', page: 'explore', load: () => import('../pages/explore/page') },
+  { pattern: 'traces/:source/:id', page: 'trace', load: () => import('../pages/explore/tracepage') },
   { pattern: 'admin/cluster', page: 'cluster', load: () => import('../pages/cluster/page') },
   { pattern: 'admin/authentication/*', page: 'admin', load: () => import('../pages/admin/authentication/page') },
   { pattern: 'alerting/*', page: 'alerting', load: alerting },
