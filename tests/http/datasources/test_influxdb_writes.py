@@ -30,6 +30,7 @@ def source_of(node, server, **settings):
 @pytest.fixture(scope="module")
 def viewer(node):
     node.api()("POST", "/api/admin/users", json={"login": "viewer", "password": PASSWORD}).raise_for_status()
+    node.api()("PUT", "/api/org/access", json={"viewersMayQuery": True}).raise_for_status()
     return node.api("viewer")
 
 

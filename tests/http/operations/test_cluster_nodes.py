@@ -96,6 +96,7 @@ def test_leases_of_a_killed_node_are_free_when_it_is_back(make_cluster):
 def test_a_job_of_a_killed_node_is_done_by_another(make_cluster):
     cluster = make_cluster(count=2, balancer=None)
     one, two = cluster.nodes
+    wait_until(lambda: any(each["name"] == "sessions" for each in of(one)["jobs"]), 10, "the job is declared")
     two.kill()
     cluster.sql("UPDATE cluster_job SET due_at = 1, result = 'running' WHERE name = 'sessions'")
     # As its lease stands a minute after it died in the middle of the job.
@@ -183,7 +184,8 @@ def test_another_root_url_is_named(make_cluster):
 
 
 def test_any_other_setting_that_differs_is_a_warning_unless_it_is_per_node(make_cluster):
-    cluster = make_cluster(2, None, {"metrics.basic_auth_password": "same secret", "smtp.password": "first secret"}, start=False)
+    shared = {"metrics.basic_auth_username": "scraper", "metrics.basic_auth_password": "same secret", "smtp.password": "first secret"}
+    cluster = make_cluster(2, None, shared, start=False)
     one, odd = cluster.nodes
     odd.settings |= {"auth.anonymous.org_role": "Admin", "snapshots.enabled": "false", "smtp.password": "second secret",
                      "audit.retention": "2160h", "log.level": "warn", "server.worker_threads": "3"}

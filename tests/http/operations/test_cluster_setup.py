@@ -181,6 +181,7 @@ def test_a_mariadb_that_cannot_work_is_refused(database_server, options, said):
 @pytest.mark.only_on("postgres")
 def test_the_shipped_statements_need_no_superuser(database_server):
     database_server.sql("CREATE ROLE managed LOGIN CREATEROLE CREATEDB")
-    made = subprocess.run(["psql", "-v", "ON_ERROR_STOP=1", f"postgres://managed@127.0.0.1:{database_server.port}/postgres",
-                           "-f", SHIPPED / "postgresql.sql"], capture_output=True, text=True, timeout=60)
+    statements = (SHIPPED / "postgresql.sql").read_text().replace("'change-me'", "'another'")
+    made = subprocess.run(["psql", f"postgres://managed@127.0.0.1:{database_server.port}/postgres"], input=statements,
+                          capture_output=True, text=True, timeout=60)
     assert (made.returncode, made.stderr) == (0, "")

@@ -160,6 +160,8 @@ def test_testdata_streams_a_random_walk(node):
 def test_queries_are_answered_as_over_http(node):
     data = {"queries": [{"refId": "A", "datasource": {"uid": "__expr__"}, "type": "math", "expression": "6 * 7"}], "from": "now-1h", "to": "now"}
     with LiveSocket.of_person(member(node, "vera")).connect() as link:
+        assert "error" in link.ask("rpc", method="grafana.query", data=data)
+    with LiveSocket.of_person(member(node, "questioner", "Editor")).connect() as link:
         assert link.ask("rpc", method="grafana.query", data=data)["rpc"]["data"] == node.api()("POST", "/api/ds/query", json=data).json()
         assert link.ask("rpc", method="grafana.query", data={"queries": []})["error"]["code"] == 107
         assert link.ask("ping")["ping"] == {}

@@ -20,7 +20,8 @@ IN_URL = "password-in-a-url"
 @pytest.fixture(scope="module")
 def node(module_node):
     address = f"redis://md:{IN_URL}@127.0.0.1:{free_port()}"
-    return module_node(**SECRETS, **{"live.ha_engine_address": address, "server.router_logging": "true", "instance_name": "<b>a</b>"})
+    settings = {"live.ha_engine_address": address, "server.router_logging": "true", "metrics.basic_auth_username": "scraper"}
+    return module_node(**SECRETS, **settings, instance_name="<b>a</b>")
 
 
 @pytest.fixture(scope="module")

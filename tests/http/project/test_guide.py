@@ -272,7 +272,8 @@ def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tm
     other.ini.write_text(other.ini.read_text() + "[log]\nlevel = debug\n")
     assert "--replace" in refusal(join)
     assert "add it to each backend" in other.run(f"{join} --replace\n")
-    assert sum("level = debug" in file.read_text() for file in other.settings.iterdir()) == 1
+    [kept] = other.settings.glob(f"{other.ini.name}.*")
+    assert "level = debug" in kept.read_text() and "level = debug" in other.ini.read_text()
 
 
 def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_path):
