@@ -1,6 +1,7 @@
 #include "runtime/clustermember.h"
 
 #include "base/json.h"
+#include "base/try.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/copy/wholecluster.h"
 #include "platform/cluster/clusterfindings.h"
@@ -89,6 +90,7 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
     if (const auto declared = Jobs::declare(database, *upgrade); !declared)
         return tl::unexpected(declared.error());
     auto jobs = periodicJobs(node.base);
+    TRY(Jobs::declare(database, jobs)); // so that a ready node can be asked to run any of them
     jobs.insert(jobs.end(), upgrade->begin(), upgrade->end());
     bool isCopied = false;
     auto membership = joinCluster(

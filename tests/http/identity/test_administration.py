@@ -221,6 +221,6 @@ def test_a_change_applies_on_another_node_immediately(node, admin, module_node):
     assert other("GET", "/api/teams/search?query=elsewhere").json()["totalCount"] == 0
     admin("POST", "teams", {"name": "elsewhere"})
     assert other("GET", "/api/teams/search?query=elsewhere").json()["totalCount"] == 1
-    for wanted in ({"viewersMayQuery": False}, {"viewersMayQuery": True}):
-        admin("PUT", "org/access", wanted)
-        assert other("GET", "/api/org/access").json() == wanted
+    for wanted in (False, True):
+        admin("PUT", "org/access", {"viewersMayQuery": wanted})
+        assert other("GET", "/api/org/access").json() == {"viewersMayQuery": wanted, "tokensMayQuery": wanted}

@@ -96,7 +96,6 @@ def test_leases_of_a_killed_node_are_free_when_it_is_back(make_cluster):
 def test_a_job_of_a_killed_node_is_done_by_another(make_cluster):
     cluster = make_cluster(count=2, balancer=None)
     one, two = cluster.nodes
-    wait_until(lambda: any(each["name"] == "sessions" for each in of(one)["jobs"]), 10, "the job is declared")
     two.kill()
     cluster.sql("UPDATE cluster_job SET due_at = 1, result = 'running' WHERE name = 'sessions'")
     # As its lease stands a minute after it died in the middle of the job.
