@@ -1,6 +1,7 @@
 """An object keeps its readers when it goes to the top level, and when its provisioning files change."""
 import contextlib
 import json
+import shutil
 import sqlite3
 
 import pytest
@@ -228,4 +229,42 @@ def test_a_dashboard_waits_for_its_move_while_the_new_folder_has_more_readers(si
 
     site.close(site.folder_of("news"))
     site.provision({})
+    assert (site.path_of("pay"), site.readers("pay")) == ("People", INSIDERS)
+
+
+def salaries(title="Salaries", **more):
+    return {"title": title, "tags": ["secret"], **more}
+
+
+REORGANISATIONS = {
+    "new title": [{"People/a.json": salaries("Wages"), "All/a.json": {"title": "News"}}],
+    "new uid": [{"People/a.json": salaries(uid="pay"), "All/a.json": {"title": "News"}}],
+    "reused path": [{"All/a.json": salaries(), "Public/a.json": {"title": "News"}}],
+    "copied first": [{"HR/a.json": salaries(), "People/a.json": salaries()}, {"People/a.json": salaries()}],
+    "common parent": [{"Company/HR/a.json": salaries(), "Company/Public/a.json": {"title": "News"}}],
+}
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("change", REORGANISATIONS)
+def test_a_reorganisation_of_files_without_uids_keeps_the_readers(site, change):
+    def secrets():
+        return [each["uid"] for each in site("GET", "/api/search?tag=secret")]
+
+    site.provision({"dashboards/a.yaml": TREE, "tree/HR/a.json": salaries(), "tree/All/a.json": {"title": "News"}})
+    site.close(site.folder_of(*secrets()))
+    for files in REORGANISATIONS[change]:
+        shutil.rmtree(site.node.folder / "provisioning/tree")
+        site.provision({f"tree/{path}": content for path, content in files.items()})
+        assert {frozenset(site.readers(uid)) for uid in secrets()} == {frozenset(INSIDERS)}
+
+
+def test_a_released_dashboard_keeps_its_readers_when_it_is_provisioned_again(site):
+    def provider(folder):
+        return {"providers": [{"name": folder, "folder": folder, "options": {"path": "../files"}}]}
+
+    site.provision({"dashboards/a.yaml": provider("HR"), "files/a.json": board("pay")})
+    site.close(site.folder_of("pay"))
+    site.provision({"dashboards/a.yaml": {"providers": []}})
+    site.provision({"dashboards/a.yaml": provider("People")})
     assert (site.path_of("pay"), site.readers("pay")) == ("People", INSIDERS)

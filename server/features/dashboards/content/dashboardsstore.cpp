@@ -219,12 +219,13 @@ Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::provisionedBy
                              {orgId, provider}, readProvisioned);
 }
 
+/// An empty @p provider stands for all.
 Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::trashedBy(OrgId orgId, const QString &provider)
 {
     return m_database.select(u"SELECT c.object_id, c.uid, p.external_id, p.checksum, p.missing_since, DBNOW FROM dashboard_provisioning p"
                              " JOIN content_change c ON c.kind = 2 AND c.object_id = p.dashboard_id AND c.is_deletion = 1"
-                             " WHERE c.org_id = ? AND p.provider = ? AND p.missing_since > 0 ORDER BY c.id DESC"_s,
-                             {orgId, provider}, readProvisioned);
+                             " WHERE c.org_id = ? AND (p.provider = ? OR ? = 1) AND p.missing_since > 0 ORDER BY c.id DESC"_s,
+                             {orgId, provider, provider.isEmpty()}, readProvisioned);
 }
 
 Result<void> DashboardsStore::setFileMissing(DashboardId id, bool isMissing)

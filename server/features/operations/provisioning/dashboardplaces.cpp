@@ -93,31 +93,15 @@ Result<DashboardPlaces::Destination> DashboardPlaces::folderFor(const DashboardP
     return Destination{isHeld ? present->folderUid : named, isHeld};
 }
 
-Result<std::optional<PlacesStore::Placed>> DashboardPlaces::predecessor(const DashboardProvider &provider, const QString &path,
-                                                                        const QString &checksum, const QString &title,
-                                                                        const std::vector<DashboardProvider> &providers)
+Result<std::optional<PlacesStore::Placed>> DashboardPlaces::predecessor(const DashboardProvider &provider,
+                                                                        const FormerDashboards::File &file)
 {
-    using Placed = PlacesStore::Placed;
-    std::vector<Placed> orphans = TRY(m_places.titled(provider.orgId, title));
-    std::erase_if(orphans, [&](const Placed &each) {
-        return std::ranges::any_of(providers, [&](const DashboardProvider &one) {
-            const bool isItsProvider = one.orgId == provider.orgId && one.name == each.provider;
-            return isItsProvider && (QFile::exists(QDir(one.path).filePath(each.path)) || !isReadableDirectory(one.path));
-        });
-    });
-    if (orphans.empty())
-        return std::nullopt;
-    const auto likeness = [&](const Placed &each) {
-        return std::tuple(each.checksum == checksum, each.path == path, each.path.section(u'/', -1) == path.section(u'/', -1));
-    };
-    const Placed best = std::ranges::max(orphans, {}, likeness);
-    for (const Placed &each : orphans) { // any of them may be the one
-        if (each.id != best.id && likeness(each) == likeness(best)) {
-            const QString named = TRY(namedFolder(provider, path));
-            TRY(m_provisioned.prepareMove(provider.orgId, each.folderUid, named, each.id));
-        }
+    const FormerDashboards::Matches matches = TRY(m_former->match(provider.orgId, file));
+    for (const PlacesStore::Placed &each : matches.possible) {
+        const QString named = TRY(namedFolder(provider, file.path));
+        TRY(m_provisioned.prepareMove(provider.orgId, each.folderUid, named, each.id));
     }
-    return best;
+    return matches.own;
 }
 
 Result<void> DashboardPlaces::record(const DashboardProvider &provider, const QString &path, DashboardId id, bool isHeld)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/operations/provisioning/formerdashboards.h"
 #include "features/operations/provisioning/provisionedfolders.h"
 #include "features/operations/provisioning/provisioningfiles.h"
 
@@ -27,9 +28,11 @@ public:
     };
     /// The same, unless the existing dashboard @p uid stays where it is.
     Result<Destination> folderFor(const DashboardProvider &provider, const QString &path, const QString &checksum, const QString &uid);
-    /// For a new file without a uid: the dashboard of that title whose own file is gone, since that is what a rename looks like.
-    Result<std::optional<PlacesStore::Placed>> predecessor(const DashboardProvider &provider, const QString &path, const QString &checksum,
-                                                           const QString &title, const std::vector<DashboardProvider> &providers);
+    /// Call before each pass over the files.
+    void beginPass(std::vector<DashboardProvider> providers) { m_former.emplace(m_places, std::move(providers)); }
+    /// The dashboard that @p file takes over, if it has no uid and was renamed. A folder that is created for the file gets no more readers
+    /// than any dashboard that it may have been.
+    Result<std::optional<PlacesStore::Placed>> predecessor(const DashboardProvider &provider, const FormerDashboards::File &file);
     /// Call in the transaction that saves the dashboard, after it is marked as provisioned.
     Result<void> record(const DashboardProvider &provider, const QString &path, DashboardId id, bool isHeld);
     /// Records the places and folders of the dashboards that release 4 provisioned. Call before the provider's files are applied.
@@ -45,6 +48,7 @@ private:
     FoldersStore m_folders;
     DashboardsStore m_dashboards;
     ProvisionedFolders &m_provisioned;
+    std::optional<FormerDashboards> m_former;
 };
 
 } // namespace mdash

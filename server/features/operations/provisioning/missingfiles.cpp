@@ -54,14 +54,20 @@ Result<std::optional<MissingFiles::Provisioned>> MissingFiles::restore(const Das
                                                                        const std::string &content, const QString &checksum,
                                                                        const std::function<Result<QString>()> &folderOfFile)
 {
-    const auto trashed = TRY(m_store.trashedBy(provider.orgId, provider.name));
-    const QString uid = trashed.empty() ? QString() : textInDashboardFile(content, "uid");
-    auto found =
-        uid.isEmpty() ? std::ranges::find(trashed, path, &Provisioned::externalId) : std::ranges::find(trashed, uid, &Provisioned::uid);
+    auto trashed = TRY(m_store.trashedBy(provider.orgId, {})); // by any provider
+    if (trashed.empty())
+        return std::nullopt;
+    const auto ofProvider = TRY(m_store.trashedBy(provider.orgId, provider.name));
+    const auto isOfProvider = [&](const Provisioned &each) { return std::ranges::count(ofProvider, each.id, &Provisioned::id) > 0; };
+    const QString uid = textInDashboardFile(content, "uid");
+    auto found = std::ranges::find_if(
+        trashed, [&](const Provisioned &each) { return uid.isEmpty() ? each.externalId == path && isOfProvider(each) : each.uid == uid; });
     if (found == trashed.end() && uid.isEmpty())
         found = std::ranges::find(trashed, checksum, &Provisioned::checksum);
     if (found == trashed.end())
         return std::nullopt;
+    if (!isOfProvider(*found))
+        found->checksum.clear(); // so that the file is applied, and takes the dashboard over
     const auto done = m_trash.restoreProvisioned(provisioner(provider.orgId), found->id, folderOfFile);
     const QString file = missingFileName(provider, path);
     if (!done && (done.error().code == ErrorCode::NotFound || done.error().code == ErrorCode::Conflict)) {

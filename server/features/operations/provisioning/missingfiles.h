@@ -13,7 +13,7 @@ class TrashService;
 [[nodiscard]] QString textInDashboardFile(const std::string &content, const char *key);
 
 /// Handles provisioned dashboards whose files disappear. They stay for a grace period and then move to the trash. They are restored if the
-/// file reappears in the same provider. One per worker.
+/// file reappears. One per worker.
 class MissingFiles
 {
 public:

@@ -17,11 +17,11 @@ QString hashOfFolderName(const FolderName &name)
 
 const QString placedDashboards =
     u"SELECT d.id, p.provider, p.external_id, p.checksum, CASE WHEN p.place_checksum = p.checksum THEN p.place ELSE '' END, d.folder_uid,"
-    " d.uid FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id WHERE d.org_id = ? AND "_s;
+    " d.uid, d.title FROM dashboard d LEFT JOIN dashboard_provisioning p ON d.id = p.dashboard_id WHERE d.org_id = ? AND "_s;
 
 PlacesStore::Placed readPlacedDashboard(const Row &row)
 {
-    return {row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3), row.text(4), row.text(5), row.text(6)};
+    return {row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3), row.text(4), row.text(5), row.text(6), row.text(7)};
 }
 
 } // namespace
@@ -59,9 +59,10 @@ Result<std::optional<PlacesStore::Placed>> PlacesStore::dashboard(OrgId orgId, c
     return m_database.selectOne(placedDashboards + u"d.uid = ?"_s, {orgId, uid}, readPlacedDashboard);
 }
 
-Result<std::vector<PlacesStore::Placed>> PlacesStore::titled(OrgId orgId, const QString &title)
+Result<std::vector<PlacesStore::Placed>> PlacesStore::fromFiles(OrgId orgId)
 {
-    return m_database.select(placedDashboards + u"d.title = ? ORDER BY d.id"_s, {orgId, title}, readPlacedDashboard);
+    return m_database.select(placedDashboards + u"(p.dashboard_id IS NOT NULL OR d.created_by = 0) ORDER BY d.id"_s, {orgId},
+                             readPlacedDashboard);
 }
 
 Result<std::vector<PlacesStore::Placed>> PlacesStore::withoutPlace(OrgId orgId, const QString &provider)

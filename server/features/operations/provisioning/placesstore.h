@@ -34,13 +34,13 @@ public:
     struct Placed
     {
         DashboardId id;
-        QString provider, path, checksum;
+        QString provider, path, checksum; // empty unless it is provisioned
         QString place; // empty if release 4 wrote the row last
-        QString folderUid, uid;
+        QString folderUid, uid, title;
     };
-    /// Nothing unless the dashboard exists and is provisioned.
     [[nodiscard]] Result<std::optional<Placed>> dashboard(OrgId orgId, const QString &uid);
-    [[nodiscard]] Result<std::vector<Placed>> titled(OrgId orgId, const QString &title);
+    /// The provisioned dashboards, and those that were released to users.
+    [[nodiscard]] Result<std::vector<Placed>> fromFiles(OrgId orgId);
     /// The provider's dashboards that release 4 wrote last.
     [[nodiscard]] Result<std::vector<Placed>> withoutPlace(OrgId orgId, const QString &provider);
     Result<void> setPlace(DashboardId id, const QString &place);

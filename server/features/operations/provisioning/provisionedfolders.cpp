@@ -38,7 +38,29 @@ Result<void> ProvisionedFolders::prepareMove(OrgId orgId, const QString &fromUid
         const SecuredObject target = SecuredObject::folder(*folder, {to.begin(), folder});
         TRY(m_permissions.replace(orgId, target, {}));
         TRY(m_database.transact([&](Transaction &) { return m_permissions.giveAccess(orgId, target, access); }));
+        const bool isNarrowed = m_created.at(*folder).has_value();
         m_created[*folder] = std::move(access);
+        if (isNarrowed)
+            TRY(restoreAccessBelow(orgId, *folder));
+    }
+    return {};
+}
+
+/// They may have inherited what @p parent has just lost.
+Result<void> ProvisionedFolders::restoreAccessBelow(OrgId orgId, FolderId parent)
+{
+    const auto narrowed = TRY(m_folders.find(orgId, parent));
+    qCWarning(lcProvisioning) << "the new folder" << narrowed.value_or(FolderEntry()).title
+                              << "is open only to those who could read all that moved into it: review its permissions";
+    for (const auto &[id, access] : m_created) {
+        const auto folder = TRY(m_folders.find(orgId, id));
+        if (!folder || !access)
+            continue;
+        std::vector<FolderId> above = TRY(m_folders.path(orgId, folder->parentUid).map(idsOf));
+        const SecuredObject target = SecuredObject::folder(id, above);
+        const ObjectAccess &wanted = *access;
+        if (std::ranges::count(above, parent) > 0)
+            TRY(m_database.transact([&](Transaction &) { return m_permissions.giveAccess(orgId, target, wanted); }));
     }
     return {};
 }

@@ -34,6 +34,7 @@ public:
     [[nodiscard]] Result<bool> wouldOpen(OrgId orgId, DashboardId id, const QString &fromUid, const QString &toUid);
 
 private:
+    Result<void> restoreAccessBelow(OrgId orgId, FolderId parent);
     /// If @p replacesLost, a new folder has no permissions of its own, because those of the deleted one are unknown.
     Result<FolderEntry> findOrCreate(OrgId orgId, NewFolder wanted, bool replacesLost);
 

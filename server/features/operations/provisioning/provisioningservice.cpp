@@ -82,6 +82,13 @@ QString unreadableParentOf(const DashboardProvider &provider, const QString &pat
     return {};
 }
 
+Result<void> heldMove()
+{
+    return fail(ErrorCode::Conflict,
+                userText("provisioning.moveHeld", u"its new folder has more readers, so the dashboard stays in its old one: restrict the "
+                                                  "new folder, or give its readers access to the dashboard"_s));
+}
+
 } // namespace
 
 /// One dashboard file of a provider.
@@ -280,7 +287,8 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     if (const QString directory = m_root + u"/dashboards"_s; !isReadableDirectory(directory))
         return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
-    const auto &providers = m_providers = readDashboardProviders(m_root, m_environment, unread);
+    const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    m_places.beginPass(providers);
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
     TRY(m_flattened.mirror(providers, rules.publish));
@@ -434,11 +442,16 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
         return {};
     const QString uidOfFile = textInDashboardFile(file.content, "uid");
     std::optional<DashboardsStore::Provisioned> own = before != known.end() ? std::optional(*before) : std::nullopt;
-    if (!own && uidOfFile.isEmpty()) {
+    if (!own || uidOfFile.isEmpty()) {
         const QString title = textInDashboardFile(file.content, "title").trimmed();
-        const auto renamed = TRY(m_places.predecessor(provider, file.path, file.checksum, title, m_providers));
-        if (renamed)
+        const auto renamed = TRY(m_places.predecessor(provider, {file.path, file.checksum, title, !uidOfFile.isEmpty(), own.has_value()}));
+        if (renamed && !own) {
             own = {renamed->id, renamed->uid, renamed->path, renamed->checksum};
+        } else if (renamed) { // its content would replace that of another dashboard
+            const auto ofContent = TRY(m_places.folderFor(provider, file.path, file.checksum, renamed->uid));
+            if (ofContent.isHeld)
+                return heldMove();
+        }
     }
     const auto destination = TRY(m_places.folderFor(provider, file.path, file.checksum, own ? own->uid : uidOfFile));
     // Another checksum than the file's makes each pass try the move again.
@@ -459,11 +472,7 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
         std::erase_if(known, [&](const auto &each) { return each.id == saved.entry.id; });
         known.push_back({saved.entry.id, saved.entry.uid, file.path, checksum});
     }
-    if (!destination.isHeld)
-        return {};
-    return fail(ErrorCode::Conflict,
-                userText("provisioning.moveHeld", u"its new folder has more readers, so the dashboard stays in its old one: restrict the "
-                                                  "new folder, or give its readers access to the dashboard"_s));
+    return destination.isHeld ? heldMove() : Result<void>();
 }
 
 } // namespace mdash

@@ -69,7 +69,6 @@ private:
     FlattenedFolders &m_flattened;
     FileSecrets m_secrets;
     MissingFiles &m_missingFiles;
-    std::vector<DashboardProvider> m_providers; // of the present pass
     const ProvisionedKinds &m_others;
     QString m_root;
     QMap<QString, QString> m_environment;
