@@ -246,6 +246,9 @@ private:
             setting.damage.clear();
             if (file.contains(u'}') && !setting.key->isLenient)
                 return fail(ErrorCode::InvalidInput, u"%1 = %2: expected a path without }"_s.arg(setting.origin, file));
+        } else if (setting.value.isEmpty() && isGuardKey(*setting.key) &&
+                   (m_sources.environment.contains(name) || m_sources.environment.contains(name + fileSuffix))) {
+            m_result.m_warnings.append(u"environment %1 is empty, so %2 protects nothing"_s.arg(name, setting.key->name()));
         }
         return {};
     }
@@ -349,7 +352,7 @@ private:
                                                                                        unset.join(u", "_s));
         if (isEmpty && setting.unexpanded.contains("$__file{"_L1))
             return u"%1: the file with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
-        if (isEmpty && (setting.unexpanded.contains("${"_L1) || setting.unexpanded.contains("$__env{"_L1)))
+        if (isEmpty && isGuardKey(*setting.key) && (setting.unexpanded.contains("${"_L1) || setting.unexpanded.contains("$__env{"_L1)))
             return u"%1: the environment variable with the value of %2 is empty"_s.arg(setting.origin, setting.key->key);
         return {};
     }
