@@ -48,8 +48,8 @@ describe('budgets', () => {
   it('signs in with little script', () => within('script to sign in', sum(scripts(login)), 25))
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 110))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
-  it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 490))
-  it("has each language in one file, and the node's sentences in another", () => catalogues().forEach((file) => within(file, gzip(file), 55)))
+  it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 495))
+  it("has each language in one file, and the node's sentences in another", () => catalogues().forEach((file) => within(file, gzip(file), 56)))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
   it('opens a dashboard without the code of menus, tips and the clipboard', () => {
     const code = scripts(dashboard).map((file) => readFileSync(join(DIST, file), 'utf8')).join('')

@@ -1,6 +1,6 @@
-// Search, tags and stars.
+// Search and tags.
 import { request, withQuery } from './client'
-import { array, ignored, number, object, string, type Decoded } from './decode'
+import { array, number, object, string, type Decoded } from './decode'
 import * as Api from '../../generated/decoders'
 import type { Result } from './result'
 
@@ -27,6 +27,3 @@ export const search = (query: SearchQuery, signal?: AbortSignal): Promise<Result
 const tagDecoder = object({ term: string, count: number })
 export type Tag = Decoded<typeof tagDecoder>
 export const tags = (signal?: AbortSignal): Promise<Result<Tag[]>> => request('api/dashboards/tags', array(tagDecoder), signal ? { signal } : {})
-
-export const setStar = (uid: string, starred: boolean): Promise<Result<null>> =>
-  request(`api/user/stars/dashboard/uid/${encodeURIComponent(uid)}`, ignored, { method: starred ? 'POST' : 'DELETE' })

@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
 import { AskHost } from '../ui/ask'
@@ -6,18 +7,23 @@ import { ToastHost } from '../ui/toast'
 import { ConnectionBanner } from './connectionbanner'
 import { useFrameShortcuts } from './frameshortcuts'
 import { kiosk } from './kiosk'
-import { isOutside, OutsidePage } from './outside'
 import { OverlayHost } from './overlayhost'
 import { Page } from './page'
-import { arriving, view } from './router'
+import { arriving, view, type PageModule } from './router'
+import { organisationId, user } from './session'
 import { StatusLine } from './statusbar'
 import { clearStatus, statusLate } from './statusline'
 import { TopBar } from './topbar'
 
+const PAGES_WITHOUT_ORGANISATION = ['profile', 'admin', 'cluster', 'visit', 'apidocs']
+const outsidePage = signal<PageModule>()
+
 /** The frame around every page. */
 export function App(): JSX.Element {
   const shown = view.value
-  const Component = shown && isOutside(shown.route.page) ? OutsidePage : shown?.component
+  const isOutside = shown && user.value && !organisationId.value && !PAGES_WITHOUT_ORGANISATION.includes(shown.route.page)
+  if (isOutside) void import('../pages/outside').then((module) => (outsidePage.value = module))
+  const Component = isOutside ? outsidePage.value?.default : shown?.component
   const bare = kiosk.value
   useFrameShortcuts()
   useLayoutEffect(() => clearStatus, [shown?.route])

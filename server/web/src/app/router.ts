@@ -3,7 +3,6 @@ import { signal } from '@preact/signals'
 import type { ComponentType } from 'preact'
 import { basePath, send } from '../api/client'
 import { organisationIn, tabOrganisation } from '../api/organisation'
-import { pageOfAlertmanagerLink } from './alertmanagerlinks'
 
 export type PageProps = { params: Record<string, string> }
 export type PageModule = { default: ComponentType<PageProps> }
@@ -63,9 +62,9 @@ export function url(path: string): string {
 }
 
 async function show(): Promise<void> {
-  const ofAlertmanager = pageOfAlertmanagerLink(location.hash)
+  const ofAlertmanager = location.hash.startsWith('#/') && (await import('./alertmanagerlinks')).pageOfAlertmanagerLink(location.hash)
   if (ofAlertmanager || location.pathname.startsWith(`${basePath()}/`))
-    history.replaceState(history.state, '', url(ofAlertmanager ?? read().path + location.search + location.hash))
+    history.replaceState(history.state, '', url(ofAlertmanager || read().path + location.search + location.hash))
   const here = read()
   place.value = here
   for (const route of routes) {

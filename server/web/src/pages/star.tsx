@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { setStar } from '../api/search'
+import { setStar } from '../api/stars'
 import { isVisitor } from '../app/session'
 import { Button } from '../ui/button'
 import { errorSentence } from '../ui/errors'
