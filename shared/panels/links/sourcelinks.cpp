@@ -98,11 +98,11 @@ bool leadToQuery(JsonTree &link, std::string_view uid, JsonTree query, const Lin
         link.set("internal", JsonTree::object({{"datasourceUid", uid}, {"query", std::move(query)}}));
         return true;
     }
-    static const QRegularExpression oneVariable(uR"(^\s*(\$\{[\w.]+\}|\$\w+)\s*$)"_s);
+    static const QRegularExpression oneVariable(uR"(^\s*\$(?|\{([\w.]+)(?::\w+)?\}|(\w+))\s*$)"_s);
     const auto id = oneVariable.match(fromUtf8((query.isObject() ? query.at("query") : query).text()));
     if (!id.hasMatch() || !rights.isTraceSource(uid))
         return false;
-    link.set("url", "/traces/" + std::string(uid) + '/' + id.captured(1).toStdString() + "?orgId=${__org.id}&from=${__from}&to=${__to}");
+    link.set("url", "/traces/" + std::string(uid) + "/${" + id.captured(1).toStdString() + "}?orgId=${__org.id}&from=${__from}&to=${__to}");
     return true;
 }
 
