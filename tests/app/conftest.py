@@ -74,7 +74,7 @@ def mutual_tls_balancer(node, folder):
 
 @pytest.fixture(scope="session")
 def node():
-    one = Node(settings={"instance_name": "node-a"}).start()
+    one = Node(settings={"instance_name": "node-a", "database.migration_api_enabled": "true"}).start()
     yield one
     one.remove()
 

@@ -78,6 +78,7 @@ private Q_SLOTS:
     void upgradeJobs_areNoneOnceAllIsDone()
     {
         TEST_DATABASE(database);
+        VERIFY_OK(migrate(database, {.until = MigrationPhase::Contract}));
         const auto jobs = upgradeJobs(database, clusterMigration(u"a"_s, u"a"_s), database.options());
         VERIFY_OK(jobs);
         QVERIFY(jobs->empty());

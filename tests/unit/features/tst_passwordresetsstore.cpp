@@ -23,7 +23,8 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"INSERT INTO user_session (sid_hash, user_id, n, created_at, rotated_at, seen_at, client_ip, user_agent)"
                                   " VALUES (?, ?, 1, DBNOW, DBNOW, DBNOW, '', '')"_s,
                                   {m_code, ada}));
-        QVERIFY(resets.insert(ada, m_code) && resets.insert(ada, m_other));
+        QVERIFY(resets.insert(ada, m_other) && resets.insert(ada, m_code));
+        QVERIFY(!*resets.find(m_other)); // replaced
         QCOMPARE(*resets.find(m_code), ada);
 
         QVERIFY(*resets.use(m_code, u"new hash"_s));

@@ -51,6 +51,7 @@ void TestMigrator::migrate_runsEverythingOnce()
     std::vector<MigrationProgress> reports;
     MigrationOptions options;
     options.nodeName = u"node-a"_s;
+    options.until = MigrationPhase::Contract;
     options.report = [&](const MigrationProgress &progress) { reports.push_back(progress); };
 
     const auto first = migrate(database, options);
