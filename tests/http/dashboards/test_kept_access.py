@@ -102,7 +102,8 @@ def test_provisioning_follows_its_folders(site):
     assert site.path_of("old") == "HR/Pay"
     pay = site.folder_of("old")
     site.close(site("GET", f"/api/folders/{pay}")["parentUid"])
-    changes = [("PUT", f"/api/folders/{pay}", {"title": "Salaries", "overwrite": True}), ("POST", f"/api/folders/{pay}/move", {"parentUid": ""}),
+    changes = [("PUT", f"/api/folders/{pay}", {"title": "Salaries", "overwrite": True}),
+               ("POST", f"/api/folders/{pay}/move", {"parentUid": ""}),
                ("DELETE", f"/api/folders/{pay}?forceDeleteRules=true")]
     for edit, change in enumerate(changes, 2):
         site(*change)
@@ -118,7 +119,8 @@ def test_a_folder_that_is_renamed_in_the_files_keeps_its_readers(site):
     def files(name):
         return {"dashboards/a.yaml": {"providers": [{"name": "one", "folder": name, "options": {"path": "../one"}}]},
                 "one/old.json": board("old"), f"one/a-{name}.json": board(name.lower()),
-                "alerting/a.yaml": {"groups": [{"name": "all", "folder": f"{name} rules", "rules": [threshold_rule("rule", isPaused=True)]}]}}
+                "alerting/a.yaml": {"groups": [{"name": "all", "folder": f"{name} rules",
+                                                "rules": [threshold_rule("rule", isPaused=True)]}]}}
 
     def folder_of_rule():
         return site("GET", f"{PROVISIONING}/alert-rules/rule")["folderUID"]
@@ -136,7 +138,8 @@ def test_a_folder_that_is_renamed_in_the_files_keeps_its_readers(site):
 
 def test_a_providers_folder_is_a_path_unless_a_folder_has_that_title(site):
     site("POST", "/api/folders", {"uid": "ci", "title": "CI/CD"})
-    providers = [{"name": name, "folder": folder, "options": {"path": f"../{name}"}} for name, folder in (("ci", "CI/CD"), ("hr", "HR/Pay"))]
+    providers = [{"name": name, "folder": folder, "options": {"path": f"../{name}"}}
+                 for name, folder in (("ci", "CI/CD"), ("hr", "HR/Pay"))]
     site.provision({"dashboards/a.yaml": {"providers": providers}, "ci/a.json": board("builds"), "hr/a.json": board("pay")})
     assert site.folder_of("builds") == "ci"
     assert site("GET", f"/api/folders/{site.folder_of('pay')}")["title"] == "Pay"
@@ -172,7 +175,8 @@ def test_folders_that_were_renamed_under_release_4_are_followed(site):
     def files(edit, folder="Finance"):
         rules = [threshold_rule(f"rule{number}", isPaused=True) for number in range(edit)]
         return {"dashboards/a.yaml": {"providers": [{"name": "a", "folder": folder, "options": {"path": "../files"}}]},
-                f"files/new{edit}.json": board(f"new{edit}"), "alerting/a.yaml": {"groups": [{"name": "all", "folder": folder, "rules": rules}]}}
+                f"files/new{edit}.json": board(f"new{edit}"),
+                "alerting/a.yaml": {"groups": [{"name": "all", "folder": folder, "rules": rules}]}}
 
     site.provision(files(1))
     finance = site.folder_of("new1")

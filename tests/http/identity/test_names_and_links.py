@@ -65,7 +65,8 @@ def invite(api, address, role="Admin", org=1):
 
 
 def accept(node, code, **more):
-    return post(node, "/api/user/invite/complete", **{"inviteCode": code, "username": "u" + uuid.uuid4().hex[:10], "password": PASSWORD} | more)
+    return post(node, "/api/user/invite/complete",
+                **{"inviteCode": code, "username": "u" + uuid.uuid4().hex[:10], "password": PASSWORD} | more)
 
 
 def is_open(node, code):
@@ -74,7 +75,8 @@ def is_open(node, code):
 
 def mailed_code(mailbox, address, parameter, count=1):
     def codes():
-        return [code for mail in mailbox.messages if mail.receivers == [address] for code in re.findall(parameter + r"=(\w+)", text_of(mail))[:1]]
+        return [code for mail in mailbox.messages if mail.receivers == [address]
+                for code in re.findall(parameter + r"=(\w+)", text_of(mail))[:1]]
 
     wait_until(lambda: len(codes()) >= count, 20, "the mail")
     return codes()[-1]

@@ -18,7 +18,8 @@ READERS = {"viewer": "Viewer", "editor": "Editor", "teammate": "Viewer", "named"
 LEFT_OUT = re.compile(r"/log(in|out)|/api/(cluster|admin/database|user/(write-window|password|using|revoke|auth-tokens)|v1/sso-settings)"
                       r"|/(disable|password|revoke-auth-token)$")
 REMOVES_READER = re.compile(r"/api/(orgs/:\w+|(admin|org|orgs/:\w+)/users/:\w+|teams/:\w+)$")
-OF_CONTENT = re.compile(r"dashboards(/db|/import|/:\w+|/uid/:uid)?(/restore)?$|folders(/:\w+(/move|/restore)?)?$|library|alerting/(rules|bin)")
+OF_CONTENT = re.compile(r"dashboards(/db|/import|/:\w+|/uid/:uid)?(/restore)?$|folders(/:\w+(/move|/restore)?)?$"
+                        r"|library|alerting/(rules|bin)")
 NAMES_READERS = re.compile(r"permissions|access-control|/members|/users")
 DIRECTORIES = ("hr", "hr/pay", "north/prod", "south/prod")
 
@@ -34,7 +35,8 @@ class World:
         self.team = self.must("POST", "/api/teams", {"name": "Readers"})["teamId"]
         self.must("POST", f"/api/teams/{self.team}/members", {"userId": self.users["teammate"]})
         self.write("dashboards/tree.yaml",
-                   {"providers": [{"name": "tree", "allowUiUpdates": True, "options": {"path": "../tree", "foldersFromFilesStructure": True}}]})
+                   {"providers": [{"name": "tree", "allowUiUpdates": True,
+                                   "options": {"path": "../tree", "foldersFromFilesStructure": True}}]})
         for directory in DIRECTORIES:
             self.edit_file(f"{directory}/{self.fresh()}.json")
         self.edit_rules()
@@ -128,7 +130,8 @@ class World:
         if re.search("/trash/|/bin/", pattern):
             uid, known = self.random.choice([(key[1], each) for key, each in sorted(deleted.items()) if key[0] == kind] or [(uid, known)])
         user = self.random.choice(sorted(self.users.values()))
-        values = {"version": "v0alpha1" if "alerting" in pattern else "v1beta1", "namespace": "default", "userId": user, "teamId": self.team,
+        values = {"version": "v0alpha1" if "alerting" in pattern else "v1beta1", "namespace": "default", "userId": user,
+                  "teamId": self.team,
                   "orgId": 1, "role": "Viewer", "folder": folder or self.pick("dash-folder"),
                   "id": uid if "access-control" in pattern else self.team if "/teams" in pattern else user if "/users" in pattern
                   else known.get("id", 1)}

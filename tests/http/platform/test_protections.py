@@ -100,7 +100,8 @@ def test_grafanas_password_policy_and_toggle_for_public_dashboards_apply(make_no
 
 
 def test_cluster_init_keeps_the_other_settings_and_passes_them_on(make_node):
-    node = configured(make_node(), '[metrics]\nbasic_auth_username = scraper\nbasic_auth_password = """a#b"""\n[snapshots]\nenabled = false\n')
+    node = configured(make_node(),
+                      '[metrics]\nbasic_auth_username = scraper\nbasic_auth_password = """a#b"""\n[snapshots]\nenabled = false\n')
     ini = node.folder / "node.ini"
     command = [node.binary, "cluster", "init", "--replace", "--config", ini, "--homepath", node.folder, "--url", node.url + "/",
                "--database", f"postgres://127.0.0.1:{free_port()}/shop", "--nodes", f"127.0.0.1:{node.port}", "--proxies", "127.0.0.1"]

@@ -155,7 +155,8 @@ def test_keys_can_be_in_the_settings(make_node, tmp_path, source):
 
 
 def test_the_authorization_header_is_shared_with_other_methods(make_node, provider):
-    node = make_node(**jwt_settings(jwk_set_url=provider.url + "/keys", header_name="Authorization", auto_sign_up="false", expect_claims="{}",
+    node = make_node(**jwt_settings(jwk_set_url=provider.url + "/keys", header_name="Authorization", auto_sign_up="false",
+                                    expect_claims="{}",
                                     username_claim="", username_attribute_path="user.names[0]")).start()
     Admin(node).create_user("known")
     known, unknown = (provider.key.sign({"sub": login, "user": {"names": [login]}}) for login in ("known", "unknown"))

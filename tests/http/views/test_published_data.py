@@ -46,7 +46,8 @@ WITHHELD = {
     "the texts behind a distinct count": ("stat", "email\n" + "\n".join(f"hidden-{n}" for n in range(4711)), {
         "options": {"reduceOptions": {"calcs": ["distinctCount"], "fields": "email"}}}),
     "the rows behind a range": ("stat", "pay\n987654\n992365", {"options": {"reduceOptions": {"calcs": ["range"]}, "graphMode": "none"}}),
-    "the rows after the first text": ("stat", "name\nn4711\nhidden-name", {"options": {"reduceOptions": {"calcs": ["first"], "fields": "name"}}}),
+    "the rows after the first text": ("stat", "name\nn4711\nhidden-name",
+                                      {"options": {"reduceOptions": {"calcs": ["first"], "fields": "name"}}}),
     "a series that is hidden everywhere": ("timeseries", SERIES, {"fieldConfig": by_pattern("/-name/", "custom.hideFrom", EVERYWHERE)}),
     "a column that a bar chart ignores": ("barchart", ORDERS, {"options": {"xField": "customer", "tooltip": {"mode": "none"}}}),
 }
@@ -126,7 +127,8 @@ def test_no_route_gives_a_visitor_what_the_panel_withholds(site, case):
 
 
 def test_a_hidden_column_that_a_link_shows_stays_in_the_snapshot(site):
-    options = override("email", "custom.hidden", True) | {"defaults": {"links": [{"title": "Write", "url": "mailto:${__data.fields.email}"}]}}
+    link = {"title": "Write", "url": "mailto:${__data.fields.email}"}
+    options = override("email", "custom.hidden", True) | {"defaults": {"links": [link]}}
     path = site.save(panel_of("table", ORDERS, fieldConfig=options))
 
     assert site.visitors_view(site.snapshot(path))["table"] == site.owners_view(path)["table"]
@@ -140,7 +142,8 @@ def test_a_snapshot_keeps_the_sparklines_of_a_table(site):
 
 
 def test_an_uploaded_snapshot_is_filtered_when_it_is_read(site):
-    frame = {"fields": [{"name": "email", "type": "string", "values": ["hidden-mail"]}, {"name": "orders", "type": "number", "values": [4711]}]}
+    frame = {"fields": [{"name": "email", "type": "string", "values": ["hidden-mail"]},
+                        {"name": "orders", "type": "number", "values": [4711]}]}
     whole = {"id": 1, "type": "table", "snapshotData": [frame]}
     keys = [site.call("POST", "/api/snapshots", {"dashboard": {"title": "Orders", "panels": [panel]}})["key"]
             for panel in (whole, whole | step("organize", excludeByName={"email": True}))]

@@ -7,6 +7,7 @@
 #include "features/views/panels/runlinks.h"
 #include "features/views/panels/viewrun.h"
 #include "model/accessdenied.h"
+#include "panels/upgrade/jsontree.h"
 #include "platform/work/knowncrashes.h"
 
 #include <QPromise>
@@ -264,8 +265,8 @@ Result<std::shared_ptr<BodyStream>> PanelsService::trace(const Principal &caller
                                              {"datasource", JsonTree::object({{"uid", source->uid}, {"type", source->type}})},
                                              {"targets", JsonTree::array({query})}});
     std::string dashboard = R"({"schemaVersion":41,"panels":[)" + withMembersOfObject(panel.json(), {{"id", "1"}}) + "]}";
-    Loaded loaded{{}, TRY(modelFor(caller, {}, 0, dashboard))};
-    Prepared view = TRY(prepare(caller, std::move(loaded), std::move(request), mayQuery(caller)));
+    LoadedDashboardPtr model = TRY(modelFor(caller, {}, 0, dashboard));
+    Prepared view = TRY(prepare(caller, {{}, std::move(model)}, std::move(request), mayQuery(caller)));
     view.isPreview = true;
     return begin(std::move(view));
 }

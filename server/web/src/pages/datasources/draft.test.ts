@@ -66,8 +66,10 @@ describe('a data source draft', () => {
   it('finds the index where older files have it', () => {
     expect(draftOf({ ...stored, type: 'elasticsearch', database: 'logs-*' }).settings).toMatchObject({ index: 'logs-*', timeField: '@timestamp' })
   })
+})
 
-  it('says which fields need another value', () => {
+describe('the errors of a draft', () => {
+  it('say which fields need another value', () => {
     expect(errorsOf({ ...emptyDraft('prometheus'), url: 'ftp://x', settings: { timeInterval: 'soon' }, basicAuth: true }, true)).toEqual({ name: 'missing', url: 'url', timeInterval: 'interval', basicAuthUser: 'missing' })
     expect(errorsOf({ ...emptyDraft('testdata'), name: 'T' }, false)).toEqual({})
   })
