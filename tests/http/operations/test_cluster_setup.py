@@ -98,7 +98,7 @@ def test_a_user_who_may_not_write_is_told_so(make_cluster, database_server):
     with stranger(url, cluster.nodes[0]) as node:
         node.launch()
         assert ended(node) == 1
-        assert "is missing a privilege" in last_line(node) and "cluster_node" in last_line(node)
+        assert "is missing a privilege" in last_line(node) and "cluster_job" in last_line(node)
     assert cluster.nodes[0].status_of("/readyz") == 200
     without_rights(database_server, cluster.database)
 
