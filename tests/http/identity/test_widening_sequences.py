@@ -117,7 +117,8 @@ class World:
         return f"{edit} {path}"
 
     def pick(self, kind):
-        found = [uid for each, uid in sorted(self.objects) if each == kind]
+        """In the order of their creation, because the node gives provisioned folders random uids."""
+        found = [uid for _, uid in sorted((found.get("id", 0), uid) for (each, uid), found in self.objects.items() if each == kind)]
         return self.random.choice(found) if found else self.fresh()
 
     def request_for(self, route, deleted):
@@ -128,7 +129,9 @@ class World:
         uid, folder = self.pick(kind), self.random.choice(["", "", self.pick("dash-folder")])
         known = self.objects.get((kind, uid), {})
         if re.search("/trash/|/bin/", pattern):
-            uid, known = self.random.choice([(key[1], each) for key, each in sorted(deleted.items()) if key[0] == kind] or [(uid, known)])
+            trashed = sorted((each.get("id", 0), key[1]) for key, each in deleted.items() if key[0] == kind)
+            uid = self.random.choice(trashed)[1] if trashed else uid
+            known = deleted.get((kind, uid), known)
         user = self.random.choice(sorted(self.users.values()))
         values = {"version": "v0alpha1" if "alerting" in pattern else "v1beta1", "namespace": "default", "userId": user,
                   "teamId": self.team,
@@ -160,7 +163,7 @@ def test_readers_grow_only_on_a_route_that_declares_it(make_node, seed):
     for number, route in enumerate(steps):
         if number % 20 == 0:
             world.add_closed_folder()
-            known |= world.readers()
+            known = world.readers()
         before, is_declared = world.objects, False
         if route:
             path, body, folder = world.request_for(route, deleted)
@@ -174,8 +177,9 @@ def test_readers_grow_only_on_a_route_that_declares_it(make_node, seed):
             history.append(world.edit_provisioning())
         after = world.readers()
         gains = {key: readers - known[key] for key, readers in after.items() if key in known and readers - known[key]}
-        assert is_declared or not gains, (gains, history[-8:])
+        assert is_declared or not gains, "\n".join([str(gains), *history[-30:]])
         widened += bool(gains)
         deleted = {key: each for key, each in (deleted | before).items() if key not in after}
-        known = after if is_declared else known | after  # what is in the trash follows the permissions of its folder
+        is_purged = route and route["method"] == "DELETE" and "/trash" in route["path"]  # its file can only make a new dashboard
+        known = after if is_declared or is_purged else known | after  # what is in the trash follows the permissions of its folder
     assert widened, "no request widened access, so the comparison saw nothing"

@@ -224,7 +224,7 @@ Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::trashedBy(Org
 {
     return m_database.select(u"SELECT c.object_id, c.uid, p.external_id, p.checksum, p.missing_since, DBNOW FROM dashboard_provisioning p"
                              " JOIN content_change c ON c.kind = 2 AND c.object_id = p.dashboard_id AND c.is_deletion = 1"
-                             " WHERE c.org_id = ? AND (p.provider = ? OR ? = 1) AND p.missing_since > 0 ORDER BY c.id DESC"_s,
+                             " WHERE c.org_id = ? AND (p.provider = ? OR ? = 1) ORDER BY c.id DESC"_s,
                              {orgId, provider, provider.isEmpty()}, readProvisioned);
 }
 

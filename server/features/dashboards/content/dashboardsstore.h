@@ -82,7 +82,7 @@ public:
     Result<void> setFileMissing(DashboardId id, bool isMissing);
     /// Whether any dashboard's file has been missing for at least @p milliseconds.
     [[nodiscard]] Result<bool> hasFileMissingFor(qint64 milliseconds);
-    /// Those in the trash because their file was missing, most recently deleted first.
+    /// Those in the trash because their file was missing or their folder was deleted, most recently deleted first.
     [[nodiscard]] Result<std::vector<Provisioned>> trashedBy(OrgId orgId, const QString &provider);
 
     struct Provider
