@@ -4,6 +4,7 @@ import urllib.parse
 
 import pytest
 
+from apiclients.maintenance import wait_for_check
 from sampledata.certificates import make_certificates
 from proxies.faultproxy import FaultProxy
 from proxies.mysqlproxy import MysqlProxy
@@ -63,6 +64,17 @@ def test_the_certificate_of_a_proxy_counts_even_if_the_server_behind_it_has_no_t
     with MysqlProxy(url.port, tmp_path) as proxy:
         assert [mode for mode in MODES_WITH_TLS if migrate(node, url, mode, f"127.0.0.1:{proxy.port}").returncode == 0] == accepting
         assert proxy.unencrypted == []
+
+
+@pytest.mark.only_on("mysql")
+def test_the_check_reads_the_expiry_of_a_proxys_certificate(make_node, tmp_path):
+    make_certificates(tmp_path, days=2)
+    node = make_node(**{"database.ca_cert_path": str(tmp_path / "ca.pem")})
+    url = urllib.parse.urlsplit(node.settings["database.url"])
+    with MysqlProxy(url.port, tmp_path) as proxy:
+        node.settings["database.url"] = url_with(url, "verify-ca", f"127.0.0.1:{proxy.port}")
+        wait_for_check(node.start(), "database-certificate", "bad", "The certificate expires on")
+        node.kill()
 
 
 @pytest.mark.only_on("postgres", "mysql")

@@ -4,6 +4,7 @@
 #include <mysql.h>
 
 #include <errmsg.h>
+#include <ma_pvio.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
@@ -17,7 +18,6 @@ namespace {
 
 thread_local std::optional<QString> preparedTlsMode;
 
-#if MARIADB_PACKAGE_VERSION_ID >= 30402
 /// The start of MARIADB_TLS, whose header depends on the library's internal ones.
 struct MariaDbTls
 {
@@ -25,6 +25,14 @@ struct MariaDbTls
     SSL *ssl;
 };
 
+bool mysqlUsesOpenSsl()
+{
+    const char *library = "";
+    mariadb_get_infov(nullptr, MARIADB_TLS_LIBRARY, &library);
+    return std::string_view(library).starts_with("OpenSSL");
+}
+
+#if MARIADB_PACKAGE_VERSION_ID >= 30402
 /// Runs after the handshake and before the password is sent. Returns 0 to accept the server.
 template<bool ChecksName>
 int verifyMysqlServer(const MariaDbTls *tls, unsigned /*defaultChecks*/)
@@ -53,12 +61,10 @@ int acceptAnyMysqlServer(const MariaDbTls *tls, unsigned /*defaultChecks*/)
 
 void replaceVerifier(MYSQL *connection, const QString &tlsMode)
 {
-    const char *library = "";
-    mariadb_get_infov(nullptr, MARIADB_TLS_LIBRARY, &library);
     const auto verifier = tlsMode == u"verify-full" ? &verifyMysqlServer<true>
                           : tlsMode == u"verify-ca" ? &verifyMysqlServer<false>
                                                     : &acceptAnyMysqlServer;
-    if (std::string_view(library).starts_with("OpenSSL"))
+    if (mysqlUsesOpenSsl())
         mysql_optionsv(connection, MARIADB_OPT_TLS_VERIFICATION_CALLBACK, verifier);
 }
 #else
@@ -66,6 +72,12 @@ void replaceVerifier(MYSQL *, const QString &) {}
 #endif
 
 } // namespace
+
+const SSL *tlsOfMysql(const st_mysql *connection)
+{
+    const auto *tls = connection->net.pvio ? static_cast<const MariaDbTls *>(connection->net.pvio->ctls) : nullptr;
+    return tls && mysqlUsesOpenSsl() ? tls->ssl : nullptr;
+}
 
 bool requiresMysqlTls(const QString &tlsMode)
 {

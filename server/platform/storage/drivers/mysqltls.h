@@ -2,9 +2,13 @@
 
 #include <QString>
 
+struct ssl_st;
 struct st_mysql;
 
 namespace mdash {
+
+/// Null without TLS, or if the client library does not use OpenSSL.
+[[nodiscard]] const ssl_st *tlsOfMysql(const st_mysql *connection);
 
 [[nodiscard]] bool requiresMysqlTls(const QString &tlsMode);
 
