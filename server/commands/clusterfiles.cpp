@@ -4,6 +4,7 @@
 #include "base/try.h"
 
 #include <QFile>
+#include <QHostAddress>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -12,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr int joinFileFormat = 1;
+constexpr int joinFileFormat = 1, defaultNodePort = 3000;
 
 QString shippedFile(const QString &path)
 {
@@ -28,9 +29,18 @@ Result<QStringList> nodeAddressesOf(const QStringList &given)
         const auto match = address.match(each);
         if (!match.hasMatch())
             return fail(ErrorCode::InvalidInput, u"--nodes: expected a host with an optional port, got \"%1\""_s.arg(each));
-        nodes.append(match.hasCaptured(2) ? each : each + ":3000"_L1);
+        nodes.append(match.hasCaptured(2) ? each : u"%1:%2"_s.arg(each).arg(defaultNodePort));
     }
     return nodes;
+}
+
+/// A name that does not resolve must not keep HAProxy from starting. Its own resolver knows no search domains, so it gets only full names.
+QString haproxyLookupOf(const QString &node)
+{
+    const QString host = QUrl(u"http://"_s + node).host();
+    if (!QHostAddress(host).isNull())
+        return {};
+    return host.contains(u'.') ? u" init-addr last,libc,none resolvers system resolve-prefer ipv4"_s : u" init-addr last,libc,none"_s;
 }
 
 } // namespace
@@ -39,7 +49,7 @@ std::optional<int> commonPortOf(const QStringList &nodes)
 {
     const QString port = nodes.value(0).section(u':', -1);
     const bool isCommon = std::ranges::all_of(nodes, [&](const QString &node) { return node.section(u':', -1) == port; });
-    return isCommon && port.toInt() != 3000 && port.toInt() > 0 ? std::optional(port.toInt()) : std::nullopt;
+    return isCommon && port.toInt() != defaultNodePort && port.toInt() > 0 ? std::optional(port.toInt()) : std::nullopt;
 }
 
 Result<DatabaseAddress> DatabaseAddress::parse(const QString &text)
@@ -148,7 +158,9 @@ QByteArray ClusterFiles::iniFile(const QString &folder, const QString &data, con
 {
     QString text = settings;
     text.replace("<folder>"_L1, folder).replace("<data>"_L1, data).replace("<provisioning>"_L1, provisioning);
-    return text.replace("<own>"_L1, ownUrl).toUtf8();
+    const int port = QUrl(ownUrl).port(defaultNodePort);
+    const bool needsPort = port != defaultNodePort && !commonPortOf(nodes);
+    return text.replace("<own>"_L1, needsPort ? u"%1\nhttp_port = %2"_s.arg(ownUrl).arg(port) : ownUrl).toUtf8();
 }
 
 QByteArray ClusterFiles::haproxyFile() const
@@ -156,8 +168,10 @@ QByteArray ClusterFiles::haproxyFile() const
     static const QRegularExpression variables(uR"((    presetenv MD_NODE_.*\n)+)"_s), servers(uR"((    server node-.*\n)+)"_s);
     QString lines;
     for (qsizetype i = 0; i < nodes.size(); ++i)
-        lines += u"    server node-%1 %2\n"_s.arg(i + 1).arg(nodes[i]);
+        lines += u"    server node-%1 %2%3\n"_s.arg(QString::number(i + 1), nodes[i], haproxyLookupOf(nodes[i]));
     QString text = shippedFile(u"balancers/haproxy.cfg"_s);
+    if (lines.contains("resolvers"_L1))
+        text += u"\n# Follows the nodes' addresses in DNS. It does not read /etc/hosts.\nresolvers system\n    parse-resolv-conf\n"_s;
     text.replace(variables, u"    presetenv MD_USER          haproxy\n    presetenv MD_GROUP         haproxy\n"_s);
     return text.replace(servers, lines).toUtf8();
 }

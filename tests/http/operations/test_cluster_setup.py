@@ -1,5 +1,6 @@
 """What is wrong with a cluster's set-up is said in one sentence with what to do, and breaks no other node."""
 import contextlib
+import os
 import shutil
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
@@ -10,9 +11,10 @@ import databases
 from cluster import own_database_server, roomy_folder
 from databaseserver import SHIPPED
 from migrated import client_of
-from node import Node
+from node import BINARY, Node
 from ports import accepts, free_port, wait_until
 from processes import Process
+from sampledata.certificates import make_certificates
 
 pytestmark = pytest.mark.starts_empty
 
@@ -185,3 +187,25 @@ def test_the_shipped_statements_need_no_superuser(database_server):
     made = subprocess.run(["psql", f"postgres://managed@127.0.0.1:{database_server.port}/postgres"], input=statements,
                           capture_output=True, text=True, timeout=60)
     assert (made.returncode, made.stderr) == (0, "")
+
+
+@pytest.mark.only_on("postgres")
+def test_cluster_init_gives_the_node_its_own_port_and_haproxy_a_way_to_find_names(tmp_path):
+    def init(nodes, *more):
+        (tmp_path / "node.ini").write_text("")
+        return subprocess.run([BINARY, "cluster", "init", "--config", "node.ini", "--url", f"https://127.0.0.1:{free_port()}/", "--nodes",
+                               ",".join(nodes), "--database", f"postgres://127.0.0.1:{free_port()}/shop",
+                               "cfg:security.secret_key=key-of-the-tests-0123456789abcdef", *more],
+                              cwd=tmp_path, input="", capture_output=True, text=True, timeout=60)
+
+    own, other = free_port(), free_port()
+    assert "cfg:server.http_port" in init([f"127.0.0.1:{own}", f"localhost:{other}"]).stderr
+    assert init([f"127.0.0.2:{other}", f"127.0.0.1:{own}"]).returncode == 0
+    assert f"advertise_url = http://127.0.0.1:{own}/\nhttp_port = {own}\n" in (tmp_path / "node.ini").read_text()
+    assert init([f"127.0.0.1:{own}", f"localhost:{other}"], f"cfg:server.http_port={own}").returncode == 0
+    make_certificates(tmp_path)
+    (tmp_path / "both.pem").write_text((tmp_path / "server.pem").read_text() + (tmp_path / "server.key").read_text())
+    checked = subprocess.run(["haproxy", "-c", "-f", "haproxy.cfg"], cwd=tmp_path, capture_output=True, text=True, timeout=60,
+                             env=os.environ | {"MD_CERTIFICATE": "both.pem"})
+    assert checked.returncode == 0, checked.stderr
+    assert f"localhost:{other} init-addr last,libc,none\n" in (tmp_path / "haproxy.cfg").read_text()
