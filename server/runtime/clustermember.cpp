@@ -174,14 +174,31 @@ ClusterHooks ClusterMember::hooks()
     };
     hooks.isComplete = [this, openings = 1](Database &database) mutable {
         const bool hasReconnected = std::exchange(openings, database.openings()) != database.openings();
-        return isEmptied() ? mayRejoin(database) : !hasReconnected || !m_callbacks.lacksRows(database);
+        if (isEmptied())
+            return mayRejoin(database);
+        const auto sameKey = hasReconnected ? requireSameKey(database) : Result<void>();
+        return !hasReconnected || (!m_callbacks.lacksRows(database) && (sameKey || sameKey.error().messageId != databaseEmptied));
     };
     return hooks;
 }
 
+/// A backup from before a change of the secret key is of the same cluster, but this node cannot decrypt it.
+Result<void> ClusterMember::requireSameKey(Database &database) const
+{
+    const QString stored = TRY(SchemaStore(database).keyCheck());
+    if (!m_hadClusterKey || stored.isEmpty() || stored == m_fingerprints.keyCheck(m_clusterId))
+        return {};
+    return fail(ErrorCode::Unavailable,
+                userText("cluster.restoredKeyMismatch",
+                         u"The database now needs another secret key. Restart the node with that [security] secret_key"_s),
+                databaseEmptied);
+}
+
 bool ClusterMember::mayRejoin(Database &database)
 {
-    const auto joinable = requireWholeCluster(database).and_then([&] { return m_callbacks.requireJoinable(database); });
+    const auto joinable = requireWholeCluster(database).and_then([&] { return requireSameKey(database); }).and_then([&] {
+        return m_callbacks.requireJoinable(database);
+    });
     const std::lock_guard lock(m_mutex);
     m_whyEmptied = joinable || joinable.error().messageId != databaseEmptied ? UserText() : joinable.error().detail;
     return joinable.has_value();
@@ -246,7 +263,10 @@ Result<bool> ClusterMember::hasClusterKey(Database &database)
 {
     NodesStore nodes(database);
     SchemaStore schema(database);
-    return mdash::hasClusterKey(nodes, schema, m_fingerprints.keyCheck(m_clusterId), m_options.kind != DatabaseKind::Sqlite, waitFor);
+    auto hasKey =
+        mdash::hasClusterKey(nodes, schema, m_fingerprints.keyCheck(m_clusterId), m_options.kind != DatabaseKind::Sqlite, waitFor);
+    m_hadClusterKey = hasKey.value_or(false);
+    return hasKey;
 }
 
 void ClusterMember::startJobs()

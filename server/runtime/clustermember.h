@@ -65,6 +65,7 @@ public:
 
 private:
     [[nodiscard]] bool mayRejoin(Database &database);
+    [[nodiscard]] Result<void> requireSameKey(Database &database) const;
     struct Found // in the database
     {
         QString clusterId;
@@ -90,7 +91,7 @@ private:
     Leases m_leases;
     Jobs m_jobs;
     bool m_isDrainWanted = false; // of the cluster thread
-    std::atomic<bool> m_isOutdated{false};
+    std::atomic<bool> m_isOutdated{false}, m_hadClusterKey{false};
     std::mutex m_mutex;
     std::unique_ptr<JobThread> m_jobThread; // guarded by m_mutex
     UserText m_whyEmptied; // guarded by m_mutex; empty unless the database holds a part of this cluster

@@ -174,3 +174,14 @@ def test_a_copy_that_is_too_old_for_paging_still_keeps_the_database_empty(make_o
     node.kill()
     shutil.rmtree(node.folder / "data/outage")
     assert node.start().api()("GET", "/api/search").json() == []
+
+
+@pytest.mark.once_on("postgres")
+def test_a_running_node_does_not_join_its_cluster_if_that_needs_another_secret_key(make_outage):
+    outage = make_outage(count=1)
+    node, sql = outage.nodes[0], outage.cluster.sql
+    outage.begin_outage()
+    sql("UPDATE schema_state SET key_check = 'of-an-earlier-key'")
+    outage.links[node].restore()
+    outage.wait_for_reason("needs another secret key")
+    assert (node.status_of("/readyz"), view(node, outage.token)) == (503, 200)
