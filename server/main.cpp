@@ -1,5 +1,6 @@
 // metrics-dashboard-server: parses the command line, wires, waits.
 #include "base/failpoint.h"
+#include "commands/acceptserver.h"
 #include "commands/backupcommands.h"
 #include "commands/checkconfig.h"
 #include "commands/clustersetup.h"
@@ -160,8 +161,9 @@ int serveAndRestart(const mdash::NodeOptions &options, mdash::StopSignals &signa
     return reportFatal(error);
 }
 
-int checkCluster(const mdash::NodeOptions &options)
+int checkCluster(mdash::NodeOptions options)
 {
+    options.database.onlyLooks = true;
     const auto facts =
         mdash::openServedDatabase(options).and_then([](const auto &database) { return mdash::SurvivalStore(*database).facts(); });
     if (!facts)
@@ -304,6 +306,14 @@ int endOutageReads(const mdash::NodeOptions &options)
     return ended ? print(u"this node serves no users from its local copy until the database is available"_s) : reportFatal(ended.error());
 }
 
+int acceptDatabaseServer(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const auto report = mdash::acceptDatabaseServer(options, command.operand, command.isDryRun);
+    if (report && !command.isDryRun)
+        audit(options, u"admin accept-database-server"_s, u"database"_s, command.operand);
+    return report ? print(*report) : reportFatal(report.error());
+}
+
 int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto report = mdash::importAlerts(options, command.orgId, command.files,
@@ -442,6 +452,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::Restore: return restore(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
+    case Kind::AcceptDatabaseServer: return acceptDatabaseServer(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);
     default: return serveAndRestart(*options, signals);
     }

@@ -14875,6 +14875,10 @@
         <source>Some panels use a guessed substitute for a missing data source. Visitors get no data there until an editor confirms it.</source>
         <translation>Einige Panels verwenden einen vermuteten Ersatz für eine fehlende Datenquelle. Besucher erhalten dort keine Daten, bis ein Bearbeiter ihn bestätigt.</translation>
     </message>
+    <message id="cluster.databaseSuperseded">
+        <source>Former primary</source>
+        <translation>Früherer Primärserver</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18750,6 +18754,10 @@ Browser: %3</translation>
     <message>
         <source>The database&apos;s certificate has expired or is not trusted.</source>
         <translation>Das Zertifikat der Datenbank ist abgelaufen oder nicht vertrauenswürdig.</translation>
+    </message>
+    <message>
+        <source>Only a former primary of the database responds. It lacks the changes since the failover.</source>
+        <translation>Nur ein früherer Primärserver der Datenbank antwortet. Ihm fehlen die Änderungen seit dem Failover.</translation>
     </message>
 </context>
 <context>
@@ -27813,16 +27821,6 @@ Browser: %3</translation>
         <translation>Suchen Sie in den Logs der Knoten nach „flush“, und prüfen Sie die Datenbank auf Transaktionen, die Sperren halten.</translation>
     </message>
     <message>
-        <source>The database lost commits before %1, probably in a failover.</source>
-        <comment>cluster.lostCommits</comment>
-        <translation>Die Datenbank hat vor %1 Commits verloren, vermutlich bei einem Failover.</translation>
-    </message>
-    <message>
-        <source>Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication.</source>
-        <comment>cluster.lostCommitsAdvice</comment>
-        <translation>Prüfen Sie die letzten Änderungen an Dashboards, Regeln, Stummschaltungen und Berechtigungen, und verwenden Sie synchrone Replikation.</translation>
-    </message>
-    <message>
         <source>a native histogram with custom buckets cannot be recorded: expected exponential buckets</source>
         <comment>evaluation.customBuckets</comment>
         <translation>ein natives Histogramm mit benutzerdefinierten Buckets kann nicht aufgezeichnet werden: exponentielle Buckets erwartet</translation>
@@ -32706,6 +32704,71 @@ Browser: %3</translation>
         <source>its new folder has more readers, so the dashboard stays in its old one: restrict the new folder, or give its readers access to the dashboard</source>
         <comment>provisioning.moveHeld</comment>
         <translation>der neue Ordner hat mehr Leser, daher bleibt das Dashboard im alten: Schränken Sie den neuen Ordner ein, oder geben Sie seinen Lesern Zugriff auf das Dashboard</translation>
+    </message>
+    <message>
+        <source>Writable, with the primary&apos;s data.</source>
+        <comment>chain.primaryAlias</comment>
+        <translation>Beschreibbar, mit den Daten des Primärservers.</translation>
+    </message>
+    <message>
+        <source>Primary. It is unknown whether another server has replaced it.</source>
+        <comment>chain.primaryUnidentified</comment>
+        <translation>Primärserver. Es ist unbekannt, ob ihn ein anderer Server abgelöst hat.</translation>
+    </message>
+    <message>
+        <source>Superseded: a former primary, which lacks the changes since the failover.</source>
+        <comment>chain.superseded</comment>
+        <translation>Abgelöst: ein früherer Primärserver, dem die Änderungen seit dem Failover fehlen.</translation>
+    </message>
+    <message>
+        <source>The primary does not reveal its identity, so the nodes could return to a former primary after a failover.</source>
+        <comment>checks.primaryUnidentified</comment>
+        <translation>Der Primärserver gibt seine Identität nicht preis. Die Knoten könnten daher nach einem Failover zu einem früheren Primärserver zurückkehren.</translation>
+    </message>
+    <message>
+        <source>Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
+        <comment>checks.primaryUnidentifiedAdvice</comment>
+        <translation>Erlauben Sie dem Datenbankbenutzer, pg_control_system(), pg_current_wal_lsn() und pg_walfile_name() aufzurufen. Wenn Ihr Failover einen früheren Primärserver fernhält, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>The database server %1 accepts writes, although the primary is %2.</source>
+        <comment>checks.twoPrimaries</comment>
+        <translation>Der Datenbankserver %1 nimmt Schreibzugriffe an, obwohl %2 der Primärserver ist.</translation>
+    </message>
+    <message>
+        <source>Stop %1, and make it a standby of the primary before you start it again.</source>
+        <comment>checks.twoPrimariesAdvice</comment>
+        <translation>Stoppen Sie %1, und machen Sie den Server zum Standby des Primärservers, bevor Sie ihn wieder starten.</translation>
+    </message>
+    <message>
+        <source>The database lacks changes from before %1, because of a failover or a restore.</source>
+        <comment>cluster.missingCommits</comment>
+        <translation>Der Datenbank fehlen wegen eines Failovers oder einer Wiederherstellung Änderungen aus der Zeit vor %1.</translation>
+    </message>
+    <message>
+        <source>Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication.</source>
+        <comment>cluster.missingCommitsAdvice</comment>
+        <translation>Prüfen Sie die letzten Änderungen an Dashboards, Regeln, Stummschaltungen und Berechtigungen. Wenn ein Failover sie verloren hat, verwenden Sie synchrone Replikation.</translation>
+    </message>
+    <message>
+        <source>The database now needs another secret key. Restart the node with that [security] secret_key</source>
+        <comment>cluster.restoredKeyMismatch</comment>
+        <translation>Die Datenbank braucht jetzt einen anderen geheimen Schlüssel. Starten Sie den Knoten mit diesem [security] secret_key neu</translation>
+    </message>
+    <message>
+        <source>it is not the primary</source>
+        <comment>database.notInUse</comment>
+        <translation>er ist nicht der Primärserver</translation>
+    </message>
+    <message>
+        <source>Only a former primary of the database responds, and it lacks the changes since the failover. Bring back the server that replaced it, or run &quot;metrics-dashboard-server admin accept-database-server HOST&quot;</source>
+        <comment>database.onlySuperseded</comment>
+        <translation>Nur ein früherer Primärserver der Datenbank antwortet, und ihm fehlen die Änderungen seit dem Failover. Bringen Sie den Server zurück, der ihn abgelöst hat, oder führen Sie &quot;metrics-dashboard-server admin accept-database-server HOST&quot; aus</translation>
+    </message>
+    <message>
+        <source>it is a former primary, and lacks what the cluster has written to %1 since %2. To give that up, run &quot;metrics-dashboard-server admin accept-database-server %3&quot;</source>
+        <comment>database.superseded</comment>
+        <translation>er ist ein früherer Primärserver, und ihm fehlt, was der Cluster seit %2 auf %1 geschrieben hat. Um das aufzugeben, führen Sie &quot;metrics-dashboard-server admin accept-database-server %3&quot; aus</translation>
     </message>
 </context>
 <context>

@@ -14810,6 +14810,10 @@
         <source>Some panels use a guessed substitute for a missing data source. Visitors get no data there until an editor confirms it.</source>
         <translation>部分面板使用了推测的数据源来替代缺失的数据源。在编辑者确认之前，访客在这些面板中看不到数据。</translation>
     </message>
+    <message id="cluster.databaseSuperseded">
+        <source>Former primary</source>
+        <translation>原主库</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18685,6 +18689,10 @@ IP 地址：%2
     <message>
         <source>The database&apos;s certificate has expired or is not trusted.</source>
         <translation>数据库的证书已过期或不受信任。</translation>
+    </message>
+    <message>
+        <source>Only a former primary of the database responds. It lacks the changes since the failover.</source>
+        <translation>只有数据库的原主库有响应，它缺少故障转移之后的更改。</translation>
     </message>
 </context>
 <context>
@@ -27748,16 +27756,6 @@ IP 地址：%2
         <translation>请在节点日志中搜索“flush”，并检查数据库中持有锁的事务。</translation>
     </message>
     <message>
-        <source>The database lost commits before %1, probably in a failover.</source>
-        <comment>cluster.lostCommits</comment>
-        <translation>数据库在 %1 之前丢失了已提交的事务，可能是故障转移所致。</translation>
-    </message>
-    <message>
-        <source>Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication.</source>
-        <comment>cluster.lostCommitsAdvice</comment>
-        <translation>请检查最近对仪表板、规则、静默和权限的更改，并使用同步复制。</translation>
-    </message>
-    <message>
         <source>a native histogram with custom buckets cannot be recorded: expected exponential buckets</source>
         <comment>evaluation.customBuckets</comment>
         <translation>无法记录使用自定义桶的原生直方图：应为指数桶</translation>
@@ -32641,6 +32639,71 @@ IP 地址：%2
         <source>its new folder has more readers, so the dashboard stays in its old one: restrict the new folder, or give its readers access to the dashboard</source>
         <comment>provisioning.moveHeld</comment>
         <translation>新文件夹的读者更多，因此仪表板仍留在原文件夹中：请限制新文件夹的权限，或授予其读者访问该仪表板的权限</translation>
+    </message>
+    <message>
+        <source>Writable, with the primary&apos;s data.</source>
+        <comment>chain.primaryAlias</comment>
+        <translation>可写，数据与主库相同。</translation>
+    </message>
+    <message>
+        <source>Primary. It is unknown whether another server has replaced it.</source>
+        <comment>chain.primaryUnidentified</comment>
+        <translation>主库。无法确定它是否已被其他服务器取代。</translation>
+    </message>
+    <message>
+        <source>Superseded: a former primary, which lacks the changes since the failover.</source>
+        <comment>chain.superseded</comment>
+        <translation>已被取代：原主库，缺少故障转移之后的更改。</translation>
+    </message>
+    <message>
+        <source>The primary does not reveal its identity, so the nodes could return to a former primary after a failover.</source>
+        <comment>checks.primaryUnidentified</comment>
+        <translation>主库不提供其身份信息，因此节点在故障转移后可能回到原主库。</translation>
+    </message>
+    <message>
+        <source>Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
+        <comment>checks.primaryUnidentifiedAdvice</comment>
+        <translation>请允许数据库用户调用 pg_control_system()、pg_current_wal_lsn() 和 pg_walfile_name()。如果您的故障转移方案会隔离原主库，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>The database server %1 accepts writes, although the primary is %2.</source>
+        <comment>checks.twoPrimaries</comment>
+        <translation>数据库服务器 %1 接受写入，但主库是 %2。</translation>
+    </message>
+    <message>
+        <source>Stop %1, and make it a standby of the primary before you start it again.</source>
+        <comment>checks.twoPrimariesAdvice</comment>
+        <translation>请停止 %1，并在再次启动之前将其设为主库的备库。</translation>
+    </message>
+    <message>
+        <source>The database lacks changes from before %1, because of a failover or a restore.</source>
+        <comment>cluster.missingCommits</comment>
+        <translation>由于故障转移或恢复，数据库缺少 %1 之前的部分更改。</translation>
+    </message>
+    <message>
+        <source>Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication.</source>
+        <comment>cluster.missingCommitsAdvice</comment>
+        <translation>请检查最近对仪表板、规则、静默和权限的更改。如果是故障转移导致丢失，请使用同步复制。</translation>
+    </message>
+    <message>
+        <source>The database now needs another secret key. Restart the node with that [security] secret_key</source>
+        <comment>cluster.restoredKeyMismatch</comment>
+        <translation>数据库现在需要另一个密钥。请使用该 [security] secret_key 重启节点</translation>
+    </message>
+    <message>
+        <source>it is not the primary</source>
+        <comment>database.notInUse</comment>
+        <translation>它不是主库</translation>
+    </message>
+    <message>
+        <source>Only a former primary of the database responds, and it lacks the changes since the failover. Bring back the server that replaced it, or run &quot;metrics-dashboard-server admin accept-database-server HOST&quot;</source>
+        <comment>database.onlySuperseded</comment>
+        <translation>只有数据库的原主库有响应，它缺少故障转移之后的更改。请恢复取代它的服务器，或运行 &quot;metrics-dashboard-server admin accept-database-server HOST&quot;</translation>
+    </message>
+    <message>
+        <source>it is a former primary, and lacks what the cluster has written to %1 since %2. To give that up, run &quot;metrics-dashboard-server admin accept-database-server %3&quot;</source>
+        <comment>database.superseded</comment>
+        <translation>它是原主库，缺少集群自 %2 起写入 %1 的内容。如要放弃这些内容，请运行 &quot;metrics-dashboard-server admin accept-database-server %3&quot;</translation>
     </message>
 </context>
 <context>

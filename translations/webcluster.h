@@ -34,6 +34,8 @@ qtTrId("cluster.updatedAgo");
 qtTrId("cluster.databaseUnreachable");
 //% "Read-only"
 qtTrId("cluster.databaseReadOnly");
+//% "Former primary"
+qtTrId("cluster.databaseSuperseded");
 //% "Certificate rejected"
 qtTrId("cluster.databaseCertificate");
 //% "Unavailable"

@@ -22,6 +22,8 @@ QString databaseFaultText(const QString &category)
         return ReadinessTexts::tr("The database's certificate has expired or is not trusted.");
     if (category == "database-read-only"_L1)
         return ReadinessTexts::tr("The database is read-only.");
+    if (category == "database-superseded"_L1)
+        return ReadinessTexts::tr("Only a former primary of the database responds. It lacks the changes since the failover.");
     if (category == "database-stalled"_L1)
         return ReadinessTexts::tr("The database does not confirm commits.");
     if (category == "database-full"_L1)

@@ -18,5 +18,5 @@ case $line[1] in
 cluster) compadd init join && _files ;;
 config) compadd show defaults docs ;;
 import-alerts | backup | restore) _files ;;
-admin) compadd reset-password sign-in-code authorise-outage-reads end-outage-reads confirm-backup change-secret-key ;;
+admin) compadd reset-password sign-in-code authorise-outage-reads end-outage-reads accept-database-server confirm-backup change-secret-key ;;
 esac

@@ -1,7 +1,7 @@
 # The command line, and the commands that do something other than serve, such as `backup` and `check-config`.
 mdash_add_library(mdash_commands
-    SOURCES backupcommands.cpp checkconfig.cpp clusterfiles.cpp clustersetup.cpp commandline.cpp commandlock.cpp commandnode.cpp
-            importalerts.cpp importdatabase.cpp migrations.cpp
+    SOURCES acceptserver.cpp backupcommands.cpp checkconfig.cpp clusterfiles.cpp clustersetup.cpp commandline.cpp commandlock.cpp
+            commandnode.cpp importalerts.cpp importdatabase.cpp migrations.cpp
     LINKS mdash_runtime)
 set(resources ${PROJECT_SOURCE_DIR}/resources)
 qt_add_resources(mdash_commands mdash_setup_files PREFIX /setup BASE ${resources}

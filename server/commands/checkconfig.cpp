@@ -91,7 +91,7 @@ Result<void> checkWriteAccess(Database &database)
 Result<void> checkConnectedDatabase(const NodeOptions &configured, CheckedDatabase &checked)
 {
     const NodeOptions options = TRY(followDbMigrations(configured));
-    auto database = TRY(Database::open(options.database));
+    auto database = TRY(Database::open(options.database.forLooking()));
     TRY(requireOwnDatabase(*database));
     TRY(pendingMigrations(*database, {}));
     TRY(requireKeyForNewCluster(options, *database));

@@ -66,6 +66,18 @@ QStringList notesOnUnusedData(const NodeOptions &present)
         u"The data in %1 is not used any more. To keep it, restore a backup of it before you start a node."_s.arg(present.database.path)};
 }
 
+QList<QUrl> urlsOnThisMachine(const QStringList &nodes)
+{
+    const QList<QHostAddress> own = QNetworkInterface::allAddresses();
+    QList<QUrl> local;
+    for (const QString &node : nodes) {
+        const QUrl url(u"http://%1/"_s.arg(node));
+        if (std::ranges::any_of(QHostInfo::fromName(url.host()).addresses(), [&](const QHostAddress &each) { return own.contains(each); }))
+            local.append(url);
+    }
+    return local;
+}
+
 /// The files of the node on this machine.
 class LocalNode
 {
@@ -83,19 +95,15 @@ public:
         return m_present.security.secretKey.isEmpty() ? existing(ClusterFiles::secretKey) : m_present.security.secretKey.reveal();
     }
 
-    /// The entry of @p nodes that is this node, or nothing.
+    /// The entry of @p nodes that is this node, or nothing. The port decides only if it is configured, or between several on this machine.
     [[nodiscard]] QString ownUrl(const QStringList &nodes) const
     {
-        const QList<QHostAddress> own = QNetworkInterface::allAddresses();
-        for (const QString &node : nodes) {
-            const QUrl url(u"http://%1/"_s.arg(node));
-            const QList<QHostAddress> addresses = url.port() == commonPortOf(nodes).value_or(m_present.server.port)
-                                                      ? QHostInfo::fromName(url.host()).addresses()
-                                                      : QList<QHostAddress>();
-            if (std::ranges::any_of(addresses, [&](const QHostAddress &address) { return own.contains(address); }))
-                return url.toString();
-        }
-        return {};
+        const QList<QUrl> local = urlsOnThisMachine(nodes);
+        const auto withPort =
+            std::ranges::find(local, commonPortOf(nodes).value_or(m_present.server.port), [](const QUrl &url) { return url.port(); });
+        if (withPort != local.end())
+            return withPort->toString();
+        return local.size() == 1 && !m_settings.isConfigured(u"server"_s, u"http_port"_s) ? local.first().toString() : QString();
     }
 
     /// The options that the node would have. They refer to files that last as long as this object.
@@ -105,6 +113,11 @@ public:
         sources.configFile = m_trial.filePath(m_ini.fileName());
         if (!m_trial.isValid())
             return fail(ErrorCode::Internal, u"a temporary folder cannot be created: "_s + m_trial.errorString());
+        if (!m_settings.isConfigured(u"server"_s, u"http_port"_s) && ownUrl(cluster.nodes).isEmpty() &&
+            !urlsOnThisMachine(cluster.nodes).isEmpty())
+            return fail(ErrorCode::InvalidInput,
+                        u"several of the nodes %1 are on this machine; choose one with cfg:server.http_port=PORT"_s.arg(
+                            cluster.nodes.join(u", "_s)));
         TRY(write(cluster, QFileInfo(sources.configFile)));
         const Settings settings = TRY(Settings::load(sources));
         const NodeOptions options = TRY(readNodeOptions(settings));
@@ -220,7 +233,7 @@ Result<void> checkNoNodeRuns(const ClusterFiles &cluster, const QString &publicU
 
 Result<void> checkOtherNodes(const NodeOptions &options)
 {
-    const auto database = TRY(Database::open(options.database));
+    const auto database = TRY(Database::open(options.database.forLooking()));
     const bool hasSchema = TRY(SchemaStore(*database).exists());
     if (!hasSchema)
         return {};
@@ -253,7 +266,7 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
         return fail(ErrorCode::InvalidInput,
                     u"--database-ca: expected a readable file with a PEM certificate, got \"%1\""_s.arg(request.databaseCa));
     const NodeOptions options = TRY(node.tryOut(cluster));
-    const auto connected = Database::open(options.database);
+    const auto connected = Database::open(options.database.forLooking());
     if (const auto checked = connected ? checkConfiguration(options, true) : ConfigReport(); !checked)
         return fail(ErrorCode::Conflict, u"%1. To add a node to an existing cluster, run cluster join."_s.arg(checked.error().detail));
     const auto changes = [&](QLatin1StringView file) {
@@ -278,6 +291,8 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
         if (hasNewKey)
             lines << u"If that database already holds a cluster, run nothing: remove secret-key and the ini file, and use cluster join."_s;
     }
+    if (node.ownUrl(cluster.nodes).isEmpty())
+        lines << u"None of --nodes is this machine with the port %1, so haproxy.cfg does not lead to this node."_s.arg(options.server.port);
     if (!options.database.tlsMode.startsWith("verify"_L1))
         lines << u"The nodes do not verify the database's certificate. To change that, repeat this command with --database-ca."_s;
     if (const QUrl url(request.publicUrl); url.scheme() != "https"_L1 || url.port(443) != 443)

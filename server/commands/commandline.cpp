@@ -49,6 +49,8 @@ const std::vector<Verb> &verbs()
          u"let the node of this data directory serve users in outage mode without a majority, until any node has the database"_s},
         {u"admin end-outage-reads"_s, Kind::EndOutageReads,
          u"make the node of this data directory refuse all users until the database is back; it goes on notifying"_s},
+        {u"admin accept-database-server"_s, Kind::AcceptDatabaseServer,
+         u"make all nodes use HOST although a failover has superseded it, and lose the changes since; --dry-run only says which"_s},
         {u"admin confirm-backup"_s, Kind::ConfirmBackup, u"count the backup that went into a pipe, given the SHA256 of the saved file"_s},
         {u"admin change-secret-key"_s, Kind::ChangeSecretKey,
          u"switch the cluster to the configured secret_key; reads the previous key, or the word \"lost\", from standard input"_s},
@@ -59,7 +61,8 @@ const std::vector<Verb> &verbs()
 
 bool takesDryRun(Command::Kind kind)
 {
-    return kind == Command::Kind::Migrate || kind == Command::Kind::Move || kind == Command::Kind::ImportAlerts;
+    return kind == Command::Kind::Migrate || kind == Command::Kind::Move || kind == Command::Kind::ImportAlerts ||
+           kind == Command::Kind::AcceptDatabaseServer;
 }
 
 /// The name of the one argument that the command @p verb needs, or empty.
@@ -67,6 +70,8 @@ QString operandOf(const QString &verb)
 {
     if (verb == "admin confirm-backup"_L1)
         return u"SHA256"_s;
+    if (verb == "admin accept-database-server"_L1)
+        return u"HOST"_s;
     return verb == "backup"_L1 || verb == "restore"_L1 || verb == "cluster join"_L1 ? u"FILE"_s : QString();
 }
 
@@ -118,7 +123,8 @@ QString helpText(const QString &words)
             "  --backup-api           cluster init: let server administrators download backups\n"
             "  --replace              cluster init, cluster join: replace an ini file that has settings of your own\n"_s;
     if (!isOne || takesDryRun(asked->kind))
-        text += u"  --dry-run              migrate, migrate-database, import-alerts: show what would be done without changing anything\n"_s;
+        text += u"  --dry-run              migrate, migrate-database, import-alerts, admin accept-database-server: show what would be\n"
+                "                         done without changing anything\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
         text +=
             u"  --to URL               migrate-database: postgres://user:password@host/name or mysql://…; - reads it from standard input\n"_s;
@@ -168,7 +174,8 @@ Result<Command::Kind> kindOf(const QStringList &words)
 Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin, bool hasTarget)
 {
     if (isDryRun && !takesDryRun(kind))
-        return fail(ErrorCode::InvalidInput, u"--dry-run is valid only with migrate, migrate-database and import-alerts"_s);
+        return fail(ErrorCode::InvalidInput,
+                    u"--dry-run is valid only with migrate, migrate-database, import-alerts and admin accept-database-server"_s);
     if (hasTarget != (kind == Command::Kind::Move))
         return fail(ErrorCode::InvalidInput, hasTarget ? u"--to is valid only with migrate-database"_s
                                                        : u"migrate-database: expected --to with the URL of the new database"_s);

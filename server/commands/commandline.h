@@ -30,17 +30,18 @@ struct Command
         ChangeSecretKey,
         AuthoriseOutageReads,
         EndOutageReads,
+        AcceptDatabaseServer,
         Version,
         Help
     };
 
     Kind kind = Kind::Serve;
     SettingSources sources;
-    bool isDryRun = false; // migrate, move and import-alerts
+    bool isDryRun = false; // migrate, move, import-alerts and admin accept-database-server
     bool isStrict = false, connects = false; // check-config
     bool printsJson = false; // check-config and import-database
     Secret moveTo; // an URL, or "-"
-    QString operand; // the file of backup, restore and cluster join, or the checksum of admin confirm-backup
+    QString operand; // the file of backup, restore and cluster join, or the checksum or host of an admin command
     QStringList files; // import-alerts, as the next five
     QString dataSource, folder, routes;
     QStringList replicas;

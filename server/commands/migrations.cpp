@@ -75,7 +75,7 @@ Result<void> migrateNow(const NodeOptions &options, const QString &by)
 
 Result<QStringList> pendingSteps(const NodeOptions &options)
 {
-    DatabaseOptions database = options.database;
+    DatabaseOptions database = options.database.forLooking();
     if (database.kind == DatabaseKind::Sqlite && !QFile::exists(database.path))
         database.path = u":memory:"_s; // a file that is not there is as empty, and a look must not make it
     const auto opened = Database::open(database);

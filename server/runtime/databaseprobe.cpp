@@ -4,6 +4,7 @@
 #include "platform/storage/certificateexpiry.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/sqlfailure.h"
+#include "platform/storage/succession.h"
 
 #include <QLoggingCategory>
 
@@ -135,6 +136,7 @@ bool DatabaseProbe::ask(quint64 doubts)
             m_checked = {doubts, m_database->openings()};
     }
     m_isReadOnly = !pinged && pinged.error().detail == toError(SqlFailure::ReadOnly).detail;
+    m_gate.writes.setReadOnly(pinged && m_options.succession && m_options.succession->obstacle() == SqlFailure::ReadOnly);
     setTimeout(doubts, 0ms);
     return pinged.has_value();
 }

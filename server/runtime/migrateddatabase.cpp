@@ -5,6 +5,7 @@
 #include "features/operations/dbmigration/dbmigration.h"
 #include "platform/storage/foreigndatabase.h"
 #include "runtime/secretkey.h"
+#include "runtime/successionexchange.h"
 
 #include <QFile>
 
@@ -49,7 +50,7 @@ Result<NodeOptions> followDbMigrations(NodeOptions options)
     if (options.database.kind == DatabaseKind::Sqlite && !QFile::exists(options.database.path))
         return options;
     const auto migration =
-        Database::open(options.database).and_then([](const auto &database) { return DbMigrationStore(*database).find(); });
+        Database::open(options.database.forLooking()).and_then([](const auto &database) { return DbMigrationStore(*database).find(); });
     if (!migration || migration->state != StoredDbMigration::State::MigratedAway)
         return options;
     if (options.followedMoves.contains(migration->id)) // the URL points to a copy of the source database
@@ -60,6 +61,7 @@ Result<NodeOptions> followDbMigrations(NodeOptions options)
     const Secret url = TRY(forwardingUrl(*migration, key));
     DatabaseOptions migrated = TRY(migratedDatabase(url, options.database));
     options.database = std::move(migrated);
+    options.database.succession = makeSuccession(options);
     options.followedMoves.append(migration->id);
     return followDbMigrations(std::move(options));
 }

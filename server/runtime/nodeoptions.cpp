@@ -5,6 +5,7 @@
 #include "platform/storage/hostaddress.h"
 #include "runtime/databasecredentials.h"
 #include "runtime/nodefeatures.h"
+#include "runtime/successionexchange.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -294,6 +295,7 @@ Result<NodeOptions> readNodeOptions(const Settings &settings)
     constexpr qint64 shortestPatience = 300;
     options.migrationPatience = std::chrono::seconds(std::max(shortestPatience, settings.integer(u"database"_s, u"locking_attempt_timeout_sec"_s)));
     options.security = readSecurity(settings);
+    options.database.succession = makeSuccession(options);
     auto smtp = readSmtp(settings);
     if (!smtp)
         return tl::unexpected(smtp.error());

@@ -9,6 +9,7 @@
 #include "platform/storage/migrator.h"
 #include "platform/storage/pooler.h"
 #include "platform/storage/sqlfailure.h"
+#include "platform/storage/succession.h"
 #include "runtime/certificatewatch.h"
 #include "runtime/clustermember.h"
 #include "runtime/confignotices.h"
@@ -27,6 +28,7 @@
 #include "runtime/nodeschema.h"
 #include "runtime/restarthost.h"
 #include "runtime/sharedsecretkey.h"
+#include "runtime/successionexchange.h"
 #include "runtime/watchdog.h"
 #include "runtime/workergraph.h"
 
@@ -81,10 +83,16 @@ struct ServerRuntime::Private
     void prepareOutageMode(OutageHost host);
     void prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl);
     [[nodiscard]] DatabaseAccess databaseAccess() const;
+    [[nodiscard]] SqlFailure obstacle() const
+    {
+        return options.database.succession ? options.database.succession->obstacle() : SqlFailure::None;
+    }
+    [[nodiscard]] UserText whyWaiting(const Error &error) const;
     [[nodiscard]] bool isWorthWaitingFor(const Error &error, bool hasWaitedLong) const;
     [[nodiscard]] OutageNode &outage() const { return features->parts().get<OutageNode>(); }
     void startWorkers();
     void warnOfGeneratedKey();
+    [[nodiscard]] std::pair<std::string_view, UserText> databaseFault() const;
     void tellDatabaseProblem();
     [[nodiscard]] std::shared_ptr<void> makeGraph(Worker &worker);
 
@@ -206,10 +214,24 @@ Result<void> ServerRuntime::Private::claimFiles()
 /// A running node takes a database that refuses it for an outage, and so does one that starts with a usable copy.
 bool ServerRuntime::Private::isWorthWaitingFor(const Error &error, bool hasWaitedLong) const
 {
-    if (isAway(error, database) && (isReached || !hasWaitedLong))
+    if (isAway(error, database) && (isReached || !hasWaitedLong || obstacle() == SqlFailure::Superseded))
         return true;
     const bool isRefused = error.messageId == databaseRefused || error.detail == toError(SqlFailure::Mistake).detail;
     return (isAway(error, database) || isRefused) && outage().hasUsableCopy();
+}
+
+/// For /readyz, so it names no host.
+UserText ServerRuntime::Private::whyWaiting(const Error &error) const
+{
+    if (error.messageId == databaseEmptied)
+        return error.detail;
+    if (error.messageId == databaseRefused)
+        return toError(SqlFailure::Refused).detail;
+    if (obstacle() == SqlFailure::ReadOnly)
+        return userText("cluster.databaseReadOnly", u"the database is read-only"_s);
+    if (obstacle() == SqlFailure::Superseded)
+        return toError(SqlFailure::Superseded).detail;
+    return userText("cluster.databaseUnreachable", u"the database is unreachable"_s);
 }
 
 /// Takes a step of the start, again and again while the database is away.
@@ -225,14 +247,10 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
         if (done || !isWorthWaitingFor(done.error(), std::chrono::steady_clock::now() >= givesUpAt))
             return done;
         const Error &error = done.error();
-        const QString reason = error.messageId == databaseEmptied ? QString(error.detail) : QString(error.messageId);
+        const UserText reason = whyWaiting(error);
         if (std::exchange(told, reason) != reason)
             qWarning().noquote() << "waiting for the database:" << error.detail;
-        node.health.setProgress(error.messageId == databaseEmptied ? error.detail
-                                : error.messageId == databaseRefused
-                                    ? toError(SqlFailure::Refused).detail
-                                    : userText("cluster.databaseUnreachable", u"the database is unreachable"_s),
-                                {});
+        node.health.setProgress(reason, {});
         std::this_thread::sleep_for(isAway(error, database) ? ReopenAfter : 4 * ReopenAfter);
     }
 }
@@ -416,8 +434,9 @@ DatabaseAccess ServerRuntime::Private::databaseAccess() const
         return DatabaseAccess::Unreadable;
     if (!isStarted)
         return DatabaseAccess::Starting;
-    const bool isStalled = gate->writes.state() == WriteMonitor::State::Stalled || cluster->heartbeatAge() > overdueHeartbeat;
-    return isStalled ? DatabaseAccess::Unwritable : DatabaseAccess::Serving;
+    const WriteMonitor::State writes = gate->writes.state();
+    const bool isStalled = writes == WriteMonitor::State::Stalled || cluster->heartbeatAge() > overdueHeartbeat;
+    return isStalled || writes == WriteMonitor::State::ReadOnly ? DatabaseAccess::Unwritable : DatabaseAccess::Serving;
 }
 
 void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QString &publicUrl)
@@ -475,15 +494,26 @@ void ServerRuntime::Private::warnOfGeneratedKey()
     }
 }
 
+/// The category and the sentence for /readyz. Both are empty unless a database that responds has a fault.
+std::pair<std::string_view, UserText> ServerRuntime::Private::databaseFault() const
+{
+    if (obstacle() == SqlFailure::Superseded)
+        return {"database-superseded", toError(SqlFailure::Superseded).detail};
+    if (gate->writes.state() == WriteMonitor::State::ReadOnly)
+        return {"database-read-only", userText("cluster.databaseReadOnly", u"the database is read-only"_s)};
+    if (cluster->isEmptied())
+        return {"database-emptied", cluster->whyEmptied()};
+    if (gate->writes.state() == WriteMonitor::State::Full)
+        return {"database-full", toError(SqlFailure::Full).detail};
+    if (gate->writes.state() == WriteMonitor::State::Stalled)
+        return {"database-stalled", toError(SqlFailure::Stalled).detail};
+    return {};
+}
+
 /// No finding, since findings travel by the database.
 void ServerRuntime::Private::tellDatabaseProblem()
 {
-    using Fault = std::pair<std::string_view, UserText>;
-    const WriteMonitor::State writes = gate->writes.state();
-    const auto [reason, problem] = cluster->isEmptied()                     ? Fault("database-emptied", cluster->whyEmptied())
-                                   : writes == WriteMonitor::State::Full    ? Fault("database-full", toError(SqlFailure::Full).detail)
-                                   : writes == WriteMonitor::State::Stalled ? Fault("database-stalled", toError(SqlFailure::Stalled).detail)
-                                                                            : Fault();
+    const auto [reason, problem] = databaseFault();
     node.health.setDatabaseReadOnly(probe->isReadOnly());
     node.health.setCertificateRejected(probe->isCertificateRejected());
     if (node.health.setDatabaseProblem(reason, problem))
@@ -507,6 +537,8 @@ Result<void> ServerRuntime::start(const std::vector<int> &sockets)
     d->features = std::make_unique<NodeFeatures>(d->node);
     d->features->parts().get<CrashesNode>().begin();
     d->watchdog.emplace([this] { return d->node.health.isAlive(); });
+    ReadinessExtension &readiness = d->features->parts().get<HealthNode>().readinessExtension;
+    readiness = withSuccession(readiness, options.database, *secretKey);
     DirectRoutes direct;
     d->features->declare(direct);
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);

@@ -46,6 +46,8 @@ Result<bool> ClusterThread::roundWithConnection()
             return tl::unexpected(opened.error());
         m_database = std::move(*opened);
     }
+    if (m_nextTransactionCheck.hasExpired() || *m_options.isPooled)
+        m_database->confirmServer();
     if (m_nextTransactionCheck.hasExpired()) {
         m_nextTransactionCheck.setRemainingTime(transactionCheckInterval);
         endAbandonedTransactions(*m_database);

@@ -18,7 +18,7 @@ Q_LOGGING_CATEGORY(lcLostCommits, "mdash.cluster")
 Result<void> recordLostCommits(Database &database, const QString &missing)
 {
     TRY(database.execute(u"UPDATE database_timeline SET commits_lost_at = DBNOW WHERE one = 1"_s));
-    qCCritical(lcLostCommits).noquote() << "the database has lost commits, probably in a failover:" << missing << "is missing";
+    qCCritical(lcLostCommits).noquote() << "the database has lost commits, in a failover or a restore:" << missing << "is missing";
     return {};
 }
 
@@ -34,10 +34,11 @@ Finding lostCommitsWarning(TimePoint noticedAt)
 {
     return {
         .kind = u"database-lost-commits"_s,
-        .text =
-            userText("cluster.lostCommits", u"The database lost commits before %1, probably in a failover."_s, formatTimestamp(noticedAt)),
-        .advice = userText("cluster.lostCommitsAdvice",
-                           u"Check the latest changes to dashboards, rules, silences and permissions, and use synchronous replication."_s)};
+        .text = userText("cluster.missingCommits", u"The database lacks changes from before %1, because of a failover or a restore."_s,
+                         formatTimestamp(noticedAt)),
+        .advice = userText(
+            "cluster.missingCommitsAdvice",
+            u"Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication."_s)};
 }
 
 } // namespace mdash

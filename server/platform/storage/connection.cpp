@@ -79,8 +79,8 @@ Driver readOnlyDriverOf(DatabaseKind kind)
     return driver;
 }
 
-tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const DatabaseOptions &options, const QString &name,
-                                                    const HostAddress &address)
+tl::expected<HostConnection, ConnectFailure> openWithDriver(const Driver &driver, const DatabaseOptions &options, const QString &name,
+                                                            const QString &host)
 {
     const Result<Secret> password = options.currentPassword ? options.currentPassword() : options.password;
     if (!password) // the file may be back at the next attempt
@@ -92,7 +92,7 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const 
     ConnectFailure problem;
     QElapsedTimer sinceCall;
     sinceCall.start();
-    if (const auto described = driver.describe(connection, options, address); !described) {
+    if (const auto described = driver.describe(connection, options, HostAddress::parse(host, driver.port)); !described) {
         problem = described.error();
     } else if (!connection.open()) {
         const bool isSilent = sinceCall.hasExpired(options.timeToConnect().count()); // who says nothing refuses nothing
@@ -100,43 +100,73 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const 
     } else {
         enableKeepalive(connection);
         const auto done = driver.setUp(connection, options);
-        if (done)
-            return connection;
+        if (done || (done.error().failure == SqlFailure::ReadOnly && options.kind != DatabaseKind::Sqlite))
+            return HostConnection{connection, done.has_value()};
         problem = done.error();
     }
     connection = {};
     QSqlDatabase::removeDatabase(name);
     static const QRegularExpression again(u"^connection to server at .*? failed: (FATAL: )?"_s); // libpq names the place, too
     problem.sentence.remove(again);
-    const QString where = options.kind == DatabaseKind::Sqlite ? options.path : address.toString();
-    problem.sentence = userText("database.unusable", u"%1 at %2 cannot be used: %3"_s, driver.product, where, problem.sentence);
-    return tl::unexpected(problem);
+    return tl::unexpected(failureAtHost(options, host, problem));
 }
 
 tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, const DatabaseOptions &options, const QString &name)
 {
-    if (options.kind == DatabaseKind::Sqlite)
-        return openHost(driver, options, name, {});
-    ConnectFailure problem{SqlFailure::Refused, userText("database.hostMissing", u"no database host is configured"_s)};
-    UserTextList sentences;
-    for (const QString &text : options.hosts) {
-        auto connection = openHost(driver, options, name, HostAddress::parse(text, driver.port));
-        if (connection)
-            return connection;
-        // A host that may come back, or be made the primary, is worth another attempt, whatever the others say.
-        if (sentences.isEmpty() || problem.failure == SqlFailure::Refused)
-            problem.failure = connection.error().failure;
-        sentences += connection.error().sentence;
+    std::vector<ConnectFailure> failures;
+    for (const QString &host : options.kind == DatabaseKind::Sqlite ? QStringList{QString()} : options.hosts) {
+        auto opened = openWithDriver(driver, options, name, host);
+        if (opened && opened->isWritable)
+            return opened->connection;
+        failures.push_back(opened ? failureAtHost(options, host, readOnlyFailure()) : opened.error());
+        opened = HostConnection();
+        QSqlDatabase::removeDatabase(name);
     }
-    if (!sentences.isEmpty())
-        problem.sentence = joinTexts(sentences, u"; "_s);
-    // On a full disk, PostgreSQL can refuse new connections long before a statement fails. The message has no code and no translation.
-    if (options.gate && problem.sentence.contains("could not write init file"_L1))
-        options.gate->writes.recordFull();
-    return tl::unexpected(problem);
+    return tl::unexpected(failureOfAllHosts(options, failures));
+}
+
+/// A host that may come back, or be made the primary, is worth another attempt, whatever the others say. And standbys beside a host that is
+/// down are no read-only database.
+int weightOfFailure(const ConnectFailure &each)
+{
+    return each.failure == SqlFailure::Refused      ? 0
+           : each.failure == SqlFailure::ReadOnly   ? 1
+           : each.failure == SqlFailure::Superseded ? 3
+                                                    : 2;
 }
 
 } // namespace
+
+tl::expected<HostConnection, ConnectFailure> openHost(const DatabaseOptions &options, const QString &name, const QString &host)
+{
+    return openWithDriver(driverOf(options.kind), options, name, host);
+}
+
+ConnectFailure failureAtHost(const DatabaseOptions &options, const QString &host, ConnectFailure cause)
+{
+    const Driver driver = driverOf(options.kind);
+    const QString where = options.kind == DatabaseKind::Sqlite ? options.path : HostAddress::parse(host, driver.port).toString();
+    return {cause.failure, userText("database.unusable", u"%1 at %2 cannot be used: %3"_s, driver.product, where, cause.sentence)};
+}
+
+ConnectFailure failureOfAllHosts(const DatabaseOptions &options, const std::vector<ConnectFailure> &failures)
+{
+    if (failures.empty())
+        return {SqlFailure::Refused, userText("database.hostMissing", u"no database host is configured"_s)};
+    UserTextList sentences;
+    for (const ConnectFailure &each : failures)
+        sentences += each.sentence;
+    ConnectFailure problem{std::ranges::max(failures, {}, weightOfFailure).failure, joinTexts(sentences, u"; "_s)};
+    // On a full disk, PostgreSQL can refuse new connections long before a statement fails. The message has no code and no translation.
+    if (options.gate && problem.sentence.contains("could not write init file"_L1))
+        options.gate->writes.recordFull();
+    return problem;
+}
+
+ConnectFailure readOnlyFailure()
+{
+    return {SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)};
+}
 
 tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions &options, const QString &name)
 {

@@ -15,6 +15,21 @@ struct ConnectFailure
     UserText sentence;
 };
 
+struct HostConnection
+{
+    QSqlDatabase connection;
+    bool isWritable = true;
+};
+
+/// As openConnection(), but to @p host, which may be read-only.
+[[nodiscard]] tl::expected<HostConnection, ConnectFailure> openHost(const DatabaseOptions &options, const QString &name,
+                                                                    const QString &host);
+/// Puts the name of @p host before the sentence of @p cause.
+[[nodiscard]] ConnectFailure failureAtHost(const DatabaseOptions &options, const QString &host, ConnectFailure cause);
+/// Sums up why each of the hosts cannot be used.
+[[nodiscard]] ConnectFailure failureOfAllHosts(const DatabaseOptions &options, const std::vector<ConnectFailure> &failures);
+[[nodiscard]] ConnectFailure readOnlyFailure();
+
 /// Opens the Qt SQL connection @p name to the first host that accepts writes, with the settings that our statements rely on. Call on the
 /// thread that will use it. On failure no connection of that name is left behind.
 [[nodiscard]] tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions &options, const QString &name);

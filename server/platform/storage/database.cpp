@@ -1,9 +1,9 @@
 #include "platform/storage/database.h"
 
-#include "platform/storage/connection.h"
 #include "platform/storage/databaseprivate.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/idletimeout.h"
+#include "platform/storage/serverchoice.h"
 
 #include <QRandomGenerator>
 #include <QScopedValueRollback>
@@ -40,7 +40,7 @@ Database::~Database()
 Result<std::unique_ptr<Database>> Database::open(const DatabaseOptions &options)
 {
     auto state = std::make_unique<Private>(options);
-    auto connection = openConnection(options, state->name);
+    auto connection = openChosenServer(options, state->name);
     if (!connection) {
         const SqlFailure failure = connection.error().failure;
         const bool isFinal = failure == SqlFailure::Refused || failure == SqlFailure::Damaged;
@@ -214,10 +214,23 @@ Result<void> Database::ping()
     const auto readOnly = selectOne("SELECT "_L1 + d->dialect.isReadOnly(), {}, [](const Row &row) { return row.truth(0); });
     if (!readOnly)
         return tl::unexpected(readOnly.error());
-    if (!readOnly->value_or(false))
+    const bool isReadOnly = readOnly->value_or(false);
+    const bool isKnownReadOnly = d->options.succession && d->options.succession->obstacle() == SqlFailure::ReadOnly;
+    if (isReadOnly == isKnownReadOnly && !(isReadOnly && d->options.isProbe)) // the probe keeps looking
         return {};
     d->close();
-    return tl::unexpected(d->failed(SqlFailure::ReadOnly));
+    return d->options.succession ? d->ensureOpen() : tl::unexpected(d->failed(SqlFailure::ReadOnly));
+}
+
+void Database::confirmServer()
+{
+    const auto inUse = d->options.succession ? d->options.succession->serverInUse() : std::nullopt;
+    if (!inUse || !d->connection.isValid() || d->isOutdated())
+        return;
+    if (inUse->identity.isEmpty()) // the statement would fail, and with it a transaction
+        d->options.succession->confirm();
+    else
+        mdash::confirmServer(d->connection, d->options);
 }
 
 Result<void> Database::listen(const QString &channel)
@@ -247,7 +260,7 @@ qint64 Database::announcedServerProcess() const
 bool Database::isConnected() const
 {
     pollfd closed{.fd = d->socket, .events = POLLRDHUP, .revents = 0};
-    return d->options.kind == DatabaseKind::Sqlite || (d->socket >= 0 && ::poll(&closed, 1, 0) <= 0);
+    return d->options.kind == DatabaseKind::Sqlite || (d->socket >= 0 && !d->isOutdated() && ::poll(&closed, 1, 0) <= 0);
 }
 
 std::shared_ptr<const std::atomic<qint64>> Database::awaitedStatement() const

@@ -111,9 +111,11 @@ public:
     /// Runs @p work in a transaction, which takes in those that it begins, and rolls that back.
     Result<void> dryRun(const std::function<Result<void>()> &work);
 
-    /// Asks whether the database answers and accepts writes. A connection to one that became read-only is left, so that the
-    /// next call looks for the writable host.
+    /// Asks whether the database answers. A connection to one that became read-only is left, to look for a writable host. Without one,
+    /// this fails unless reads may use that server; see openChosenServer().
     Result<void> ping();
+    /// Makes all connections of the process reconnect if this one no longer leads to the current server.
+    void confirmServer();
 
     /// On PostgreSQL, from now on takeNotifications() tells when somebody notifies @p channel, until the connection is lost.
     Result<void> listen(const QString &channel);

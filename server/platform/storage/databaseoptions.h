@@ -21,13 +21,14 @@ namespace mdash {
 enum class DatabaseKind { Sqlite, Postgres, Mysql };
 
 struct SqliteSubstitute;
+class Succession;
 
 /// How to reach the database; made from the `[database]` section.
 struct DatabaseOptions
 {
     DatabaseKind kind = DatabaseKind::Sqlite;
     QString path;      // SQLite: file; ":memory:" is a private one
-    QStringList hosts; // host:port or the folder of a UNIX socket; tried in order, the writable one wins
+    QStringList hosts; // host:port or the folder of a UNIX socket; see openChosenServer()
     QString name;
     QString searchPath; // PostgreSQL; empty: the server's default
     QString user;
@@ -48,6 +49,9 @@ struct DatabaseOptions
     std::shared_ptr<SharedReads> sharedReads = std::make_shared<SharedReads>();
     /// What a node's probe knows of the database; lost connections wait for its word. Null: each tries by itself.
     std::shared_ptr<DatabaseGate> gate;
+    /// Which of the hosts is current. Null: the first writable one is used.
+    std::shared_ptr<Succession> succession;
+    bool onlyLooks = false; // a promoted server does not become the current one by this connection
     bool isAuxiliary = false; // a file beside the configured database, which does not count as a connection
     std::shared_ptr<const SqliteSubstitute> substitute; // SQLite; usually null
     bool isProbe = false; // waits for nobody
@@ -59,6 +63,12 @@ struct DatabaseOptions
     /// Told the id of the last event of a commit that published, on the committing thread. Must be quick.
     std::function<void(qint64)> onPublished;
 
+    [[nodiscard]] DatabaseOptions forLooking() const
+    {
+        DatabaseOptions options = *this;
+        options.onlyLooks = true;
+        return options;
+    }
     [[nodiscard]] bool preparesStatements() const { return !*isPooled; }
     [[nodiscard]] bool usesTrustStore() const { return tlsMode.startsWith(u"verify") && caCertPath.isEmpty(); }
     /// The client libraries parse the whole trust store for each connection, which takes seconds on a node that is short of CPU.

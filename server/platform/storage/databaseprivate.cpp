@@ -1,11 +1,11 @@
 #include "platform/storage/databaseprivate.h"
 
 #include "base/try.h"
-#include "platform/storage/connection.h"
 #include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
 #include "platform/storage/pooler.h"
+#include "platform/storage/serverchoice.h"
 #include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/statementlog.h"
 #include "platform/storage/tabledeclaration.h"
@@ -200,8 +200,15 @@ void Database::Private::followPoolMode()
         makeStatement = statementsOf(options, connection);
 }
 
+bool Database::Private::isOutdated() const
+{
+    return options.succession && options.succession->generation() != generation;
+}
+
 Result<void> Database::Private::ensureOpen()
 {
+    if (connection.isValid() && isOutdated())
+        close();
     followPoolMode();
     if (connection.isValid())
         return {};
@@ -210,7 +217,7 @@ Result<void> Database::Private::ensureOpen()
         return tl::unexpected(failed(openFailure));
     if (gate)
         gate->waitForTurn();
-    auto opened = openConnection(options, name);
+    auto opened = openChosenServer(options, name);
     const bool isReadOnly = !opened && options.isProbe && opened.error().failure == SqlFailure::ReadOnly;
     openFailure = isReadOnly ? SqlFailure::ReadOnly : SqlFailure::ConnectionLost;
     if (!opened) {
@@ -231,9 +238,10 @@ Result<void> Database::Private::ensureOpen()
     return {};
 }
 
-void Database::Private::use(const QSqlDatabase &opened)
+void Database::Private::use(const ChosenConnection &opened)
 {
-    connection = opened;
+    connection = opened.connection;
+    generation = opened.generation;
     isPreparing = options.preparesStatements();
     makeStatement = statementsOf(options, connection);
     isPipelined = takesPipelines(options, connection);
@@ -303,8 +311,11 @@ SqlFailure Database::Private::refusalOf(const QString &sql) const
         return SqlFailure::None;
     if (options.gate->isForeign)
         return SqlFailure::Emptied;
-    if ((needsCommit(sql) || sql == "BEGIN"_L1) && areWritesStalled())
-        return SqlFailure::Stalled;
+    if (needsCommit(sql) || sql == "BEGIN"_L1) {
+        const SqlFailure ofWrites = failureOfWrites(options.gate->writes.state());
+        if (ofWrites == SqlFailure::Stalled || ofWrites == SqlFailure::ReadOnly)
+            return ofWrites;
+    }
     return options.gate->freezesAlerting && changesDefinitions(sql) ? SqlFailure::Frozen : SqlFailure::None;
 }
 

@@ -15,6 +15,8 @@
 
 namespace mdash {
 
+struct ChosenConnection;
+
 /// The connection behind Database and Transaction.
 struct Database::Private
 {
@@ -31,6 +33,7 @@ struct Database::Private
     int socket = -1; // of the connection
     std::shared_ptr<void> heldSocket; // in the gate, while the connection is open
     int openings = 0;
+    quint64 generation = 0; // of the succession, when it was opened
     QMultiHash<QString, std::shared_ptr<Statement>> statements; // by the text as the store wrote it, tokens not expanded
     bool isPipelined = false;
     bool isPreparing = true; // follows DatabaseOptions::isPooled between transactions
@@ -65,11 +68,13 @@ struct Database::Private
     [[nodiscard]] Error failed(SqlFailure failure);
     [[nodiscard]] Error failed(const QSqlError &error, const QString &sql);
     /// Takes over a connection that was opened.
-    void use(const QSqlDatabase &opened);
+    void use(const ChosenConnection &opened);
     /// Opens the connection anew if it was lost and its back-off is over.
     Result<void> ensureOpen();
     void close();
     void followPoolMode();
+    /// Whether the connection leads to a server that the process has left.
+    [[nodiscard]] bool isOutdated() const;
     /// Waits for the right to write, where @p sql writes and needs one and this connection does not have it. Fails at once
     /// with what the gate refuses.
     Result<WriterQueue::Turn> waitForTurn(const QString &sql);

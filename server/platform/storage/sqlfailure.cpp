@@ -191,6 +191,10 @@ Error toError(SqlFailure failure)
                 u"database.alertingFrozen"_s,
                 {}};
     case SqlFailure::ReadOnly: return unavailable(userText("database.readOnly", u"The database is currently read-only"_s));
+    case SqlFailure::Superseded:
+        return unavailable(userText(
+            "database.onlySuperseded",
+            u"Only a former primary of the database responds, and it lacks the changes since the failover. Bring back the server that replaced it, or run \"metrics-dashboard-server admin accept-database-server HOST\""_s));
     case SqlFailure::Timeout: return unavailable(userText("database.statementTimeout", u"A database statement timed out"_s));
     case SqlFailure::Full:
         return {ErrorCode::Unavailable,
@@ -236,6 +240,17 @@ Error toError(SqlFailure failure)
     return {ErrorCode::Internal, u"A database statement failed; see the log for details"_s, {}, {}};
 }
 
+SqlFailure failureOfWrites(WriteMonitor::State state)
+{
+    switch (state) {
+    case WriteMonitor::State::Stalled: return SqlFailure::Stalled;
+    case WriteMonitor::State::Full: return SqlFailure::Full;
+    case WriteMonitor::State::ReadOnly: return SqlFailure::ReadOnly;
+    case WriteMonitor::State::Ok: break;
+    }
+    return SqlFailure::None;
+}
+
 bool lacksTable(DatabaseKind kind, const QSqlError &error)
 {
     return kind != DatabaseKind::Sqlite && error.nativeErrorCode() == (kind == DatabaseKind::Postgres ? "42P01"_L1 : "1146"_L1);
@@ -255,7 +270,8 @@ bool isLocked(const Error &error)
 bool isUnwritable(const Error &error)
 {
     const bool isUnknown = error.detail == toError(SqlFailure::Mistake).detail; // such as a trigger's, or a transaction ID wraparound
-    return error.messageId == databaseStalled || error.messageId == databaseFull || isLocked(error) || isUnknown;
+    const bool isReadOnly = error.detail == toError(SqlFailure::ReadOnly).detail;
+    return error.messageId == databaseStalled || error.messageId == databaseFull || isReadOnly || isLocked(error) || isUnknown;
 }
 
 bool isAway(const Error &error, const DatabaseOptions &database)

@@ -16,6 +16,7 @@ enum class SqlFailure {
     LockTimeout, // another transaction holds a row or a table
     ConnectionLost, // the connection is of no use any more
     ReadOnly, // the server became a replica: the connection is of no use any more
+    Superseded, // only a former primary can be reached
     Timeout, // the statement was cancelled after its time
     Full, // no space on the database's disk
     Stalled, // commits hang, see WriteMonitor
@@ -36,6 +37,9 @@ enum class SqlFailure {
 
 /// The error for whoever asked. What the database said goes to the log only, since it may quote values.
 [[nodiscard]] Error toError(SqlFailure failure);
+
+/// Why writes fail in that state.
+[[nodiscard]] SqlFailure failureOfWrites(WriteMonitor::State state);
 
 /// messageId of what no waiting heals: see SqlFailure::Refused.
 inline const QString databaseRefused = QStringLiteral("database.refused");

@@ -67,6 +67,8 @@ Result<Transaction> Transaction::begin(Database &database)
     state.inTransaction = true;
     state.doomed = false;
     Transaction transaction(&database);
+    if (!state.isPreparing && state.options.gate) // the pooler may have turned to another server
+        database.confirmServer();
     if (state.needsWaitTimeout)
         TRY(state.run(u"SET @md_wait_timeout=@@session.wait_timeout, SESSION wait_timeout=%1"_s.arg(idleTransactionTimeout.count())));
     if (state.needsMoreTime)

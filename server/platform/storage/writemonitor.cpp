@@ -50,6 +50,8 @@ void WriteMonitor::recordStored()
 
 WriteMonitor::State WriteMonitor::state() const
 {
+    if (m_isReadOnly)
+        return State::ReadOnly;
     const std::lock_guard lock(m_mutex);
     if (m_isStalled)
         return State::Stalled;

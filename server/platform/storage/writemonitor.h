@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <list>
 #include <memory>
@@ -12,7 +13,7 @@ namespace mdash {
 class WriteMonitor
 {
 public:
-    enum class State { Ok, Stalled, Full };
+    enum class State { Ok, Stalled, Full, ReadOnly };
     static constexpr std::chrono::seconds maxCommitTime{5};
 
     /// Marks a committing statement as in progress on @p socket (-1: none) until the returned guard is destroyed.
@@ -22,6 +23,8 @@ public:
     void tick();
     /// Records a full disk. The state lasts several seconds, because small writes may still succeed when a dashboard does not fit.
     void recordFull();
+    /// Whether the node reads from a last primary that has become read-only.
+    void setReadOnly(bool isReadOnly) { m_isReadOnly = isReadOnly; }
     /// Records a confirmed commit that changed a row.
     void recordStored();
     [[nodiscard]] State state() const;
@@ -33,6 +36,7 @@ private:
         std::chrono::seconds left{};
     };
 
+    std::atomic<bool> m_isReadOnly{false};
     mutable std::mutex m_mutex; // guards the members below
     std::list<Pending> m_pending;
     bool m_isStalled = false;

@@ -10,9 +10,11 @@ import pytest
 import requests
 
 from apiclients.metrics import metric
+from failovers import readiness, try_to_save
 from node import PASSWORD
 from apiclients.person import COOKIE, Person
 from ports import time_limit, wait_until
+from standbys import set_read_only
 
 PATIENCE = 2.3  # s: two, and how often the network looks
 SILENCE = 5.5  # s: until a database that does not respond counts as unavailable
@@ -239,22 +241,24 @@ def test_a_fail_over_that_lost_commits_shows_what_the_database_has(pair, databas
     assert api("GET", "/api/dashboards/uid/lost").json()["dashboard"]["description"] == "again"
 
 
-def test_a_primary_that_became_read_only_is_an_outage(make_cluster, database_server):
-    node = make_cluster(1, balancer=None).nodes[0]
+def test_a_primary_that_became_read_only_serves_reads_and_says_why_it_saves_nothing(make_cluster, database_server):
+    node, restarted = make_cluster(2, balancer=None).nodes
     person = sign_in(node)
+    save(node, "kept")
+    restarted.stop()
 
-    def set_read_only(state):
-        if database_server.kind == "mysql":
-            return database_server.sql(f"SET GLOBAL read_only = {state}")
-        database_server.sql(f"ALTER SYSTEM SET default_transaction_read_only = {state}")
-        return database_server.sql("SELECT pg_reload_conf()")
-
-    set_read_only("on")
+    set_read_only(database_server, "on")
     try:
-        wait_for_outage(node)
-        assert_unavailable(person.request("GET", "/api/user"))
-        wait_until(lambda: requests.get(node.url + "/readyz", timeout=30).json()["reason"] == "database-read-only", 8, "/readyz says why",
-                   0.2)
+        restarted.launch()
+        wait_until(lambda: readiness(node)["reason"] == "database-read-only", 8, "/readyz says why", 0.2)
+        wait_until(lambda: readiness(restarted).get("waitingFor") == "the database is read-only", 8, "also after a restart", 0.2)
+        for _ in range(10):
+            answer = person.request("GET", "/api/dashboards/uid/kept")
+            assert answer.status == 200 and "X-MD-Stale" not in answer.headers
+        refused = try_to_save(node, "refused")
+        assert_unavailable(refused)
+        assert "read-only" in refused.json()["message"]
     finally:
-        set_read_only("off")
-    wait_until(lambda: person.request("GET", "/api/user").status == 200, 5, "writable again")
+        set_read_only(database_server, "off")
+    restarted.wait_ready()
+    wait_until(lambda: try_to_save(node, "saved").ok, 5, "writable again")

@@ -36,7 +36,7 @@ ChainPart hostPartOf(const ChainFacts &facts, const DatabaseHost &host, bool isO
 {
     ChainPart part{partIdOf(host), ChainPart::Kind::Database, host.address, {}, PartState::Up, describeHost(host)};
     if (host.role == DatabaseHost::Role::Unusable)
-        part.state = host.isSecondPrimary ? PartState::Degraded : PartState::Down;
+        part.state = host.isSecondPrimary || host.isAlias ? PartState::Degraded : PartState::Down;
     else if (host.role == DatabaseHost::Role::Standby && !host.isCurrentStandby())
         part.state = PartState::Degraded;
     if (const auto standbys = facts.replication.value_or(Replication()).standbys; isOnlyHost && standbys > 0)

@@ -68,6 +68,16 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
                              u"Check [database] host, and that each standby replicates and accepts the nodes' connections."_s)};
         if (network.databaseHosts == 0)
             verdict = notProbedYet();
+        else if (std::ranges::any_of(network.hosts, &DatabaseHost::isUnidentified))
+            verdict = {
+                CheckState::Unknown,
+                connected + u' ' +
+                    userText(
+                        "checks.primaryUnidentified",
+                        u"The primary does not reveal its identity, so the nodes could return to a former primary after a failover."_s),
+                userText(
+                    "checks.primaryUnidentifiedAdvice",
+                    u"Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere."_s)};
         else if (network.databaseHosts <= standbys)
             verdict = {
                 CheckState::Unknown,
@@ -86,12 +96,32 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 
 UserText describeHost(const DatabaseHost &host)
 {
+    if (host.role == DatabaseHost::Role::Primary && host.isUnidentified)
+        return userText("chain.primaryUnidentified", u"Primary. It is unknown whether another server has replaced it."_s);
     if (host.role == DatabaseHost::Role::Primary)
         return userText("chain.primary", u"Primary."_s);
     if (host.role == DatabaseHost::Role::Standby)
         return userText("chain.standby", u"Standby, %1 s behind."_s, host.lagSeconds);
+    if (host.isSuperseded)
+        return userText("chain.superseded", u"Superseded: a former primary, which lacks the changes since the failover."_s);
+    if (host.isAlias)
+        return userText("chain.primaryAlias", u"Writable, with the primary's data."_s);
     return host.isSecondPrimary ? userText("chain.secondPrimary", u"Writable, although it is not the primary."_s)
                                 : userText("chain.hostDown", u"Down, or without this cluster's data."_s);
+}
+
+CheckVerdict twoWritableServers(const std::vector<DatabaseHost> &hosts)
+{
+    QStringList primary, others;
+    for (const DatabaseHost &host : hosts) {
+        if (host.role == DatabaseHost::Role::Primary || host.isSecondPrimary)
+            (host.isSecondPrimary ? others : primary).append(host.address);
+    }
+    const QString toStop = others.join(u", "_s);
+    return {
+        others.isEmpty() ? CheckState::Good : CheckState::Bad,
+        userText("checks.twoPrimaries", u"The database server %1 accepts writes, although the primary is %2."_s, toStop, primary.value(0)),
+        userText("checks.twoPrimariesAdvice", u"Stop %1, and make it a standby of the primary before you start it again."_s, toStop)};
 }
 
 CheckVerdict judgeStandbys(const SurvivalFacts &facts)

@@ -5,6 +5,7 @@
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/certificateexpiry.h"
+#include "platform/storage/succession.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,7 +17,7 @@ namespace {
 
 constexpr Millis probeInterval = 2s, probeTimeout = 2s;
 constexpr Millis surveyInterval = 15s, seenBehindBalancerFor = 50s; // a survey sends enough requests to meet each node
-constexpr Millis peerProbeInterval = 30s;
+constexpr Millis peerProbeInterval = 30s, hostProbeInterval = 10s;
 constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
 
 } // namespace
@@ -27,10 +28,15 @@ NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publ
       m_onChanged(std::move(onChanged)), m_thread(probeInterval, [this] { run(); })
 {}
 
-void NetworkProbe::setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes)
+void NetworkProbe::setNodes(const ClusterState &cluster, const std::vector<CheckedNode> &nodes)
 {
     const std::lock_guard lock(m_mutex);
-    m_clusterId = clusterId;
+    m_clusterId = cluster.clusterId;
+    m_memberIds = {m_nodeId};
+    for (const ClusterNode &node : cluster.nodes) {
+        if (node.isLive() || !node.isMarkedGone)
+            m_memberIds.append(node.id);
+    }
     m_nodes = nodes;
     ++m_listVersion;
 }
@@ -63,11 +69,13 @@ void NetworkProbe::run()
     const QString clusterId = m_clusterId;
     NetworkReport report = m_report;
     lock.unlock();
+    if (!clusterId.isEmpty() && m_database.succession->isBehindPeer.exchange(false))
+        probeHostsSoon();
+    if (!clusterId.isEmpty() && (m_isHostProbeWanted.exchange(false) || m_nextHostProbe.hasExpired()))
+        probeHosts(clusterId, report);
     if (!m_publicUrl.isEmpty() && !nodes.empty() && (!isAlone() || m_nextSurvey.hasExpired()))
         probePublicUrl(nodes, report);
     probePeers(nodes, report);
-    if (!clusterId.isEmpty() && (m_isHostProbeWanted.exchange(false) || m_nextHostProbe.hasExpired()))
-        probeHosts(clusterId, report);
     lock.lock();
     const bool hasChanged = !*m_isStopping && std::exchange(m_report, report) != report;
     lock.unlock();
@@ -134,7 +142,8 @@ void NetworkProbe::probeHosts(const QString &clusterId, NetworkReport &report)
     report.databaseHosts = static_cast<int>(m_database.hosts.size());
     report.reachedDatabaseHosts =
         hasPrimary ? 1 + static_cast<int>(std::ranges::count_if(report.hosts, &DatabaseHost::isCurrentStandby)) : 0;
-    m_nextHostProbe.setRemainingTime(hasPrimary ? peerProbeInterval : peerProbeInterval / 5);
+    const Millis usualInterval = report.hosts.size() > 1 ? hostProbeInterval : peerProbeInterval;
+    m_nextHostProbe.setRemainingTime(hasPrimary ? usualInterval : peerProbeInterval / 5);
 }
 
 void NetworkProbe::probePeers(std::vector<CheckedNode> peers, NetworkReport &report)
@@ -189,7 +198,9 @@ NetworkProbe::Responder NetworkProbe::responderOf(const EgressResponse &response
     const bool mayBeOlderNode = !body[identityField].exists() && body["database"].isString();
     const bool isOtherProduct = isAlone() && !body["database"].isString(); // such as a proxy's sign-in page
     Responder responder{id, response.certificate, response.status < 500 && response.status != 429 && !isOtherProduct, id};
-    if (std::ranges::none_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
+    const std::lock_guard lock(m_mutex);
+    if (!m_memberIds.contains(id) &&
+        std::ranges::none_of(nodes, [&](const CheckedNode &node) { return node.id == id || (mayBeOlderNode && !node.network); }))
         responder.nodeId =
             fail(ErrorCode::BadGateway,
                  userText("outage.foreignResponse", u"The response (status %1) is not from a node of this cluster"_s, response.status));

@@ -22,8 +22,8 @@ public:
     NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, std::function<void()> onChanged);
     ~NetworkProbe() { *m_isStopping = true; }
 
-    /// Nothing is probed before the first call.
-    void setNodes(const QString &clusterId, const std::vector<CheckedNode> &nodes);
+    /// Nothing is probed before the first call. @p cluster also has the nodes that are starting, or have not written since a failover.
+    void setNodes(const ClusterState &cluster, const std::vector<CheckedNode> &nodes);
     /// Call when the database servers may have changed their roles.
     void probeHostsSoon() { m_isHostProbeWanted = true; }
     [[nodiscard]] NetworkReport report() const;
@@ -72,8 +72,9 @@ private:
     qint64 m_usedListVersion = 0; // of the nodes that the current round compares with
     int m_failedRounds = 0;
 
-    mutable std::mutex m_mutex; // guards the next four
+    mutable std::mutex m_mutex; // guards the next five
     QString m_clusterId;
+    QStringList m_memberIds;
     std::vector<CheckedNode> m_nodes;
     qint64 m_listVersion = 0; // counts the calls of setNodes()
     NetworkReport m_report;

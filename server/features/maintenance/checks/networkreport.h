@@ -8,14 +8,17 @@ namespace mdash {
 /// One of `[database] host`, as a node finds it.
 struct DatabaseHost
 {
-    /// Unusable: it does not respond, or does not hold this cluster.
+    /// Unusable: it does not respond, does not hold this cluster, or must not be used.
     enum class Role { Unusable, Primary, Standby };
 
     QString address;
     Role role = Role::Unusable;
     qint64 lagSeconds = 0; // of a standby, by the heartbeats that it has, so with a resolution of a few seconds
     qint64 certificateExpiresAt = 0; // epoch ms; 0 if unknown
-    bool isSecondPrimary = false; // another name of the primary, or a danger
+    bool isSecondPrimary = false; // writable, although it is another server than the primary
+    bool isSuperseded = false;
+    bool isUnidentified = false; // it reveals too little to tell whether it is superseded
+    bool isAlias = false; // another name of the primary
 
     [[nodiscard]] bool isCurrentStandby() const { return role == Role::Standby && lagSeconds <= 30; }
     friend bool operator==(const DatabaseHost &, const DatabaseHost &) = default;
@@ -25,10 +28,14 @@ inline constexpr auto names<DatabaseHost::Role> =
     std::array{named(DatabaseHost::Role::Unusable, "unusable"), named(DatabaseHost::Role::Primary, "primary"),
                named(DatabaseHost::Role::Standby, "standby")};
 template<>
-inline constexpr auto members<DatabaseHost> =
-    MemberList{member("address", &DatabaseHost::address), member("role", &DatabaseHost::role),
-               sparse("lagSeconds", &DatabaseHost::lagSeconds), sparse("certificateExpiresAt", &DatabaseHost::certificateExpiresAt),
-               sparse("secondPrimary", &DatabaseHost::isSecondPrimary)};
+inline constexpr auto members<DatabaseHost> = MemberList{member("address", &DatabaseHost::address),
+                                                         member("role", &DatabaseHost::role),
+                                                         sparse("lagSeconds", &DatabaseHost::lagSeconds),
+                                                         sparse("certificateExpiresAt", &DatabaseHost::certificateExpiresAt),
+                                                         sparse("secondPrimary", &DatabaseHost::isSecondPrimary),
+                                                         sparse("superseded", &DatabaseHost::isSuperseded),
+                                                         sparse("unidentified", &DatabaseHost::isUnidentified),
+                                                         sparse("alias", &DatabaseHost::isAlias)};
 
 /// The field "network" of a node's heartbeat: what its probes found.
 struct NetworkReport

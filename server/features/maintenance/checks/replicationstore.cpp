@@ -1,15 +1,15 @@
 #include "features/maintenance/checks/replicationstore.h"
 
 #include "base/try.h"
-#include "platform/cluster/clusterstate.h"
 #include "platform/storage/certificateexpiry.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
-#include "platform/storage/foreigndatabase.h"
+#include "platform/storage/serverchoice.h"
 
 #include <QDateTime>
 #include <QMap>
 #include <QRegularExpression>
+#include <QThread>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -25,8 +25,9 @@ qint64 awaitedStandbysOf(const QString &setting)
 }
 
 /// Without the privilege, pg_stat_replication has its rows but no values, so an archiver looks like a standby. With it, an archiver has
-/// no replay position. A standby that hangs reports no lag, so its silence counts.
-Result<Replication> readPostgresReplication(Database &database)
+/// no replay position. A standby that hangs reports no lag, so its silence counts, if its last reply is still among @p earlierReplies.
+/// Returns the replies of those that seem silent there. A reply's time is by the standby's clock, which may just be behind.
+Result<Replication> readPostgresReplication(Database &database, QString &earlierReplies)
 {
     static constexpr Columns columns(
         {{"senders", "COUNT(*)"},
@@ -38,7 +39,10 @@ Result<Replication> readPostgresReplication(Database &database)
          {"awaited", "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN ''"
                      " ELSE current_setting('synchronous_standby_names') END"},
          {"seconds", "CAST(MAX(CASE WHEN replay_lsn < pg_current_wal_lsn()"
-                     " THEN EXTRACT(EPOCH FROM GREATEST(replay_lag, now() - reply_time)) END) AS BIGINT)"},
+                     " THEN EXTRACT(EPOCH FROM GREATEST(replay_lag,"
+                     " CASE WHEN STRPOS(?, CAST(reply_time AS TEXT)) > 0 THEN now() - reply_time END)) END) AS BIGINT)"},
+         {"silent", "STRING_AGG(CASE WHEN replay_lsn < pg_current_wal_lsn() AND now() - reply_time > INTERVAL '1 s'"
+                    " THEN CAST(reply_time AS TEXT) END, ',')"},
          {"bytes", "CAST(MAX(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn)) AS BIGINT)"},
          {"login", "quote_ident(current_user)"}});
     Replication found{.canReportLag = true};
@@ -46,6 +50,7 @@ Result<Replication> readPostgresReplication(Database &database)
         const qint64 awaited = awaitedStandbysOf(row.text(columns["awaited"]));
         found.needsEveryStandby = awaited > 0 && row.integer(columns["candidates"]) <= awaited;
         found.awaited = awaited;
+        earlierReplies = row.text(columns["silent"]);
         if (awaited == 0)
             found.isSynchronous = false;
         if (row.integer(columns["visible"]) < row.integer(columns["senders"])) {
@@ -60,8 +65,18 @@ Result<Replication> readPostgresReplication(Database &database)
     };
     TRY(database.forEach(columns.select(u"FROM pg_stat_replication r WHERE application_name <> 'pg_basebackup' AND NOT EXISTS"
                                         " (SELECT 1 FROM pg_replication_slots s WHERE s.active_pid = r.pid AND s.slot_type = 'logical')"_s),
-                         {}, read));
+                         {earlierReplies}, read));
     return found;
+}
+
+Result<Replication> readPostgresReplication(Database &database)
+{
+    QString replies = u""_s;
+    auto first = readPostgresReplication(database, replies);
+    if (!first || replies.isEmpty())
+        return first;
+    QThread::msleep(200); // a healthy standby replies as soon as it has written what it got
+    return readPostgresReplication(database, replies);
 }
 
 /// MySQL has no counter of replicas, and hides the sessions of other users from a connection that was opened without the PROCESS
@@ -110,19 +125,6 @@ Result<Replication> readMysqlReplication(Database &database)
     return found;
 }
 
-/// 0 unless the server responds, and holds that cluster.
-qint64 newestHeartbeatOn(const DatabaseOptions &host, const QString &clusterId)
-{
-    const auto server = ForeignDatabase::open(host);
-    const auto rowsOf = [&](const ForeignRows &wanted) { return (*server)->all(wanted).value_or(std::vector<ForeignRow>()); };
-    if (!server || rowsOf({.table = "schema_state", .equal = {{"cluster_id", clusterId}}, .key = "one"}).empty())
-        return 0;
-    qint64 newest = 0;
-    for (const ForeignRow &node : rowsOf({.table = "cluster_node", .equal = {{"ended", u""_s}}, .key = "node_id"}))
-        newest = std::max(newest, node.integer("heartbeat_at"));
-    return newest;
-}
-
 DatabaseOptions optionsOfHost(DatabaseOptions options, const QString &host)
 {
     options.hosts = {host};
@@ -131,30 +133,47 @@ DatabaseOptions optionsOfHost(DatabaseOptions options, const QString &host)
     return options;
 }
 
-/// The writable server with the newest heartbeat is the primary. The others are read again after it, so that none merely seems to lag.
-void findRoles(std::vector<DatabaseHost> &hosts, const DatabaseOptions &options, const QString &clusterId)
+DatabaseHost roleOf(const SurveyedHost &found, const SurveyedHost *primary, const DatabaseOptions &options)
 {
-    std::vector<qint64> heartbeats;
-    DatabaseHost *primary = nullptr;
-    qint64 newest = 0;
-    for (DatabaseHost &host : hosts) {
-        const DatabaseOptions one = optionsOfHost(options, host.address);
-        const qint64 heartbeat = heartbeats.emplace_back(newestHeartbeatOn(one, clusterId));
-        host.isSecondPrimary = heartbeat > 0 && Database::open(one);
-        host.role = heartbeat > 0 && !host.isSecondPrimary ? DatabaseHost::Role::Standby : DatabaseHost::Role::Unusable;
-        if (host.isSecondPrimary && heartbeat > newest + (primary ? overdueHeartbeat.count() : 0)) {
-            primary = &host;
-            newest = heartbeat;
-        }
+    DatabaseHost host{.address = found.server.host, .isSuperseded = found.standing == Standing::Superseded};
+    if (found.isChosen) {
+        host.role = DatabaseHost::Role::Primary;
+        host.isUnidentified = found.standing == Standing::Unknown;
+    } else if (found.server.isWritable && primary) {
+        const bool isGalera = options.allowsGalera && !host.isSuperseded;
+        const bool mayBeSame = found.server.instance.isEmpty() && !hasNewerHeartbeats(*primary, found);
+        host.isAlias = isGalera || mayBeSame || found.server.isSameServer(primary->server);
+        host.isSecondPrimary = !host.isAlias;
+    } else if (!found.server.isWritable && !host.isSuperseded) {
+        host.role = DatabaseHost::Role::Standby;
+        host.lagSeconds = primary ? std::max<qint64>(0, primary->members.newestHeartbeat - found.members.newestHeartbeat) / 1'000 : 0;
     }
-    if (primary)
-        *primary = {primary->address, DatabaseHost::Role::Primary};
-    for (std::size_t i = 0; i < hosts.size(); ++i) {
-        if (hosts[i].role != DatabaseHost::Role::Standby || heartbeats[i] >= newest)
-            continue;
-        const qint64 heartbeat = std::max(heartbeats[i], newestHeartbeatOn(optionsOfHost(options, hosts[i].address), clusterId));
-        hosts[i].lagSeconds = std::max<qint64>(0, newest - heartbeat) / 1'000;
+    return host;
+}
+
+std::vector<DatabaseHost> findRoles(const DatabaseOptions &options, const QString &clusterId)
+{
+    const std::vector<SurveyedHost> surveyed = reviewHosts(options);
+    const auto isOwn = [&](const SurveyedHost &found) { return found.members.clusterId == clusterId; };
+    const auto primary = std::ranges::find_if(surveyed, [&](const SurveyedHost &found) { return found.isChosen && isOwn(found); });
+    // Open connections work although the server turns new ones away.
+    const bool isOnlyHostInUse = surveyed.size() == 1 && options.gate->isOpen();
+    std::vector<DatabaseHost> hosts;
+    for (const SurveyedHost &found : surveyed) {
+        hosts.push_back(
+            isOwn(found) ? roleOf(found, primary == surveyed.end() ? nullptr : &*primary, options)
+                         : DatabaseHost{found.server.host, isOnlyHostInUse ? DatabaseHost::Role::Primary : DatabaseHost::Role::Unusable});
     }
+    return hosts;
+}
+
+/// The hosts are read at once, so a standby may merely seem to lag.
+std::vector<DatabaseHost> findRolesAndLag(const DatabaseOptions &options, const QString &clusterId)
+{
+    const std::vector<DatabaseHost> hosts = findRoles(options, clusterId);
+    const bool seemsToLag =
+        std::ranges::any_of(hosts, [](const DatabaseHost &host) { return host.lagSeconds > 0 && host.isCurrentStandby(); });
+    return seemsToLag ? findRoles(options, clusterId) : hosts;
 }
 
 } // namespace
@@ -167,13 +186,7 @@ Result<Replication> readReplication(Database &database)
 std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId,
                                              const std::vector<DatabaseHost> &before)
 {
-    QStringList addresses = options.hosts;
-    addresses.removeDuplicates();
-    std::vector<DatabaseHost> hosts;
-    for (const QString &address : std::as_const(addresses))
-        hosts.push_back({address, DatabaseHost::Role::Primary});
-    if (hosts.size() > 1)
-        findRoles(hosts, options, clusterId);
+    std::vector<DatabaseHost> hosts = findRolesAndLag(options, clusterId);
     for (DatabaseHost &host : hosts) {
         if (host.role != DatabaseHost::Role::Unusable && verifiesServerCertificate(options))
             host.certificateExpiresAt = readCertificateExpiry(optionsOfHost(options, host.address)).value_or(0);

@@ -25,7 +25,7 @@ struct Replication
 
 [[nodiscard]] Result<Replication> readReplication(Database &database);
 
-/// Finds the role of each database server in @p options for the cluster @p clusterId. An only one is taken for the primary. Blocks.
+/// Finds the role of each database server in @p options for the cluster @p clusterId. Blocks.
 /// An expired certificate fails the probe, but not open connections, so its date and the primary are then taken from @p before.
 [[nodiscard]] std::vector<DatabaseHost> probeDatabaseHosts(const DatabaseOptions &options, const QString &clusterId,
                                                            const std::vector<DatabaseHost> &before);

@@ -61,7 +61,7 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
         return;
     if (isAlone())
         return m_probe->setNodes({}, {{.id = m_node.nodeId, .network = NetworkReport()}});
-    m_probe->setNodes(facts.cluster.clusterId, facts.nodes);
+    m_probe->setNodes(facts.cluster, facts.nodes);
     const std::optional<qint64> standbys = facts.replication.value_or(Replication()).standbys;
     const bool wasLost = std::exchange(m_hasLostDatabase, false);
     if (std::exchange(m_standbys, standbys) != standbys || wasLost)
@@ -141,10 +141,13 @@ void SurvivalMonitor::publish()
     const SurvivalCheck delivery = m_checks.value(notificationsCheck);
     const CheckVerdict url =
         seen.publicUrlError.isEmpty() ? strangerAtPublicUrl(m_publicUrl) : publicUrlFailure(m_publicUrl, seen.publicUrlError);
-    const std::pair raised((!seen.publicUrlError.isEmpty() || seen.hasStranger) && !m_checks.value(publicUrlCheck).handled,
-                           delivery.state == CheckState::Bad && !delivery.handled);
-    m_node.warnings.set({u"public-url-unreachable"_s, FindingLevel::Red, {}, {}, url.evidence, url.advice}, raised.first);
-    m_node.warnings.set({u"notifications-undelivered"_s, FindingLevel::Yellow, {}, {}, delivery.evidence, delivery.advice}, raised.second);
+    const CheckVerdict writers = twoWritableServers(seen.hosts);
+    const std::array raised{(!seen.publicUrlError.isEmpty() || seen.hasStranger) && !m_checks.value(publicUrlCheck).handled,
+                            delivery.state == CheckState::Bad && !delivery.handled, writers.state == CheckState::Bad};
+    const auto [isUrlFailing, isUndelivered, hasTwoWriters] = raised;
+    m_node.warnings.set({u"database-two-primaries"_s, FindingLevel::Red, {}, {}, writers.evidence, writers.advice}, hasTwoWriters);
+    m_node.warnings.set({u"public-url-unreachable"_s, FindingLevel::Red, {}, {}, url.evidence, url.advice}, isUrlFailing);
+    m_node.warnings.set({u"notifications-undelivered"_s, FindingLevel::Yellow, {}, {}, delivery.evidence, delivery.advice}, isUndelivered);
     const CheckVerdict shared = installationSharesUrl(m_publicUrl);
     m_node.warnings.set({u"public-url-shared"_s, FindingLevel::Red, {}, {}, shared.evidence, shared.advice},
                         isAlone() && m_probe && m_probe->report().hasStranger);

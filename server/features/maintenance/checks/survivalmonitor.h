@@ -50,7 +50,7 @@ private:
     QDeadlineTimer m_currentUntil{0};
     Millis m_allReachedAt{0}; // by the boot clock
     std::chrono::steady_clock::time_point m_undrainedAt;
-    std::pair<bool, bool> m_raised; // the two warnings
+    std::array<bool, 3> m_raised{}; // the warnings that are worth a heartbeat at once
     std::optional<qint64> m_standbys; // at the last update()
     bool m_hasLostDatabase = false; // since then
     QString m_primary; // used only by recordFailover()

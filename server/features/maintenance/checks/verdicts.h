@@ -29,6 +29,8 @@ struct CheckVerdict
 // databaseverdicts.cpp
 /// Its role and lag, as a sentence.
 [[nodiscard]] UserText describeHost(const DatabaseHost &host);
+/// Bad if one of @p hosts accepts writes beside the primary.
+[[nodiscard]] CheckVerdict twoWritableServers(const std::vector<DatabaseHost> &hosts);
 [[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeReplicationLag(const SurvivalFacts &facts);

@@ -57,7 +57,7 @@ void addWriteFailure(std::vector<Finding> &findings, WriteMonitor::State writes)
         FindingLevel::Red,
         {},
         {},
-        toError(writes == WriteMonitor::State::Full ? SqlFailure::Full : SqlFailure::Stalled).detail,
+        toError(failureOfWrites(writes)).detail,
         userText("cluster.databaseUnwritableAdvice",
                  u"Check the database's free disk space and its standbys. Until it accepts writes, running nodes may be shown as down."_s)};
     findings.insert(findings.begin(), unwritable);

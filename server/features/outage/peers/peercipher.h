@@ -14,7 +14,7 @@ class PeerCipher
 public:
     static constexpr std::string_view challengeHeader = "x-md-challenge", requestHeader = "x-md-request", callerHeader = "x-md-caller";
     static constexpr std::string_view journalPath = "/api/cluster/outage/journal";
-    enum class Message { Status, JournalRequest, Journal, Identity, Caller };
+    enum class Message { Status, JournalRequest, Journal, Identity, Caller, SuccessionRequest, Succession };
 
     explicit PeerCipher(const Secret &secretKey);
 

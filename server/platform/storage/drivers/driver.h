@@ -17,7 +17,7 @@ struct Driver
     quint16 port;              // where its server listens by default
     /// Says where and how to connect; before QSqlDatabase::open().
     SetUpResult (*describe)(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &address);
-    /// Checks that we may work there, and sets the session up.
+    /// Checks that we may work there, and sets the session up. After a failure with SqlFailure::ReadOnly, the session is set up too.
     SetUpResult (*setUp)(QSqlDatabase &connection, const DatabaseOptions &options);
     /// What it means that open() failed.
     SqlFailure (*judge)(const QSqlDatabase &connection);

@@ -77,12 +77,17 @@ SetUpResult checkMysql(const std::map<QString, QString> &variables)
     if (is(u"log_bin"_s, "ON"_L1) && is(u"binlog_format"_s, "STATEMENT"_L1))
         return refused(userText("database.statementBinlog",
                                 u"its binlog_format is STATEMENT, which cannot replicate the nodes' writes; set binlog_format=ROW"_s));
+    return {};
+}
+
+SetUpResult checkMysqlWritable(const std::map<QString, QString> &variables)
+{
     const auto isSet = [&](const QString &name) { // MariaDB has more ways of being read-only than ON
         const auto found = variables.find(name);
         return found != variables.end() && found->second != "OFF"_L1;
     };
     if (isSet(u"read_only"_s) || isSet(u"super_read_only"_s) || isSet(u"innodb_read_only"_s))
-        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)});
+        return tl::unexpected(readOnlyFailure());
     return {};
 }
 
@@ -166,7 +171,7 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
         if (const auto done = ask(connection, DatabaseKind::Mysql, sql); !done)
             return tl::unexpected(done.error());
     }
-    return {};
+    return checkMysqlWritable(variables);
 }
 
 } // namespace

@@ -82,7 +82,7 @@ SetUpResult setUpPostgres(QSqlDatabase &connection, const DatabaseOptions &optio
     if (!rows)
         return tl::unexpected(rows.error());
     if (rows->front().front() == "on"_L1)
-        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)});
+        return tl::unexpected(readOnlyFailure());
     const QString encoding = rows->front()[1];
     if (encoding != "UTF8"_L1 && encoding != "SQL_ASCII"_L1) // which keeps what it is given
         return refused(userText(

@@ -8,6 +8,7 @@ const DATABASE_FAULTS: Record<string, PlainId> = {
   'database-unreachable': msg('cluster.databaseUnreachable'),
   'database-certificate': msg('cluster.databaseCertificate'),
   'database-read-only': msg('cluster.databaseReadOnly'),
+  'database-superseded': msg('cluster.databaseSuperseded'),
 }
 
 const isDatabaseError = (error: ApiError | undefined): boolean => error?.messageId?.startsWith('database.') ?? false
