@@ -35,7 +35,7 @@ HostVisit visitHost(const DatabaseOptions &options, const QString &host, const S
         return {{.server = {host}, .failure = found.error()}};
     Succession::Peers others = found->members.peers;
     others.removeIf([&](Succession::Peers::iterator peer) { return asked.value(peer.key()) == peer.value(); });
-    const bool remembersNothing = !found->server.identity.isEmpty() && !options.succession->newest(found->server.clusterId);
+    const bool remembersNothing = found->server.entry() && !options.succession->newest(found->server.clusterId);
     return {*found, options.succession->ask(others, remembersNothing)};
 }
 

@@ -17,7 +17,7 @@ namespace {
 QString identitySql(DatabaseKind kind)
 {
     if (kind == DatabaseKind::Mysql) // MariaDB has no UUID, and skips that comment
-        return u"CONCAT(@@server_id /*!80000 , '/', @@server_uuid */), CONCAT(@@hostname, ':', @@port, '/', @@server_id)"_s;
+        return u"CONCAT(@@server_id /*!80000 , '/', @@server_uuid */, '/', DATABASE()), CONCAT(@@hostname, ':', @@port, '/', @@server_id)"_s;
     // A promotion changes the timeline, pg_upgrade the system identifier, and loading a dump the table's OID.
     return u"CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE (SELECT system_identifier FROM pg_control_system()) || '/'"
            " || LEFT(pg_walfile_name(pg_current_wal_lsn()), 8) || '/' || tableoid END,"

@@ -105,7 +105,7 @@ void Succession::learn(const SuccessionEntry &entry)
 
 void Succession::learnFromPeer(const SuccessionEntry &entry)
 {
-    if (const auto known = newest(entry.clusterId); !known || entry.replaced.contains(known->since))
+    if (const auto known = newest(entry.clusterId); known && entry.replaced.contains(known->since))
         learn(entry);
 }
 

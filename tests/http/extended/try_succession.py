@@ -273,3 +273,19 @@ def test_a_server_that_hides_its_identity_is_used_as_before_and_shown_as_unknown
         assert "It is unknown whether" in chain_of(node)[f"database:{address(primary)}"]["status"]
         site.fail_over(primary, standby)
         wait_for_row(standby, site.database, "SELECT 1 FROM schema_state WHERE succession IS NULL")
+
+
+def test_a_node_with_the_old_address_follows_an_online_migration_after_a_failover():
+    with site_on("postgres").start() as site, own_database_server("mysql") as target:
+        (former, successor), (first, second) = site.servers, site.nodes
+        site.fail_over(former, successor)
+        former.start()
+        name = target.make_database()
+        moved = first.run("migrate-database", "--to", target.url(name))
+        assert moved.returncode == 0, moved.stderr
+        site.save(first, "moved")
+        second.stop()
+        site.save(second.start(), "restarted")
+        forget_everything(second)
+        site.save(second.start(), "new")
+        assert {uid for [uid] in target.sql("SELECT uid FROM dashboard", name)} == {"before", "after", "moved", "restarted", "new"}

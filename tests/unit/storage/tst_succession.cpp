@@ -53,6 +53,9 @@ public:
         m_servers[1].facts.isWritable = m_servers[2].facts.isWritable = false;
         restartNode(0);
         restartNode(1);
+        write(0);
+        follow(m_servers[1]);
+        follow(m_servers[2]);
     }
 
     void step()
