@@ -209,7 +209,11 @@ const FAULTS = [
     fault: 'database read-only',
     begin: () => setReadOnly('on'),
     end: () => setReadOnly('off'),
-    cells: { ...stale(/database is unavailable or read-only/), cluster: { shows: /Read-only/, isGrey: true } },
+    cells: {
+      ...current,
+      cluster: { shows: [/Read-only/, /database is currently read-only/], lacks: /node-[ab] (Ready|Down)/ },
+      home: { shows: /read-only/, lacks: /Nothing needs attention/ },
+    },
   },
   {
     fault: 'database down',

@@ -47,10 +47,11 @@ QMap<QString, Published> publishedBy(const QString &settings)
 }
 
 /// This warning cannot travel through the database, and a missing heartbeat says nothing about a node while it applies.
-void addWriteFailure(std::vector<Finding> &findings, WriteMonitor::State writes)
+void addWriteFailure(ClusterOverview &overview, WriteMonitor::State writes)
 {
     if (writes == WriteMonitor::State::Ok)
         return;
+    std::vector<Finding> &findings = overview.findings;
     std::erase_if(findings, [](const Finding &finding) { return finding.kind == "node-lost"_L1; });
     const Finding unwritable{
         u"database-unwritable"_s,
@@ -61,6 +62,9 @@ void addWriteFailure(std::vector<Finding> &findings, WriteMonitor::State writes)
         userText("cluster.databaseUnwritableAdvice",
                  u"Check the database's free disk space and its standbys. Until it accepts writes, running nodes may be shown as down."_s)};
     findings.insert(findings.begin(), unwritable);
+    overview.health.level = ClusterHealth::Level::Degraded;
+    overview.health.messageId = u"cluster.health.findings"_s;
+    overview.health.text = unwritable.text;
 }
 
 } // namespace
@@ -90,9 +94,9 @@ Result<ClusterOverview> NodesService::overview()
         .map([&](std::vector<ClusterJob> jobs) {
             all.jobs = std::move(jobs);
             all.findings = findingsOf(all.state);
-            if (m_gate)
-                addWriteFailure(all.findings, m_gate->writes.state());
             all.health = healthOf(all.state, all.findings);
+            if (m_gate)
+                addWriteFailure(all, m_gate->writes.state());
             return std::move(all);
         });
 }

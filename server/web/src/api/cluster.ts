@@ -58,3 +58,6 @@ export const drainNode = (id: string): Promise<Result<null>> => request(`${nodeP
 export const resumeNode = (id: string): Promise<Result<null>> => request(`${nodePath(id)}/resume`, ignored, { method: 'POST' })
 export const retireNode = (id: string): Promise<Result<null>> => request(`${nodePath(id)}/retire`, ignored, { method: 'POST' })
 export const runJob = (name: string): Promise<Result<null>> => request(`api/cluster/jobs/${encodeURIComponent(name)}/run`, ignored, { method: 'POST' })
+
+/** The report then has only the last heartbeats that could be stored. */
+export const isUnwritable = (report: Cluster): boolean => report.findings.some((each) => each.kind === 'database-unwritable')

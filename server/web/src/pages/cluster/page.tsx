@@ -1,6 +1,6 @@
 import type { ComponentType, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { getCluster, getReadiness, type Cluster } from '../../api/cluster'
+import { getCluster, getReadiness, isUnwritable, type Cluster } from '../../api/cluster'
 import { away } from '../../api/connection'
 import { ok } from '../../api/result'
 import { Page } from '../../app/page'
@@ -20,7 +20,7 @@ import { Events } from './events'
 import { Findings } from './findings'
 import { Jobs } from './jobs'
 import { NodesTable } from './nodestable'
-import { databaseState, isOverdue, markStale } from './status'
+import { databaseState, isDatabaseError, isOverdue, markStale } from './status'
 import { Survival } from './survival'
 import { Topology } from './topology'
 import { databaseNow, health } from './words'
@@ -94,16 +94,17 @@ function Health({ report, data, isCurrent, live }: KnownProps): JSX.Element | nu
 
 function Known(props: KnownProps): JSX.Element {
   const { report, data, isCurrent, live } = props
-  const isFailing = live && data.error !== undefined
+  const hasHeartbeats = isCurrent && !isUnwritable(report)
+  const isFailing = live && (data.error !== undefined || isUnwritable(report))
   const { value: readiness } = useLive(async (signal) => ok(isFailing ? await getReadiness(signal) : undefined), isFailing ? READINESS_MS : 0)
-  const cluster = isCurrent ? report : markStale(report, readiness)
+  const cluster = hasHeartbeats ? report : markStale(report, readiness)
   const clock = databaseNow(cluster, data.at, now.value)
   return (
     <>
       <Health {...props} />
-      <Topology cluster={cluster} clock={clock} database={databaseState(isCurrent, data.error, readiness)} />
-      <NodesTable cluster={cluster} clock={clock} isCurrent={isCurrent} onChanged={data.again} />
-      <Survival isCurrent={isCurrent} />
+      <Topology cluster={cluster} clock={clock} database={databaseState(hasHeartbeats, isCurrent || isDatabaseError(data.error), readiness)} />
+      <NodesTable cluster={cluster} clock={clock} isCurrent={hasHeartbeats} onChanged={data.again} />
+      <Survival isCurrent={hasHeartbeats} />
       <div class={`cluster-three${isCurrent ? '' : ' outdated'}`}>
         <Findings findings={cluster.findings} clock={clock} isCurrent={isCurrent} />
         <Jobs jobs={cluster.jobs} clock={clock} onChanged={data.again} />

@@ -11,18 +11,14 @@ const DATABASE_FAULTS: Record<string, PlainId> = {
   'database-superseded': msg('cluster.databaseSuperseded'),
 }
 
-const isDatabaseError = (error: ApiError | undefined): boolean => error?.messageId?.startsWith('database.') ?? false
+export const isDatabaseError = (error: ApiError | undefined): boolean => error?.messageId?.startsWith('database.') ?? false
 
 /** Whether a report of age `ageMs` is overdue for a page that polls every `periodMs`, for example because a request hangs. */
 export const isOverdue = (ageMs: number, periodMs: number): boolean => ageMs > 2 * periodMs + 3000
 
-export function databaseState(
-  isCurrent: boolean,
-  error: ApiError | undefined,
-  readiness: Readiness | undefined,
-): { state: State; word: string } {
-  if (isCurrent) return { state: 'ok', word: t('state.up') }
-  if (!isDatabaseError(error)) return { state: 'unknown', word: t('node.unknown') }
+export function databaseState(isWorking: boolean, hasFailed: boolean, readiness: Readiness | undefined): { state: State; word: string } {
+  if (isWorking) return { state: 'ok', word: t('state.up') }
+  if (!hasFailed) return { state: 'unknown', word: t('node.unknown') }
   return { state: 'down', word: t(DATABASE_FAULTS[readiness?.reason ?? ''] ?? msg('cluster.databaseUnavailable')) }
 }
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Cluster } from '../../api/cluster'
+import { isUnwritable, type Cluster } from '../../api/cluster'
 import { lastAnswer } from '../../api/connection'
 import { url } from '../../app/router'
 import { addedSources, mayOpen, settings } from '../../app/session'
@@ -8,7 +8,7 @@ import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
 
 function NodeCount({ cluster }: { cluster: Cluster | undefined }): JSX.Element {
-  if (!cluster) return <StateWord state="unknown" word={t('node.unknown')} />
+  if (!cluster || isUnwritable(cluster)) return <StateWord state="unknown" word={t('node.unknown')} />
   const up = cluster.nodes.filter((node) => node.state === 'ready').length
   return <StateWord state={up === cluster.nodes.length ? 'ok' : 'degraded'} word={t('cluster.upOf', up, cluster.nodes.length)} />
 }
