@@ -404,7 +404,7 @@ QT_TRANSLATE_NOOP3("Server", "Without %1, no node serves users, evaluates rules 
 QT_TRANSLATE_NOOP3("Server", "Without %1, no node evaluates rules.", "cluster.lossOfEvaluation"),
 QT_TRANSLATE_NOOP3("Server", "A schema migration has made no progress for %1 minutes.", "cluster.migrationStalled"),
 QT_TRANSLATE_NOOP3("Server", "Search the node logs for \"migration\", and check the database for statements that are waiting for a lock.", "cluster.migrationStalledAdvice"),
-QT_TRANSLATE_NOOP3("Server", "The database lacks changes from before %1, because of a failover or a restore.", "cluster.missingCommits"),
+QT_TRANSLATE_NOOP3("Server", "The database lost commits before %1, in a failover or a restore.", "cluster.missingCommits"),
 QT_TRANSLATE_NOOP3("Server", "Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication.", "cluster.missingCommitsAdvice"),
 QT_TRANSLATE_NOOP3("Server", "Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.", "cluster.missingNodesAdvice"),
 QT_TRANSLATE_NOOP3("Server", "Nodes of releases %1 to %2 have run side by side for a day.", "cluster.mixedReleases"),

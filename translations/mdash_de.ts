@@ -32741,9 +32741,9 @@ Browser: %3</translation>
         <translation>Stoppen Sie %1, und machen Sie den Server zum Standby des Primärservers, bevor Sie ihn wieder starten.</translation>
     </message>
     <message>
-        <source>The database lacks changes from before %1, because of a failover or a restore.</source>
+        <source>The database lost commits before %1, in a failover or a restore.</source>
         <comment>cluster.missingCommits</comment>
-        <translation>Der Datenbank fehlen wegen eines Failovers oder einer Wiederherstellung Änderungen aus der Zeit vor %1.</translation>
+        <translation>Die Datenbank hat vor %1 Commits verloren, bei einem Failover oder einer Wiederherstellung.</translation>
     </message>
     <message>
         <source>Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication.</source>

@@ -32676,9 +32676,9 @@ IP 地址：%2
         <translation>请停止 %1，并在再次启动之前将其设为主库的备库。</translation>
     </message>
     <message>
-        <source>The database lacks changes from before %1, because of a failover or a restore.</source>
+        <source>The database lost commits before %1, in a failover or a restore.</source>
         <comment>cluster.missingCommits</comment>
-        <translation>由于故障转移或恢复，数据库缺少 %1 之前的部分更改。</translation>
+        <translation>数据库在 %1 之前因故障转移或恢复而丢失了已提交的事务。</translation>
     </message>
     <message>
         <source>Check the latest changes to dashboards, rules, silences and permissions. If a failover has lost them, use synchronous replication.</source>

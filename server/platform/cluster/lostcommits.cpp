@@ -34,7 +34,7 @@ Finding lostCommitsWarning(TimePoint noticedAt)
 {
     return {
         .kind = u"database-lost-commits"_s,
-        .text = userText("cluster.missingCommits", u"The database lacks changes from before %1, because of a failover or a restore."_s,
+        .text = userText("cluster.missingCommits", u"The database lost commits before %1, in a failover or a restore."_s,
                          formatTimestamp(noticedAt)),
         .advice = userText(
             "cluster.missingCommitsAdvice",
