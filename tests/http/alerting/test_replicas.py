@@ -151,7 +151,8 @@ def test_a_metric_that_is_not_recorded_on_one_replica_begins_no_alert_on_absence
     first.set(**{f"absent({metric})": 9})
     seen = len(first.asked)
     wait_until(lambda: len(first.asked) > seen + 2, 60, "more evaluations", 0.3)
-    assert "has a gap" in rule("gone")["lastError"] and rule("gone")["state"] == "inactive"
+    wait_until(lambda: "has a gap" in rule("gone").get("lastError", ""), 60, "their result is stored", 0.3)
+    assert rule("gone")["state"] == "inactive"
     for uid in "raw", "gone":
         scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{uid}")
 
