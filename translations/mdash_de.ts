@@ -32726,11 +32726,6 @@ Browser: %3</translation>
         <translation>Der Primärserver gibt seine Identität nicht preis. Die Knoten könnten daher nach einem Failover zu einem früheren Primärserver zurückkehren.</translation>
     </message>
     <message>
-        <source>Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
-        <comment>checks.primaryUnidentifiedAdvice</comment>
-        <translation>Erlauben Sie dem Datenbankbenutzer, pg_control_system(), pg_current_wal_lsn() und pg_walfile_name() aufzurufen. Wenn Ihr Failover einen früheren Primärserver fernhält, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
-    </message>
-    <message>
         <source>The database server %1 accepts writes, although the primary is %2.</source>
         <comment>checks.twoPrimaries</comment>
         <translation>Der Datenbankserver %1 nimmt Schreibzugriffe an, obwohl %2 der Primärserver ist.</translation>
@@ -32769,6 +32764,16 @@ Browser: %3</translation>
         <source>it is a former primary, and lacks what the cluster has written to %1 since %2. To give that up, run &quot;metrics-dashboard-server admin accept-database-server %3&quot;</source>
         <comment>database.superseded</comment>
         <translation>er ist ein früherer Primärserver, und ihm fehlt, was der Cluster seit %2 auf %1 geschrieben hat. Um das aufzugeben, führen Sie &quot;metrics-dashboard-server admin accept-database-server %3&quot; aus</translation>
+    </message>
+    <message>
+        <source>On PostgreSQL, let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
+        <comment>checks.primaryUnidentifiedAdvice</comment>
+        <translation>Erlauben Sie bei PostgreSQL dem Datenbankbenutzer, pg_control_system(), pg_current_wal_lsn() und pg_walfile_name() aufzurufen. Wenn Ihr Failover einen früheren Primärserver fernhält, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>it was made writable while the cluster went on writing to %1, and lacks those changes. To give them up, run &quot;metrics-dashboard-server admin accept-database-server %2&quot;</source>
+        <comment>database.rivalFarBehind</comment>
+        <translation>er wurde beschreibbar gemacht, während der Cluster weiter auf %1 schrieb, und ihm fehlen diese Änderungen. Um sie aufzugeben, führen Sie &quot;metrics-dashboard-server admin accept-database-server %2&quot; aus</translation>
     </message>
 </context>
 <context>

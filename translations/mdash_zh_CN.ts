@@ -32661,11 +32661,6 @@ IP 地址：%2
         <translation>主库不提供其身份信息，因此节点在故障转移后可能回到原主库。</translation>
     </message>
     <message>
-        <source>Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
-        <comment>checks.primaryUnidentifiedAdvice</comment>
-        <translation>请允许数据库用户调用 pg_control_system()、pg_current_wal_lsn() 和 pg_walfile_name()。如果您的故障转移方案会隔离原主库，请将此检查标记为已在别处处理。</translation>
-    </message>
-    <message>
         <source>The database server %1 accepts writes, although the primary is %2.</source>
         <comment>checks.twoPrimaries</comment>
         <translation>数据库服务器 %1 接受写入，但主库是 %2。</translation>
@@ -32704,6 +32699,16 @@ IP 地址：%2
         <source>it is a former primary, and lacks what the cluster has written to %1 since %2. To give that up, run &quot;metrics-dashboard-server admin accept-database-server %3&quot;</source>
         <comment>database.superseded</comment>
         <translation>它是原主库，缺少集群自 %2 起写入 %1 的内容。如要放弃这些内容，请运行 &quot;metrics-dashboard-server admin accept-database-server %3&quot;</translation>
+    </message>
+    <message>
+        <source>On PostgreSQL, let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere.</source>
+        <comment>checks.primaryUnidentifiedAdvice</comment>
+        <translation>在 PostgreSQL 上，请允许数据库用户调用 pg_control_system()、pg_current_wal_lsn() 和 pg_walfile_name()。如果您的故障转移方案会隔离原主库，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>it was made writable while the cluster went on writing to %1, and lacks those changes. To give them up, run &quot;metrics-dashboard-server admin accept-database-server %2&quot;</source>
+        <comment>database.rivalFarBehind</comment>
+        <translation>它被设为可写时集群仍在向 %1 写入，因此缺少这些更改。如要放弃这些更改，请运行 &quot;metrics-dashboard-server admin accept-database-server %2&quot;</translation>
     </message>
 </context>
 <context>

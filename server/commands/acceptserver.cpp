@@ -23,7 +23,7 @@ Result<SurveyedHost> findSupersededHost(const std::vector<SurveyedHost> &hosts, 
         return fail(ErrorCode::InvalidInput, u"HOST: expected one of %1, got \"%2\""_s.arg(database.hosts.join(u", "_s), name));
     if (found->failure)
         return fail(ErrorCode::Unavailable, found->failure->sentence);
-    if (found->standing != Standing::Superseded)
+    if (found->standing != Standing::Superseded && !found->isHeldBack)
         return fail(ErrorCode::PreconditionFailed,
                     u"%1 is not known to be superseded, so nothing was changed. If a node refuses it, run this on that node, with its "
                     "configuration"_s.arg(name));
@@ -38,7 +38,7 @@ QString describeLoss(const SurveyedHost &host, const SuccessionEntry &successor)
     return u"%1 has the cluster's data until about %2. The cluster has written to %3 since %4.\n"
            "Lost: all changes after the first of these times, to dashboards, rules, silences, users, passwords and permissions. Users and "
            "tokens that were disabled or deleted since then work again. The nodes restore only their recent notifications."_s.arg(
-               host.server.host, timeOf(std::max(host.members.newestHeartbeat, host.server.entry()->since)),
+               host.server.host, timeOf(std::max(host.members.newestHeartbeat, host.server.entry().value_or(SuccessionEntry()).since)),
                successor.host == host.server.host ? u"another server at that address"_s : successor.host, timeOf(successor.since));
 }
 
@@ -53,8 +53,10 @@ Result<QString> acceptDatabaseServer(const NodeOptions &options, const QString &
     const SurveyedHost accepted = TRY(findSupersededHost(hosts, options.database, host));
     QStringList lines{describeLoss(accepted, *options.database.succession->newest(accepted.server.clusterId))};
     for (const SurveyedHost &other : hosts) {
-        if (other.isChosen && other.standing == Standing::Current)
+        if (other.standing == Standing::Current)
             lines << u"%1 still responds, and has those changes."_s.arg(other.server.host);
+        if (other.failure && other.failure->failure == SqlFailure::Crowded)
+            lines << u"%1 is running, and has only run out of connections."_s.arg(other.server.host);
     }
     if (isDryRun)
         return lines.join(u'\n') + u"\nNothing was changed."_s;

@@ -3,8 +3,8 @@
 #include "base/runningtime.h"
 #include "platform/storage/certificateexpiry.h"
 #include "platform/storage/schemastore.h"
+#include "platform/storage/serverchoice.h"
 #include "platform/storage/sqlfailure.h"
-#include "platform/storage/succession.h"
 
 #include <QLoggingCategory>
 
@@ -71,6 +71,8 @@ void DatabaseProbe::run()
             m_gate.answered(doubts);
             m_isCertificateRejected = false;
             m_onAnswered();
+            if (m_gate.writes.state() == WriteMonitor::State::ReadOnly) // turns to a host that has become writable
+                static_cast<void>(reviewHosts(m_options));
         } else {
             m_gate.silent(doubts);
             findCause();

@@ -125,14 +125,13 @@ tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, c
     return tl::unexpected(failureOfAllHosts(options, failures));
 }
 
-/// A host that may come back, or be made the primary, is worth another attempt, whatever the others say. And standbys beside a host that is
-/// down are no read-only database.
-int weightOfFailure(const ConnectFailure &each)
+/// A host that may come back, or be made the primary, is worth another attempt, whatever the others say. Standbys beside a host that is
+/// down are no read-only database, and a superseded server is not the only one beside a host that is merely crowded.
+qsizetype weightOfFailure(const ConnectFailure &each)
 {
-    return each.failure == SqlFailure::Refused      ? 0
-           : each.failure == SqlFailure::ReadOnly   ? 1
-           : each.failure == SqlFailure::Superseded ? 3
-                                                    : 2;
+    using enum SqlFailure;
+    static const QList ranking{Refused, ReadOnly, ConnectionLost, Superseded, Crowded};
+    return ranking.indexOf(ranking.contains(each.failure) ? each.failure : ConnectionLost);
 }
 
 } // namespace

@@ -216,7 +216,7 @@ Result<void> Database::ping()
         return tl::unexpected(readOnly.error());
     const bool isReadOnly = readOnly->value_or(false);
     const bool isKnownReadOnly = d->options.succession && d->options.succession->obstacle() == SqlFailure::ReadOnly;
-    if (isReadOnly == isKnownReadOnly && !(isReadOnly && d->options.isProbe)) // the probe keeps looking
+    if (isReadOnly == isKnownReadOnly)
         return {};
     d->close();
     return d->options.succession ? d->ensureOpen() : tl::unexpected(d->failed(SqlFailure::ReadOnly));

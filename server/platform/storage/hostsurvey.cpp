@@ -14,7 +14,7 @@ namespace {
 struct HostVisit
 {
     SurveyedHost host;
-    std::vector<SuccessionEntry> entriesOfPeers{};
+    std::vector<Succession::PeerEntry> entriesOfPeers{};
 };
 
 tl::expected<SurveyedHost, ConnectFailure> readHost(const DatabaseOptions &options, const QString &host, ConnectionSockets &sockets)
@@ -35,8 +35,8 @@ HostVisit visitHost(const DatabaseOptions &options, const QString &host, const S
         return {{.server = {host}, .failure = found.error()}};
     Succession::Peers others = found->members.peers;
     others.removeIf([&](Succession::Peers::iterator peer) { return asked.value(peer.key()) == peer.value(); });
-    const bool remembersNothing = found->server.entry() && !options.succession->newest(found->server.clusterId);
-    return {*found, options.succession->ask(others, remembersNothing)};
+    const bool mayHaveMissedFailover = found->server.entry() && (options.isProbe || !options.succession->serverInUse());
+    return {*found, options.succession->ask(others, mayHaveMissedFailover, options.origin)};
 }
 
 std::vector<HostVisit> visitAllHosts(const DatabaseOptions &options, const Succession::Peers &asked)
@@ -70,6 +70,27 @@ bool isBetterPrimary(const SurveyedHost &host, const SurveyedHost &other, const 
     return hasNewerHeartbeats(host, other);
 }
 
+void noteRivals(Succession &succession, const std::vector<SurveyedHost> &hosts, const SurveyedHost &primary)
+{
+    constexpr qint64 farBehind = 60'000;
+    for (const SurveyedHost &host : hosts) {
+        if (host.standing != Standing::Successor || !host.server.isWritable || host.server.clusterId != primary.server.clusterId)
+            continue;
+        const bool isFarBehind = primary.members.newestHeartbeat > host.members.newestHeartbeat + farBehind;
+        succession.setRival(host.server.host, isFarBehind ? Succession::Rival::FarBehind : Succession::Rival::Recent);
+    }
+}
+
+/// A primary that turns connections away is alive, so no other server may take its place.
+bool mayBecomePrimary(const SurveyedHost &host, const std::vector<SurveyedHost> &hosts, const std::optional<ServerFacts> &inUse)
+{
+    const QString primary = inUse ? inUse->host : host.server.entry().value_or(SuccessionEntry()).host;
+    const bool isPrimaryCrowded = std::ranges::any_of(hosts, [&](const SurveyedHost &other) {
+        return other.server.host == primary && other.failure && other.failure->failure == SqlFailure::Crowded;
+    });
+    return host.server.isWritable && host.standing != Standing::Superseded && !host.isHeldBack && !isPrimaryCrowded;
+}
+
 } // namespace
 
 bool hasNewerHeartbeats(const SurveyedHost &host, const SurveyedHost &other)
@@ -80,16 +101,11 @@ bool hasNewerHeartbeats(const SurveyedHost &host, const SurveyedHost &other)
 
 void choosePrimary(std::vector<SurveyedHost> &hosts, const std::optional<ServerFacts> &inUse)
 {
-    const bool isAnyWritable = std::ranges::any_of(hosts, [](const SurveyedHost &host) { return host.server.isWritable; });
-    // A primary that turns connections away is alive, so no other server may take its place.
-    const bool isPrimaryCrowded = std::ranges::any_of(hosts, [&](const SurveyedHost &host) {
-        return inUse && host.server.host == inUse->host && host.failure && host.failure->failure == SqlFailure::Crowded;
-    });
+    const bool isAnyWritable = std::ranges::any_of(hosts, [&](const SurveyedHost &host) { return mayBecomePrimary(host, hosts, inUse); });
     SurveyedHost *best = nullptr;
     for (SurveyedHost &host : hosts) {
-        const bool isUsable = host.standing == Standing::Current
-                                  ? host.server.isWritable || !isAnyWritable
-                                  : host.server.isWritable && host.standing != Standing::Superseded && !isPrimaryCrowded;
+        const bool isUsable =
+            host.standing == Standing::Current ? host.server.isWritable || !isAnyWritable : mayBecomePrimary(host, hosts, inUse);
         if (isUsable && (!best || isBetterPrimary(host, *best, inUse)))
             best = &host;
     }
@@ -102,9 +118,9 @@ std::vector<SurveyedHost> surveyHosts(const DatabaseOptions &options)
     Succession &succession = *options.succession;
     succession.load();
     const Succession::Peers known = succession.peers();
-    auto ofKnownPeers = std::async(std::launch::async, [&] { return succession.ask(known, false); });
+    auto ofKnownPeers = std::async(std::launch::async, [&] { return succession.ask(known, false, options.origin); });
     const std::vector<HostVisit> visits = visitAllHosts(options, known);
-    std::vector<SuccessionEntry> ofPeers = ofKnownPeers.get();
+    std::vector<Succession::PeerEntry> ofPeers = ofKnownPeers.get();
     std::vector<SurveyedHost> hosts;
     for (const HostVisit &visit : visits) {
         if (const auto entry = visit.host.server.entry())
@@ -112,14 +128,21 @@ std::vector<SurveyedHost> surveyHosts(const DatabaseOptions &options)
         ofPeers.insert(ofPeers.end(), visit.entriesOfPeers.begin(), visit.entriesOfPeers.end());
         hosts.push_back(visit.host);
     }
-    std::ranges::sort(ofPeers, {}, &SuccessionEntry::since);
-    for (const SuccessionEntry &entry : ofPeers)
-        succession.learnFromPeer(entry);
-    for (SurveyedHost &host : hosts)
+    std::ranges::sort(ofPeers, {}, [](const Succession::PeerEntry &each) { return each.entry.since; });
+    for (const Succession::PeerEntry &each : ofPeers)
+        succession.learnFromPeer(each);
+    for (SurveyedHost &host : hosts) {
         host.standing = standingOf(host.server, succession.newest(host.server.clusterId), options.hosts);
+        if (!host.failure && !host.server.isWritable)
+            succession.setRival(host.server.host, Succession::Rival::No);
+        host.isHeldBack = host.standing == Standing::Successor && succession.isHeldBack(host.server.host);
+    }
     choosePrimary(hosts, succession.serverInUse());
-    if (const auto chosen = std::ranges::find(hosts, true, &SurveyedHost::isChosen); chosen != hosts.end())
+    if (const auto chosen = std::ranges::find(hosts, true, &SurveyedHost::isChosen); chosen != hosts.end()) {
         succession.setPeers(chosen->members.peers);
+        if (chosen->standing == Standing::Current && chosen->server.isWritable && !options.allowsGalera)
+            noteRivals(succession, hosts, *chosen);
+    }
     return hosts;
 }
 

@@ -11,10 +11,12 @@ struct SurveyedHost
     std::optional<ConnectFailure> failure{}; // of the connection; nothing else is known then
     StoredMembers members{};
     Standing standing = Standing::Unknown;
+    bool isHeldBack = false; // see Succession::isHeldBack()
     bool isChosen = false; // as the primary, which may be read-only
 };
 
-/// Asks all hosts and peers at once, and updates `options.succession`, which must exist. Writes to no database. Blocks.
+/// Asks all hosts and peers at once, and the load balancer if the process starts or has lost its server,
+/// and updates `options.succession`, which must exist. Writes to no database. Blocks.
 [[nodiscard]] std::vector<SurveyedHost> surveyHosts(const DatabaseOptions &options);
 
 /// Clearly newer, because hosts are not read at the same instant.

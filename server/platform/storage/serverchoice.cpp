@@ -34,6 +34,14 @@ ConnectFailure whyUnusable(const DatabaseOptions &options, const ServerFacts &se
                  newest->host, formatTimestamp(newest->since), server.host)});
     if (!server.isWritable)
         return failureAtHost(options, server.host, readOnlyFailure());
+    if (newest && options.succession->rival(server.host) == Succession::Rival::FarBehind)
+        return failureAtHost(
+            options, server.host,
+            {SqlFailure::Superseded,
+             userText(
+                 "database.rivalFarBehind",
+                 u"it was made writable while the cluster went on writing to %1, and lacks those changes. To give them up, run \"metrics-dashboard-server admin accept-database-server %2\""_s,
+                 newest->host, server.host)});
     return failureAtHost(options, server.host, {SqlFailure::ConnectionLost, userText("database.notInUse", u"it is not the primary"_s)});
 }
 
@@ -47,7 +55,8 @@ tl::expected<ServerFacts, ConnectFailure> makeCurrent(const HostConnection &open
     const ServerFacts changed = TRY(readServerFacts(opened, options, server.host));
     if (learnStanding(options, changed) == Standing::Current && before) {
         qInfo().noquote() << "the database server" << server.host << "is now the current one; it replaces" << before->host;
-        static_cast<void>(options.succession->ask(options.succession->peers(), false)); // tells those that still reach the former one
+        static_cast<void>(
+            options.succession->ask(options.succession->peers(), false, options.origin)); // tells those that still reach the former one
     }
     return changed;
 }
@@ -79,7 +88,7 @@ std::optional<ChoiceResult> openServerInUse(const DatabaseOptions &options, cons
     const auto server = opened.and_then([&](const HostConnection &each) { return readServerFacts(each, options, inUse->host); });
     if (!server && options.gate)
         return tl::unexpected(failureOfAllHosts(options, {server.error()}));
-    const bool lacksEntry = server && !server->identity.isEmpty() && !server->entry() && !options.onlyLooks;
+    const bool lacksEntry = server && !server->entry() && !options.onlyLooks && learnStanding(options, *server) == Standing::Successor;
     if (server && !lacksEntry && isUnchanged(options, *server, *inUse))
         return admit(*opened, options, *server);
     return std::nullopt;

@@ -13,28 +13,37 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Selects ServerFacts::identity and ServerFacts::instance.
+/// Selects ServerFacts::identity, instance, storedEntry and hasEarlierSchema.
 QString identitySql(DatabaseKind kind)
 {
     if (kind == DatabaseKind::Mysql) // MariaDB has no UUID, and skips that comment
-        return u"CONCAT(@@server_id /*!80000 , '/', @@server_uuid */, '/', DATABASE()), CONCAT(@@hostname, ':', @@port, '/', @@server_id)"_s;
-    // A promotion changes the timeline, pg_upgrade the system identifier, and loading a dump the table's OID.
-    return u"CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE (SELECT system_identifier FROM pg_control_system()) || '/'"
-           " || LEFT(pg_walfile_name(pg_current_wal_lsn()), 8) || '/' || tableoid END,"
-           " CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT)"_s;
+        return u"CONCAT(@@server_id /*!80000 , '/', @@server_uuid */, '/', DATABASE()), CONCAT(@@hostname, ':', @@port, '/', @@server_id),"
+               " succession, 0"_s;
+    // pg_upgrade changes the system identifier, loading a dump the table's OID, and a promotion the timeline.
+    return u"CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE (SELECT system_identifier FROM pg_control_system()) || ':' || tableoid"
+           " || ':' || LEFT(pg_walfile_name(pg_current_wal_lsn()), 8) END, CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT),"
+           " to_jsonb(s) ->> 'succession', CAST(to_jsonb(s) -> 'succession' IS NULL AS INTEGER)"_s;
 }
 
 } // namespace
 
 tl::expected<ServerFacts, ConnectFailure> readServerFacts(HostConnection opened, const DatabaseOptions &options, const QString &host)
 {
-    const QString sql = u"SELECT %1, cluster_id, succession, DBNOW FROM schema_state"_s.arg(identitySql(options.kind));
+    const QString sql = u"SELECT %1, cluster_id, DBNOW FROM schema_state s"_s.arg(identitySql(options.kind));
     const auto rows = ask(opened.connection, options.kind, Dialect(options.kind).expand(sql));
     constexpr std::array revealsNothing{SqlFailure::Mistake, SqlFailure::Refused, SqlFailure::StalePlan}; // the last: not supported
     if (!rows && std::ranges::count(revealsNothing, rows.error().failure) == 0)
         return tl::unexpected(failureAtHost(options, host, rows.error()));
     const QStringList row = rows && !rows->empty() ? rows->front() : QStringList();
-    return ServerFacts{host, opened.isWritable, row.value(0), row.value(1), row.value(2), row.value(3), row.value(4).toLongLong()};
+    enum { Identity, Instance, Entry, IsEarlier, Cluster, Time };
+    return ServerFacts{host,
+                       opened.isWritable,
+                       row.value(Identity),
+                       row.value(Instance),
+                       row.value(Cluster),
+                       row.value(Entry),
+                       row.value(Time).toLongLong(),
+                       row.value(IsEarlier) == "1"_L1};
 }
 
 /// A node that has left may now work on a copy of the database. One that was lost may have followed a failover.

@@ -122,6 +122,7 @@ SqlFailure classifyMysql(int code)
     case 1040: // connections
     case 1041:
     case 1203:
+    case 1226:
     case 1461: // prepared statements
         return SqlFailure::Crowded;
     case 1044: // rights, password, database name

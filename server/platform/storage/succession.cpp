@@ -11,21 +11,23 @@
 
 namespace mdash {
 
-constexpr std::chrono::seconds confirmationTime{10};
+constexpr std::chrono::seconds confirmationTime{10}, longestRestart{20};
 
 Succession::Succession(QString file, QStringList addresses, AskPeers askPeers)
-    : m_file(std::move(file)), m_addresses(std::move(addresses)), m_askPeers(std::move(askPeers))
+    : m_file(std::move(file)), m_addresses(std::move(addresses)), m_askPeers(std::move(askPeers)), m_rivalsWaitUntil(longestRestart)
 {}
 
-void Succession::readFile(const std::function<void(const QString &, const SuccessionEntry &)> &take) const
+void Succession::readFile(const std::function<void(const JsonValue &, const SuccessionEntry &)> &take) const
 {
     QFile file(m_file);
     if (!file.open(QIODevice::ReadOnly))
         return;
     const auto document = JsonDocument::parse(file.readAll().toStdString());
+    if (!document && !m_isLoaded)
+        qWarning().noquote() << m_file << "is damaged, so only the hosts and peers can tell which database server is current";
     for (const JsonValue &row : document ? document->root().elements() : std::vector<JsonValue>()) {
         if (const auto entry = SuccessionEntry::fromJson(row["entry"]))
-            take(row["address"].text(), *entry);
+            take(row, *entry);
     }
 }
 
@@ -38,18 +40,19 @@ void Succession::save()
     std::string text;
     JsonWriter json(text);
     json.beginArray();
-    const auto write = [&](const QString &address, const SuccessionEntry &entry) {
-        json.beginObject().member("address", address).rawMember("entry", entry.json()).endObject();
-    };
-    readFile([&](const QString &address, const SuccessionEntry &entry) {
-        if (m_addresses.contains(address))
+    readFile([&](const JsonValue &row, const SuccessionEntry &entry) {
+        if (m_addresses.contains(row["address"].text()))
             merge(entry);
         else
-            write(address, entry);
+            json.raw(row.json());
     });
     for (const QString &address : m_addresses) {
-        for (const SuccessionEntry &entry : std::as_const(m_newest))
-            write(address, entry);
+        for (const SuccessionEntry &entry : std::as_const(m_newest)) {
+            json.beginObject().member("address", address).rawMember("entry", entry.json()).key("rivals").beginObject();
+            for (const auto &[host, rival] : std::as_const(m_rivals).asKeyValueRange())
+                json.member(host.toStdString(), static_cast<int>(rival));
+            json.endObject().endObject();
+        }
     }
     json.endArray();
     QSaveFile file(m_file);
@@ -66,8 +69,10 @@ bool Succession::merge(const SuccessionEntry &entry)
     if (entry.since <= newest.since)
         return false;
     const SuccessionEntry before = std::exchange(newest, entry);
-    if (before.since > 0)
+    if (before.since > 0) {
         newest.replace(before);
+        m_rivals.clear();
+    }
     if (m_inUse && m_inUse->clusterId == entry.clusterId && m_inUse->instance != entry.instance) {
         m_confirmedUntil = QDeadlineTimer(0);
         ++m_generation;
@@ -78,10 +83,13 @@ bool Succession::merge(const SuccessionEntry &entry)
 void Succession::load()
 {
     const std::lock_guard lock(m_mutex);
-    readFile([this](const QString &address, const SuccessionEntry &entry) {
-        if (m_addresses.contains(address))
-            merge(entry);
+    readFile([this](const JsonValue &row, const SuccessionEntry &entry) {
+        if (!m_addresses.contains(row["address"].text()) || !merge(entry))
+            return;
+        for (const JsonMember &each : row["rivals"].members())
+            m_rivals.insert(QString::fromUtf8(each.key), static_cast<Rival>(each.value.integer()));
     });
+    m_isLoaded = true;
 }
 
 std::vector<SuccessionEntry> Succession::entries() const
@@ -103,10 +111,36 @@ void Succession::learn(const SuccessionEntry &entry)
         save();
 }
 
-void Succession::learnFromPeer(const SuccessionEntry &entry)
+/// Two nodes that have missed each other's failover have entries with a common ancestor. A trial restore has that too, but the real nodes
+/// do not list its node.
+void Succession::learnFromPeer(const PeerEntry &peer)
 {
-    if (const auto known = newest(entry.clusterId); known && entry.replaced.contains(known->since))
-        learn(entry);
+    const auto known = newest(peer.entry.clusterId);
+    const auto isReplaced = [&](qint64 since) { return peer.entry.replaced.contains(since); };
+    if (known && (isReplaced(known->since) || (peer.listsUs && std::ranges::any_of(known->replaced, isReplaced))))
+        learn(peer.entry);
+}
+
+Succession::Rival Succession::rival(const QString &host) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_rivals.value(host, Rival::No);
+}
+
+void Succession::setRival(const QString &host, Rival rival)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_rivals.value(host, Rival::No) == rival)
+        return;
+    m_rivals.insert(host, rival);
+    save();
+}
+
+bool Succession::isHeldBack(const QString &host) const
+{
+    const std::lock_guard lock(m_mutex);
+    const Rival rival = m_rivals.value(host, Rival::No);
+    return rival == Rival::FarBehind || (rival == Rival::Recent && !m_rivalsWaitUntil.hasExpired());
 }
 
 Succession::Peers Succession::peers() const
@@ -121,9 +155,11 @@ void Succession::setPeers(Peers peers)
     m_peers = std::move(peers);
 }
 
-std::vector<SuccessionEntry> Succession::ask(const Peers &peers, bool alsoLoadBalancer) const
+std::vector<Succession::PeerEntry> Succession::ask(const Peers &peers, bool alsoLoadBalancer, const QString &origin) const
 {
-    return peers.isEmpty() && !alsoLoadBalancer ? std::vector<SuccessionEntry>() : m_askPeers(peers, alsoLoadBalancer, entries());
+    if (peers.isEmpty() && !alsoLoadBalancer)
+        return {};
+    return m_askPeers(peers, alsoLoadBalancer, origin.section(u'/', 0, 0), entries());
 }
 
 std::optional<ServerFacts> Succession::serverInUse() const
@@ -142,6 +178,8 @@ void Succession::confirm()
 {
     const std::lock_guard lock(m_mutex);
     m_obstacle = m_inUse->isWritable ? SqlFailure::None : SqlFailure::ReadOnly;
+    if (m_inUse->isWritable)
+        m_rivalsWaitUntil.setRemainingTime(longestRestart);
     if (!m_confirmedUntil.hasExpired()) // otherwise the peers may know more
         m_confirmedUntil.setRemainingTime(confirmationTime);
 }
@@ -154,6 +192,8 @@ std::optional<quint64> Succession::use(const ServerFacts &server)
     if (m_inUse && (!m_inUse->isSameServer(server) || m_inUse->isWritable != server.isWritable))
         ++m_generation;
     m_inUse = server;
+    if (server.isWritable)
+        m_rivalsWaitUntil.setRemainingTime(longestRestart);
     m_confirmedUntil.setRemainingTime(confirmationTime);
     m_obstacle = server.isWritable ? SqlFailure::None : SqlFailure::ReadOnly;
     return m_generation;

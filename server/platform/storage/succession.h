@@ -19,9 +19,16 @@ class Succession
 {
 public:
     using Peers = QMap<QString, QString>; // the URL of each node, by its id
-    /// Returns the newest entries that the peers know, and tells them ours. Blocks.
-    using AskPeers =
-        std::function<std::vector<SuccessionEntry>(const Peers &, bool alsoLoadBalancer, const std::vector<SuccessionEntry> &)>;
+    struct PeerEntry
+    {
+        SuccessionEntry entry;
+        bool listsUs = false; // that peer has the asking node among its own peers
+    };
+    /// Returns the newest entries that the peers know, and tells them ours. @p nodeId is empty for a command. Blocks.
+    using AskPeers = std::function<std::vector<PeerEntry>(const Peers &, bool alsoLoadBalancer, const QString &nodeId,
+                                                          const std::vector<SuccessionEntry> &)>;
+    /// A host that accepted writes while the cluster wrote to its primary, and so was not promoted to replace that.
+    enum class Rival { No, Recent, FarBehind };
 
     /// @p file may also hold what is known of other databases. Those have none of these @p addresses.
     Succession(QString file, QStringList addresses, AskPeers askPeers);
@@ -35,14 +42,21 @@ public:
     [[nodiscard]] std::optional<SuccessionEntry> newest(const QString &clusterId) const;
     /// For an entry of a configured host.
     void learn(const SuccessionEntry &entry);
-    /// Ignores an entry that does not replace our newest one. That peer works on a copy of the database, as after a trial restore.
-    void learnFromPeer(const SuccessionEntry &entry);
+    /// Ignores the entry of a peer that works on a copy of the database, as after a trial restore or an online migration.
+    void learnFromPeer(const PeerEntry &peer);
+
+    // The rivals of the newest entry's server:
+
+    [[nodiscard]] Rival rival(const QString &host) const;
+    void setRival(const QString &host, Rival rival);
+    /// Whether @p host must not become the primary now. A recent rival may, unless the primary is only restarting.
+    [[nodiscard]] bool isHeldBack(const QString &host) const;
 
     // The peers:
 
     [[nodiscard]] Peers peers() const;
     void setPeers(Peers peers);
-    [[nodiscard]] std::vector<SuccessionEntry> ask(const Peers &peers, bool alsoLoadBalancer) const;
+    [[nodiscard]] std::vector<PeerEntry> ask(const Peers &peers, bool alsoLoadBalancer, const QString &origin) const;
     std::atomic<bool> isBehindPeer{false}; // by that peer's word, which is only a reason to ask
 
     // The server in use:
@@ -66,7 +80,7 @@ public:
 private:
     // Call these with m_mutex held.
     bool merge(const SuccessionEntry &entry);
-    void readFile(const std::function<void(const QString &address, const SuccessionEntry &)> &take) const;
+    void readFile(const std::function<void(const JsonValue &row, const SuccessionEntry &)> &take) const;
     void save();
 
     const QString m_file;
@@ -77,9 +91,11 @@ private:
 
     mutable std::mutex m_mutex; // guards the members below
     QMap<QString, SuccessionEntry> m_newest; // by cluster
+    QMap<QString, Rival> m_rivals; // by host
+    bool m_isLoaded = false;
     Peers m_peers;
     std::optional<ServerFacts> m_inUse;
-    QDeadlineTimer m_confirmedUntil{0};
+    QDeadlineTimer m_confirmedUntil{0}, m_rivalsWaitUntil;
 };
 
 } // namespace mdash

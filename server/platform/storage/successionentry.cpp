@@ -5,6 +5,15 @@
 #include <algorithm>
 
 namespace mdash {
+namespace {
+
+/// For PostgreSQL's identities, which are "system:table:timeline".
+bool isOnEarlierTimeline(const QString &identity, const QString &other)
+{
+    return identity.count(u':') == 2 && identity.section(u':', 0, 1) == other.section(u':', 0, 1) && identity < other;
+}
+
+} // namespace
 
 void SuccessionEntry::replace(const SuccessionEntry &earlier)
 {
@@ -54,6 +63,10 @@ Standing standingOf(const ServerFacts &server, const std::optional<SuccessionEnt
     if (server.identity.isEmpty())
         return Standing::Unknown;
     const auto stored = server.entry();
+    if (!stored && newest && isOnEarlierTimeline(server.identity, newest->identity)) // it failed before the upgrade from 0.5.0
+        return Standing::Superseded;
+    if (server.hasEarlierSchema)
+        return Standing::Unknown;
     if (!stored || stored->identity != server.identity)
         return Standing::Successor;
     if (newest && newest->since > stored->since) {

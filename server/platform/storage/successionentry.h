@@ -25,7 +25,7 @@ struct SuccessionEntry
     friend bool operator==(const SuccessionEntry &, const SuccessionEntry &) = default;
 };
 
-/// What a database server reveals. Only `host` and `isWritable` are set if it has no cluster of this release, or reveals too little.
+/// What a database server reveals. Only `host` and `isWritable` are set if it has no cluster, or reveals too little.
 struct ServerFacts
 {
     QString host; // as in `[database] host`
@@ -35,6 +35,7 @@ struct ServerFacts
     QString clusterId{};
     QString storedEntry{}; // JSON
     qint64 time = 0;
+    bool hasEarlierSchema = false; // which cannot store an entry
 
     [[nodiscard]] std::optional<SuccessionEntry> entry() const;
     [[nodiscard]] bool isSameServer(const ServerFacts &other) const;

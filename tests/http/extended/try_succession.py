@@ -8,10 +8,11 @@ import pytest
 
 import databases
 from apiclients.maintenance import chain_of, wait_for_check, warnings_of
+from apiclients.person import Person
 from cluster import own_database_server
 from failovers import FailoverCluster, address, forget_everything, readiness, try_to_save, wait_for_refusal
 from migrated import client_of, with_database
-from node import Node
+from node import PASSWORD, Node
 from ports import wait_until
 from proxies.faultproxy import FaultProxy
 from proxies.pooler import pgbouncer
@@ -123,7 +124,59 @@ def test_a_standby_that_is_promoted_by_mistake_is_named_and_not_used(kind):
         wait_until(lambda: f"Stop {address(standby)}," in node.api()("GET", "/api/cluster").text, 60, "the warning", 0.5)
         forget_everything(node)
         site.save(node.start(), "later", primary)
+        primary.stop()
+        assert node.run("admin", "sign-in-code").returncode == 1
+        site.save(node, "after-a-restart", primary.start())
         assert site.dashboards(standby) == {"before"}
+
+        standby.sql("UPDATE cluster_node SET heartbeat_at = heartbeat_at - 60000", site.database)
+        node.stop()
+        node.start().stop()
+        primary.stop()
+        node.launch()
+        wait_for_refusal(node)
+        assert "Lost: all changes" in node.run("admin", "accept-database-server", address(standby)).stdout
+        site.save(node.wait_ready(), "accepted", standby)
+
+
+def test_a_standby_that_is_promoted_just_before_the_primary_stops_takes_over():
+    with site_on("postgres", nodes=1).start() as site:
+        (primary, standby), [node] = site.servers, site.nodes
+        promote(standby)
+        wait_until(lambda: "database-two-primaries" in warnings_of(node), 60, "the warning", 0.5)
+        primary.stop()
+        site.save(node, "after", standby)
+
+
+def test_of_two_failovers_that_missed_each_other_the_later_one_wins():
+    with site_on("postgres", standbys=2).start() as site:
+        (primary, earlier, later), (first, second) = site.servers, site.nodes
+        second.kill()
+        site.fail_over(primary, earlier)
+        first.kill()
+        promote(later)
+        site.list_hosts(second, later)
+        site.save(second.start(), "elsewhere", later)
+        site.list_hosts(first, earlier)
+        first.launch()
+        wait_for_refusal(first)
+        site.save(second, "goes-on", later)
+
+
+def test_a_read_only_primary_serves_reads_beside_a_silent_standby_until_that_is_promoted():
+    with site_on("postgres", settings={"database.serve_stale": "false"}).start() as site:
+        (primary, standby), node = site.servers, site.nodes[0]
+        person = Person(node.url).sign_in("admin", PASSWORD)
+        standby.freeze()
+        set_read_only(primary, "on")
+        wait_until(lambda: readiness(node)["reason"] == "database-read-only", 30, "the node notices", 0.2)
+        for _ in range(30):
+            assert person.request("GET", "/api/dashboards/uid/before").status == 200
+            time.sleep(0.5)
+        assert "health check timed out" not in node.process.text()
+        standby.thaw()
+        promote(standby)
+        site.save(node, "after", standby)
 
 
 def test_reads_use_no_standby_and_no_read_only_former_primary(kind):

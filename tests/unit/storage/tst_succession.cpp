@@ -118,7 +118,7 @@ private:
                 succession.learn(*entry);
         }
         for (const SuccessionEntry &entry : m_nodes[1 - node]->entries())
-            succession.learnFromPeer(entry);
+            succession.learnFromPeer({entry, true});
         for (SurveyedHost &host : hosts)
             host.standing = standingOf(host.server, succession.newest(cluster), allHosts);
         choosePrimary(hosts, {});
@@ -236,7 +236,10 @@ private Q_SLOTS:
     void choice_replacesNoPrimaryThatIsOnlyCrowded()
     {
         const SurveyedHost crowded{.server = {u"a"_s}, .failure = ConnectFailure{SqlFailure::Crowded, {}}};
-        QCOMPARE(choiceAmong({crowded, found(u"b"_s, Standing::Successor)}, server(u"a"_s, u"1"_s)), QString());
+        SurveyedHost writable = found(u"b"_s, Standing::Successor);
+        QCOMPARE(choiceAmong({crowded, writable}, server(u"a"_s, u"1"_s)), QString());
+        writable.server.storedEntry = QString::fromStdString(onA.json());
+        QCOMPARE(choiceAmong({crowded, writable}), QString());
     }
 
     void file_keepsTheEntriesOfEachDatabaseApart()
@@ -256,13 +259,43 @@ private Q_SLOTS:
         QCOMPARE(newestAt({u"b"_s, u"c"_s}), onB);
     }
 
-    void peer_isBelievedOnlyIfItsEntryReplacesOurs()
+    void peer_withAnotherHistory_isBelievedOnlyIfItListsUsAndSharesAnEntry()
     {
-        Succession trial(u"/nowhere/file"_s, allHosts, nullptr);
-        const SuccessionEntry own = nextEntry(server(u"trial"_s, u"9"_s, onA), onA);
-        trial.learn(own);
-        trial.learnFromPeer(nextEntry(server(u"c"_s, u"3"_s, onA), SuccessionEntry{cluster, 5'000}));
-        QCOMPARE(trial.newest(cluster), own);
+        Succession succession(u"/nowhere/file"_s, allHosts, nullptr);
+        succession.learn(onB);
+        ServerFacts later = server(u"c"_s, u"3"_s, onA);
+        later.time = 9'000;
+        const SuccessionEntry missedOurs = nextEntry(later, onA), ofMigration{cluster, 9'000, u"target"_s};
+        succession.learnFromPeer({missedOurs, false}); // a trial restore
+        succession.learnFromPeer({ofMigration, true});
+        QCOMPARE(succession.newest(cluster), onB);
+        succession.learnFromPeer({missedOurs, true});
+        QCOMPARE(succession.newest(cluster)->host, u"c"_s);
+    }
+
+    void rival_isHeldBackAlsoAfterARestart_untilThereIsANewerEntry()
+    {
+        const QTemporaryDir directory;
+        Succession node(directory.filePath(u"file"_s), allHosts, nullptr), command(directory.filePath(u"file"_s), allHosts, nullptr);
+        node.learn(onA);
+        node.setRival(u"b"_s, Succession::Rival::Recent);
+        command.load();
+        QVERIFY(command.isHeldBack(u"b"_s) && !command.isHeldBack(u"c"_s));
+        command.learn(onB);
+        QVERIFY(!command.isHeldBack(u"b"_s));
+    }
+
+    void standing_ofAnEarlierTimelineWithoutAnEntry_isSuperseded()
+    {
+        const SuccessionEntry newest = nextEntry(server(u"b"_s, u"7:16390:00000002"_s), {});
+        const auto standingWithSchema4 = [&](const QString &identity) {
+            ServerFacts earlier = server(u"a"_s, identity);
+            earlier.hasEarlierSchema = true;
+            return standingOf(earlier, newest, allHosts);
+        };
+        QCOMPARE(standingWithSchema4(u"7:16390:00000001"_s), Standing::Superseded);
+        QCOMPARE(standingWithSchema4(u"7:16390:00000002"_s), Standing::Unknown); // a snapshot from before the upgrade
+        QCOMPARE(standingWithSchema4(u"7:16001:00000001"_s), Standing::Unknown); // a backup of 0.5.0
     }
 
     void connections_endWhenAnotherServerBecomesCurrent()
@@ -272,7 +305,7 @@ private Q_SLOTS:
         succession.learn(onA);
         const auto generation = succession.use(former);
         QCOMPARE(succession.use(former), generation);
-        succession.learnFromPeer(onB);
+        succession.learnFromPeer({onB});
         QVERIFY(succession.generation() != generation);
         QVERIFY(!succession.isConfirmed());
         QCOMPARE(succession.use(former), std::nullopt);

@@ -77,7 +77,7 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
                         u"The primary does not reveal its identity, so the nodes could return to a former primary after a failover."_s),
                 userText(
                     "checks.primaryUnidentifiedAdvice",
-                    u"Let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere."_s)};
+                    u"On PostgreSQL, let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere."_s)};
         else if (network.databaseHosts <= standbys)
             verdict = {
                 CheckState::Unknown,

@@ -136,9 +136,9 @@ DatabaseOptions optionsOfHost(DatabaseOptions options, const QString &host)
 DatabaseHost roleOf(const SurveyedHost &found, const SurveyedHost *primary, const DatabaseOptions &options)
 {
     DatabaseHost host{.address = found.server.host, .isSuperseded = found.standing == Standing::Superseded};
-    if (found.isChosen) {
+    if (&found == primary) {
         host.role = DatabaseHost::Role::Primary;
-        host.isUnidentified = found.standing == Standing::Unknown;
+        host.isUnidentified = !found.failure && (found.standing == Standing::Unknown || options.allowsGalera);
     } else if (found.server.isWritable && primary) {
         const bool isGalera = options.allowsGalera && !host.isSuperseded;
         const bool mayBeSame = found.server.instance.isEmpty() && !hasNewerHeartbeats(*primary, found);
@@ -155,15 +155,15 @@ std::vector<DatabaseHost> findRoles(const DatabaseOptions &options, const QStrin
 {
     const std::vector<SurveyedHost> surveyed = reviewHosts(options);
     const auto isOwn = [&](const SurveyedHost &found) { return found.members.clusterId == clusterId; };
-    const auto primary = std::ranges::find_if(surveyed, [&](const SurveyedHost &found) { return found.isChosen && isOwn(found); });
-    // Open connections work although the server turns new ones away.
-    const bool isOnlyHostInUse = surveyed.size() == 1 && options.gate->isOpen();
-    std::vector<DatabaseHost> hosts;
-    for (const SurveyedHost &found : surveyed) {
-        hosts.push_back(
-            isOwn(found) ? roleOf(found, primary == surveyed.end() ? nullptr : &*primary, options)
-                         : DatabaseHost{found.server.host, isOnlyHostInUse ? DatabaseHost::Role::Primary : DatabaseHost::Role::Unusable});
+    auto primary = std::ranges::find_if(surveyed, [&](const SurveyedHost &found) { return found.isChosen && isOwn(found); });
+    if (primary == surveyed.end() && options.gate->isOpen()) { // open connections work although the server turns new ones away
+        const QString inUse = options.succession->serverInUse().value_or(ServerFacts()).host;
+        primary = std::ranges::find_if(surveyed, [&](const SurveyedHost &found) { return found.server.host == inUse && !isOwn(found); });
     }
+    const SurveyedHost *const used = primary == surveyed.end() ? nullptr : &*primary;
+    std::vector<DatabaseHost> hosts;
+    for (const SurveyedHost &found : surveyed)
+        hosts.push_back(isOwn(found) || &found == used ? roleOf(found, used, options) : DatabaseHost{found.server.host});
     return hosts;
 }
 
