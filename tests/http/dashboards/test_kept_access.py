@@ -275,7 +275,8 @@ def test_a_released_dashboard_keeps_its_readers_when_it_is_provisioned_again(sit
 
 
 def test_a_provisioned_dashboard_keeps_its_readers_when_the_folder_that_it_was_moved_to_is_deleted(site):
-    site.provision({"dashboards/tree.yaml": {"providers": [TREE["providers"][0] | {"allowUiUpdates": True}]}, "tree/open/pay.json": board("pay")})
+    site.provision({"dashboards/tree.yaml": {"providers": [TREE["providers"][0] | {"allowUiUpdates": True}]},
+                    "tree/open/pay.json": board("pay")})
     site("POST", "/api/folders", {"uid": "closed", "title": "Closed"})
     site.close("closed")
     site("POST", "/api/dashboards/db", {"dashboard": board("pay"), "folderUid": "closed", "overwrite": True})
