@@ -24,6 +24,8 @@ and installs a 90-day evaluation licence for its host name. A local mail server 
                  node that sent the last notification
   --stop-database
                  stop PostgreSQL for two and a half minutes, and report the notifications and the failed dashboard views
+  --kill-primary start a second cluster whose database is three Patroni servers, kill the primary under load, report lost
+                 writes and notifications, and stop; installs Patroni and etcd, and uses the eight ports from N + 10
   --status       show which processes are running
   --stop         stop everything and keep the data
   --help         show this help
@@ -48,7 +50,7 @@ while [ $# -gt 0 ]; do
     --fill) FILL=yes ALERT=yes ;;
     --build) shift; BUILT=${1:-.} ;;
     --build=*) BUILT=${1#*=} ;;
-    --kill-one | --stop-database | --status | --stop) MODE=${1#--} ;;
+    --kill-one | --kill-primary | --stop-database | --status | --stop) MODE=${1#--} ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; STEP=arguments; die "unknown argument \"$1\"." ;;
     esac
@@ -69,7 +71,8 @@ KNOWN_PORT=$(cat "$DATA/port" 2>/dev/null)
 [ -z "$PORT" ] || [ -z "$KNOWN_PORT" ] || [ "$PORT" = "$KNOWN_PORT" ] ||
     die "--port $PORT: the cluster in $DATA uses port $KNOWN_PORT. For a second cluster, pass a different --data."
 PORT=${PORT:-${KNOWN_PORT:-8443}}
-{ is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65528 ]; } || die "--port $PORT: expected a number from 1024 to 65528."
+{ is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65518 ]; } || die "--port $PORT: expected a number from 1024 to 65518."
+[ "$MODE" != kill-primary ] || DATA=$DATA/failover PORT=$((PORT + 10))
 URL=https://localhost:$PORT
 NODES="1 2 3"
 DATABASE_PORT=$((PORT + 4))
@@ -464,5 +467,6 @@ start) start ;;
 stop) stop ;;
 status) status ;;
 kill-one) kill_one ;;
+kill-primary) . resources/demo/patroni.sh && kill_primary ;;
 stop-database) stop_database ;;
 esac

@@ -420,7 +420,11 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         const auto keys = mdash::SettingKeys::parse(mdash::SettingKeys::embeddedDefaults());
         return keys ? print(keys->markdown()) : reportFatal(keys.error());
     }
-    const auto settings = mdash::Settings::load(command.sources);
+    const bool setsUpCluster = command.kind == Kind::ClusterInit || command.kind == Kind::ClusterJoin;
+    mdash::SettingSources sources = command.sources;
+    if (setsUpCluster && !sources.configFile.isEmpty() && !QFile::exists(sources.configFile)) // the command creates it
+        sources.configFile = u"/dev/null"_s;
+    const auto settings = mdash::Settings::load(sources);
     if (!settings)
         return reportFatal(settings.error());
     for (const QString &warning : settings->warnings())
@@ -430,7 +434,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     auto options = mdash::readNodeOptions(*settings);
     if (const auto own = options.and_then([](const auto &read) { return mdash::refuseGrafanaFile(read.database); }); !own)
         return reportFatal(own.error());
-    if (options && (command.kind == Kind::ClusterInit || command.kind == Kind::ClusterJoin))
+    if (options && setsUpCluster)
         return setUpCluster(command, *options);
     if (options && command.kind == Kind::AuthoriseOutageReads)
         return authoriseOutageReads(*options);

@@ -33,6 +33,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba
   succession      the nodes refuse former primaries, and accept failovers, failbacks, restores and pg_upgrade; needs micromamba
+  patroni         the primary of three Patroni members is killed, frozen and cut off 20 times under load; needs root
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
   simulator       the cluster simulator's 100 kept seeds, and 100 new ones for each state of the server's source
@@ -307,6 +308,13 @@ part_succession() {
     from_conda_forge mysql-server=8.4 && from_conda_forge postgresql=18 || return 1
     install_packages mariadb-server pgbouncer postgresql python3-pytest python3-requests
     /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_succession.py
+}
+
+inputs_patroni='docs/operate/high-availability.md tests/http'
+# shellcheck disable=SC2046
+part_patroni() {
+    install_packages $(packages_of resources/packages/patroni) haproxy iproute2 python3-pytest python3-requests
+    unshare --net /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_patroni.py
 }
 
 part_galera() {

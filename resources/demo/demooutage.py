@@ -19,11 +19,11 @@ DASHBOARD = {"uid": "demo-outage", "title": "Demo wave", "refresh": "5s", "panel
 
 
 class Observer:
-    def __init__(self, arguments: argparse.Namespace, token: str) -> None:
+    def __init__(self, arguments: argparse.Namespace, token: str, lead: int = COPY_SECONDS) -> None:
         self.url, self.receiver, self.token = arguments.url, arguments.receiver, token
         tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=arguments.certificate))
         self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), tls)
-        self.began = time.monotonic() + COPY_SECONDS
+        self.began = time.monotonic() + lead
         self.earlier = {each["key"] for each in self.notifications()}
         self.received: dict[str, int] = {}  # how often, by key
         self.views = 0
@@ -51,26 +51,33 @@ class Observer:
 
     def watch_until(self, second: int) -> None:
         while time.monotonic() - self.began < second:
-            self.views += 1
-            if b'"panel"' not in self.request(f"/api/dashboards/uid/{DASHBOARD['uid']}/view", b"{}"):
-                self.failed_at.append(self.second())
-            sender = json.loads(self.request("/api/outage") or "{}").get("outage", {}).get("sender")
-            if sender and sender != self.sender:
-                self.sender = sender
-                self.say(f"Outage mode: {sender} sends the notifications.")
-            for each in self.notifications():
-                if each["key"] not in self.earlier and self.received.get(each["key"]) != each["times"]:
-                    self.received[each["key"]] = each["times"]
-                    self.say(f"Notification: {', '.join(sorted(set(each['alerts'])))} ({each['status']})")
-            time.sleep(1)
+            self.watch_once()
+
+    def watch_once(self) -> None:
+        self.views += 1
+        if b'"panel"' not in self.request(f"/api/dashboards/uid/{DASHBOARD['uid']}/view", b"{}"):
+            self.failed_at.append(self.second())
+        sender = json.loads(self.request("/api/outage") or "{}").get("outage", {}).get("sender")
+        if sender and sender != self.sender:
+            self.sender = sender
+            self.say(f"Outage mode: {sender} sends the notifications.")
+        for each in self.notifications():
+            if each["key"] not in self.earlier and self.received.get(each["key"]) != each["times"]:
+                self.received[each["key"]] = each["times"]
+                self.say(f"Notification: {', '.join(sorted(set(each['alerts'])))} ({each['status']})")
+        time.sleep(1)
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+def parse_arguments(description: str | None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=description)
     for name, text in {"node": "URL of a node", "code": "one-time sign-in code", "url": "URL of the load balancer",
                        "certificate": "file with its certificate", "receiver": "URL of receiver.py"}.items():
         parser.add_argument(f"--{name}", required=True, help=text)
-    arguments = parser.parse_args()
+    return parser.parse_args()
+
+
+def main() -> None:
+    arguments = parse_arguments(__doc__)
     api = Api(arguments.node, {"code": arguments.code})
     api.ask("POST", "/api/dashboards/db", {"dashboard": DASHBOARD, "folderUid": FOLDER, "overwrite": True})
     print(f"Viewing {arguments.url}/d/{DASHBOARD['uid']} every second. Outage mode begins after 30 s.", flush=True)

@@ -8,7 +8,7 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--replica[another server of that data source]:url:' '--read-files[read the files that settings name]' \
     '--database[database of the cluster]:url:' '--database-ca[certificate of its CA]:file:_files' '--url[public URL]:url:' \
     '--nodes[addresses of the nodes]:list:' '--proxies[addresses of the load balancers]:list:' \
-    '--backup-api[allow downloads of backups]' '--replace[replace a changed ini file]' \
+    '--patroni[write the files of Patroni and etcd]' '--backup-api[allow downloads of backups]' '--replace[replace a changed ini file]' \
     '--from[Grafana database]:path or URL:_files' '--secret-key-file[file with the secret_key of Grafana]:file:_files' \
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
     '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \

@@ -2,11 +2,11 @@
 
 #include "base/json.h"
 #include "base/try.h"
+#include "commands/patronifiles.h"
 
 #include <QFile>
 #include <QHostAddress>
 #include <QRegularExpression>
-#include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,12 +14,6 @@ namespace mdash {
 namespace {
 
 constexpr int joinFileFormat = 1, defaultNodePort = 3000;
-
-QString shippedFile(const QString &path)
-{
-    QFile file(u":/setup/"_s + path);
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-}
 
 Result<QStringList> nodeAddressesOf(const QStringList &given)
 {
@@ -43,7 +37,25 @@ QString haproxyLookupOf(const QString &node)
     return host.contains(u'.') ? u" init-addr last,libc,none resolvers system resolve-prefer ipv4"_s : u" init-addr last,libc,none"_s;
 }
 
+QString withHaproxyFrontend(QString text, const QUrl &url)
+{
+    static const QRegularExpression redirection(uR"(    presetenv MD_LISTEN_PLAIN .*\n|frontend plain\n(.+\n)+\n)"_s),
+        tls(uR"(    # one file with.*\n.*\n| ssl crt .*|(?<=X-Forwarded-Proto http)s)"_s);
+    const bool isPlain = url.scheme() == "http"_L1;
+    if (isPlain || url.port(443) != 443)
+        text.remove(redirection);
+    if (isPlain)
+        text.remove(tls);
+    return text.replace(" :443\n"_L1, u" :%1\n"_s.arg(url.port(isPlain ? 80 : 443)));
+}
+
 } // namespace
+
+QString shippedFile(const QString &path)
+{
+    QFile file(u":/setup/"_s + path);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
 
 std::optional<int> commonPortOf(const QStringList &nodes)
 {
@@ -77,7 +89,7 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
         request.publicUrl.contains(u';'))
         return fail(ErrorCode::InvalidInput,
                     u"--url: expected a URL such as https://metrics.example.org/, got \"%1\""_s.arg(request.publicUrl));
-    const bool hasCa = !request.databaseCa.isEmpty();
+    const bool hasCa = !request.databaseCa.isEmpty() || request.usesPatroni;
     QStringList lines{
         u"; Written by metrics-dashboard-server cluster init. To list all settings: metrics-dashboard-server config defaults"_s,
         u"\n[paths]\ndata = <data>\nprovisioning = <provisioning>"_s, u"\n[server]\nroot_url = "_s + url.toString(QUrl::FullyEncoded),
@@ -94,6 +106,8 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
                                                              : u"require"_s);
     if (hasCa)
         lines << u"ca_cert_path = <folder>/%1"_s.arg(databaseCa);
+    if (request.usesPatroni)
+        lines << u"patroni_urls = "_s + patroniUrlsOf(database);
     if (request.allowsBackupApi)
         lines << u"backup_api_enabled = true"_s;
     lines << u"\n[security]\nsecret_key = $__file{<folder>/%1}\nadmin_password = $__file{<folder>/%2}\n"_s.arg(secretKey, adminPassword);
@@ -163,13 +177,13 @@ QByteArray ClusterFiles::iniFile(const QString &folder, const QString &data, con
     return text.replace("<own>"_L1, needsPort ? u"%1\nhttp_port = %2"_s.arg(ownUrl).arg(port) : ownUrl).toUtf8();
 }
 
-QByteArray ClusterFiles::haproxyFile() const
+QByteArray ClusterFiles::haproxyFile(const QUrl &publicUrl) const
 {
     static const QRegularExpression variables(uR"((    presetenv MD_NODE_.*\n)+)"_s), servers(uR"((    server node-.*\n)+)"_s);
     QString lines;
     for (qsizetype i = 0; i < nodes.size(); ++i)
         lines += u"    server node-%1 %2%3\n"_s.arg(QString::number(i + 1), nodes[i], haproxyLookupOf(nodes[i]));
-    QString text = shippedFile(u"balancers/haproxy.cfg"_s);
+    QString text = withHaproxyFrontend(shippedFile(u"balancers/haproxy.cfg"_s), publicUrl);
     if (lines.contains("resolvers"_L1))
         text += u"\n# Follows the nodes' addresses in DNS. It does not read /etc/hosts.\nresolvers system\n    parse-resolv-conf\n"_s;
     text.replace(variables, u"    presetenv MD_USER          haproxy\n    presetenv MD_GROUP         haproxy\n"_s);

@@ -6,6 +6,7 @@
 
 #include <QMap>
 #include <QStringList>
+#include <QUrl>
 
 namespace mdash {
 
@@ -14,7 +15,7 @@ struct ClusterSetupRequest
 {
     QString database, databaseCa, publicUrl, joinFile;
     QStringList nodes, proxies;
-    bool allowsBackupApi = false, replaces = false;
+    bool allowsBackupApi = false, replaces = false, usesPatroni = false;
 };
 
 struct DatabaseAddress
@@ -42,8 +43,11 @@ struct ClusterFiles
     void adopt(const QString &present, const SettingKeys &keys);
     /// The ini file of a node that keeps the files in @p folder. @p ownUrl may be empty.
     [[nodiscard]] QByteArray iniFile(const QString &folder, const QString &data, const QString &provisioning, const QString &ownUrl) const;
-    [[nodiscard]] QByteArray haproxyFile() const;
+    [[nodiscard]] QByteArray haproxyFile(const QUrl &publicUrl) const;
 };
+
+/// The text of @p path in the directory `resources`.
+[[nodiscard]] QString shippedFile(const QString &path);
 
 /// The lines of the ini file @p present for the keys that @p written does not set, under their sections. Omits the database's address.
 [[nodiscard]] QString otherSettingsOf(const QString &present, const QString &written,

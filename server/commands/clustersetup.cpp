@@ -4,6 +4,7 @@
 #include "base/textfile.h"
 #include "base/try.h"
 #include "commands/checkconfig.h"
+#include "commands/patronifiles.h"
 #include "features/maintenance/checks/survivalstore.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/cluster/nodesstore.h"
@@ -29,6 +30,7 @@ namespace mdash {
 namespace {
 
 constexpr QFile::Permissions ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
+constexpr QLatin1StringView patroniAuthorityFile{"patroni-ca.key"};
 
 /// Empty if there is no such file.
 QByteArray contentOfFile(const QString &path)
@@ -84,12 +86,15 @@ class LocalNode
 public:
     LocalNode(SettingSources sources, const NodeOptions &present)
         : m_sources(std::move(sources)), m_present(present), m_settings(*present.settings),
-          m_ini(m_settings.file().isEmpty() ? QDir(m_settings.homePath()).filePath(u"metrics-dashboard.ini"_s) : m_settings.file())
+          m_ini(!m_sources.configFile.isEmpty() ? m_sources.configFile
+                : !m_settings.file().isEmpty()  ? m_settings.file()
+                                                : QDir(m_settings.homePath()).filePath(u"metrics-dashboard.ini"_s))
     {}
 
     [[nodiscard]] QString iniPath() const { return m_ini.absoluteFilePath(); }
     [[nodiscard]] QString presentIni() const { return QString::fromStdString(readTextFile(iniPath(), 4, ";#").value_or(std::string())); }
-    [[nodiscard]] QByteArray existing(QLatin1StringView name) const { return contentOfFile(m_ini.dir().filePath(name)).trimmed(); }
+    [[nodiscard]] QString pathOf(QLatin1StringView name) const { return m_ini.absoluteDir().filePath(name); }
+    [[nodiscard]] QByteArray existing(QLatin1StringView name) const { return contentOfFile(pathOf(name)).trimmed(); }
     [[nodiscard]] QByteArray configuredKey() const
     {
         return m_present.security.secretKey.isEmpty() ? existing(ClusterFiles::secretKey) : m_present.security.secretKey.reveal();
@@ -176,7 +181,11 @@ Result<void> askForMissing(ClusterSetupRequest &request, const AskOperator &ask)
     const auto list = [&](const QString &question) { return ask(question).remove(u' ').split(u',', Qt::SkipEmptyParts); };
     if (isGuided) {
         request.database = ask(u"Database, such as postgres://db.example.org"_s);
-        request.databaseCa = ask(u"File with the certificate of the database's CA, if you have one"_s);
+        if (!request.usesPatroni && request.databaseCa.isEmpty() && request.database.startsWith("postgres"_L1))
+            request.usesPatroni =
+                ask(u"Set up automatic failover with Patroni on these hosts? [y/N]"_s).startsWith(u'y', Qt::CaseInsensitive);
+        if (!request.usesPatroni && request.databaseCa.isEmpty())
+            request.databaseCa = ask(u"File with the certificate of the database's CA, if you have one"_s);
     }
     if (request.publicUrl.isEmpty())
         request.publicUrl = ask(u"URL of the load balancer, such as https://metrics.example.org/"_s);
@@ -205,6 +214,35 @@ Result<void> addClusterSecrets(ClusterFiles &cluster, DatabaseAddress &database,
     cluster.files[ClusterFiles::adminPassword] = orNew(node.existing(ClusterFiles::adminPassword), 20);
     cluster.files[ClusterFiles::databasePassword] = database.password.toUtf8();
     return {};
+}
+
+/// Returns the files to write for Patroni, by their path. Its CA's key comes first.
+Result<std::vector<std::pair<QString, QByteArray>>> addDatabaseCa(ClusterFiles &cluster, const ClusterSetupRequest &request,
+                                                                  const DatabaseAddress &database, const LocalNode &node)
+{
+    if (request.usesPatroni && !request.databaseCa.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"--database-ca: expected none with --patroni, which issues its own certificates"_s);
+    if (!request.databaseCa.isEmpty() &&
+        !(cluster.files[ClusterFiles::databaseCa] = contentOfFile(request.databaseCa)).contains("BEGIN CERTIFICATE"))
+        return fail(ErrorCode::InvalidInput,
+                    u"--database-ca: expected a readable file with a PEM certificate, got \"%1\""_s.arg(request.databaseCa));
+    if (!request.usesPatroni)
+        return {};
+    const QString path = node.pathOf(patroniAuthorityFile);
+    const QByteArray kept = contentOfFile(path);
+    if (kept.isEmpty() && (QFile::exists(path) || (!request.replaces && !node.existing(ClusterFiles::databaseCa).isEmpty())))
+        return fail(ErrorCode::Conflict,
+                    u"this node has a database CA, but cannot read its key %1. Run the command as root on the node that"
+                    " has that file. If there is none, --replace makes a new CA for all machines."_s.arg(path));
+    const KeyAndCertificate authority = TRY(certificateAuthorityOf(kept).map_error([&](Error error) {
+        error.detail = withLabel(path, error.detail);
+        return error;
+    }));
+    cluster.files[ClusterFiles::databaseCa] = authority.certificate;
+    const auto ofHosts = TRY(patroniFilesOf(database, authority));
+    std::vector<std::pair<QString, QByteArray>> files{{path, authority.key + authority.certificate}};
+    files.insert(files.end(), ofHosts.keyValueBegin(), ofHosts.keyValueEnd());
+    return files;
 }
 
 Result<EgressResponse> askNode(Egress &egress, const QString &url)
@@ -260,11 +298,9 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
     DatabaseAddress database = TRY(DatabaseAddress::parse(request.database));
     ClusterFiles cluster = TRY(ClusterFiles::of(request, database));
     cluster.adopt(node.presentIni(), present.settings->keys());
+    const bool mayExist = !database.password.isEmpty() || !node.existing(ClusterFiles::databasePassword).isEmpty();
     TRY(addClusterSecrets(cluster, database, node, present));
-    if (!request.databaseCa.isEmpty() &&
-        !(cluster.files[ClusterFiles::databaseCa] = contentOfFile(request.databaseCa)).contains("BEGIN CERTIFICATE"))
-        return fail(ErrorCode::InvalidInput,
-                    u"--database-ca: expected a readable file with a PEM certificate, got \"%1\""_s.arg(request.databaseCa));
+    auto files = TRY(addDatabaseCa(cluster, request, database, node));
     const NodeOptions options = TRY(node.tryOut(cluster));
     const auto connected = Database::open(options.database.forLooking());
     if (const auto checked = connected ? checkConfiguration(options, true) : ConfigReport(); !checked)
@@ -275,28 +311,31 @@ Result<QString> initCluster(ClusterSetupRequest request, const SettingSources &s
     if (!connected && !request.replaces && (changes(ClusterFiles::databasePassword) || changes(ClusterFiles::databaseCa)))
         return fail(ErrorCode::Conflict, u"the new password or CA does not work, so the present one is kept; --replace replaces it: "_s +
                                              connected.error().detail);
-    const bool hasNewKey = node.configuredKey().isEmpty();
-    if (hasNewKey && !connected)
+    if (node.configuredKey().isEmpty() && !connected)
         TRY(checkNoNodeRuns(cluster, request.publicUrl, node.ownUrl(cluster.nodes)));
+    const QByteArray haproxy = cluster.haproxyFile(QUrl(request.publicUrl));
+    files.insert(files.end(), {{u"cluster.join"_s, cluster.joinFile()}, {u"haproxy.cfg"_s, haproxy}});
+    if (!connected && !request.usesPatroni)
+        files.push_back(creationScriptOf(database));
     TRY(node.install(cluster, request.replaces, ask));
-    TRY(writeSetupFile(u"cluster.join"_s, cluster.joinFile()));
-    TRY(keepCopy(u"haproxy.cfg"_s, cluster.haproxyFile()));
-    TRY(writeSetupFile(u"haproxy.cfg"_s, cluster.haproxyFile()));
-    QStringList lines{u"Wrote %1, and its secrets beside it. Keep a copy of secret-key: a restore needs it."_s.arg(node.iniPath())};
-    if (!connected) {
-        const auto [name, script] = creationScriptOf(database);
-        TRY(writeSetupFile(name, script));
-        lines << u"The database is not usable yet: %1\nRun %2 as its administrator, and allow connections from the nodes."_s.arg(
-            connected.error().detail, name);
-        if (hasNewKey)
-            lines << u"If that database already holds a cluster, run nothing: remove secret-key and the ini file, and use cluster join."_s;
+    TRY(keepCopy(u"haproxy.cfg"_s, haproxy));
+    for (const auto &[path, content] : files) {
+        QDir().mkdir(QFileInfo(path).path(), ownerOnly | QFile::ExeOwner);
+        TRY(writeSetupFile(path, content));
     }
+    QStringList lines{u"Wrote %1, and its secrets beside it. Keep a copy of secret-key: a restore needs it."_s.arg(node.iniPath())};
+    if (!connected && mayExist)
+        lines << u"The database is not usable yet: "_s + connected.error().detail;
+    if (request.usesPatroni)
+        lines << u"Copy to each database server the directory with its name, run install.sh in it as root, and delete the copies."_s;
+    else if (!connected)
+        lines << u"Create the database: run %1 as its administrator, and allow connections from the nodes."_s.arg(files.back().first);
     if (node.ownUrl(cluster.nodes).isEmpty())
         lines << u"None of --nodes is this machine with the port %1, so haproxy.cfg does not lead to this node."_s.arg(options.server.port);
     if (!options.database.tlsMode.startsWith("verify"_L1))
         lines << u"The nodes do not verify the database's certificate. To change that, repeat this command with --database-ca."_s;
-    if (const QUrl url(request.publicUrl); url.scheme() != "https"_L1 || url.port(443) != 443)
-        lines << u"haproxy.cfg serves HTTPS on port 443. Change its frontend to match %1."_s.arg(request.publicUrl);
+    if (QUrl(request.publicUrl).scheme() != "https"_L1)
+        lines << u"haproxy.cfg serves plain HTTP, as --url asks, so passwords cross the network unencrypted."_s;
     const bool hasData = connected && SchemaStore(**connected).exists().value_or(false); // as after a migration
     if (!hasData)
         lines += notesOnUnusedData(present);

@@ -117,6 +117,7 @@ QString helpText(const QString &words)
         text +=
             u"  --database URL         cluster init: postgres://[user[:password]@]host[,host…][/name] or mysql://…; - reads standard input\n"
             "  --database-ca FILE     cluster init: certificate of the database's CA; default: TLS without verification\n"
+            "  --patroni              cluster init: write the files of Patroni and etcd for the database's hosts, with their own CA\n"
             "  --url URL              cluster init: the URL in the users' browsers\n"
             "  --nodes HOST,…         cluster init: the addresses of all nodes, with a port unless it is 3000\n"
             "  --proxies IP,…         cluster init: the addresses of the load balancers\n"
@@ -236,8 +237,8 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
 }
 
 const QList<QCommandLineOption> clusterOptions{
-    {u"database"_s, {}, u"URL"_s}, {u"database-ca"_s, {}, u"FILE"_s},   {u"url"_s, {}, u"URL"_s},        {u"nodes"_s, {}, u"LIST"_s},
-    {u"proxies"_s, {}, u"LIST"_s}, QCommandLineOption(u"backup-api"_s), QCommandLineOption(u"replace"_s)};
+    {u"database"_s, {}, u"URL"_s}, {u"database-ca"_s, {}, u"FILE"_s},   {u"url"_s, {}, u"URL"_s},         {u"nodes"_s, {}, u"LIST"_s},
+    {u"proxies"_s, {}, u"LIST"_s}, QCommandLineOption(u"backup-api"_s), QCommandLineOption(u"replace"_s), QCommandLineOption(u"patroni"_s)};
 
 Result<void> readClusterOptions(Command &command, const QCommandLineParser &parser)
 {
@@ -249,9 +250,15 @@ Result<void> readClusterOptions(Command &command, const QCommandLineParser &pars
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with cluster init"_s.arg(name));
     }
     const auto list = [&](const QString &name) { return parser.values(name).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts); };
-    command.cluster = {
-        parser.value(u"database"_s), parser.value(u"database-ca"_s), parser.value(u"url"_s),    command.operand, list(u"nodes"_s),
-        list(u"proxies"_s),          parser.isSet(u"backup-api"_s),  parser.isSet(u"replace"_s)};
+    command.cluster = {parser.value(u"database"_s),
+                       parser.value(u"database-ca"_s),
+                       parser.value(u"url"_s),
+                       command.operand,
+                       list(u"nodes"_s),
+                       list(u"proxies"_s),
+                       parser.isSet(u"backup-api"_s),
+                       parser.isSet(u"replace"_s),
+                       parser.isSet(u"patroni"_s)};
     return {};
 }
 

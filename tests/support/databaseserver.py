@@ -57,7 +57,7 @@ class DatabaseServer:
         self.process.thaw()
 
     def make_database(self, migrated=False):
-        """The name of a new database, made as docs/operate/high-availability.md says, with a user of the same name. It is empty, or has
+        """The name of a new database, made as docs/reference/database-setup.md says, with a user of the same name. It is empty, or has
         the schema if `migrated`. The user lacks the optional privilege to see standbys."""
         name = "cluster_" + uuid.uuid4().hex[:12]
         text = (SHIPPED / ("postgresql.sql" if self.kind == "postgres" else "mariadb.sql")).read_text()

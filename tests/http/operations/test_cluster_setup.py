@@ -1,6 +1,7 @@
 """What is wrong with a cluster's set-up is said in one sentence with what to do, and breaks no other node."""
 import contextlib
 import os
+import re
 import shutil
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
@@ -209,3 +210,22 @@ def test_cluster_init_gives_the_node_its_own_port_and_haproxy_a_way_to_find_name
                              env=os.environ | {"MD_CERTIFICATE": "both.pem"})
     assert checked.returncode == 0, checked.stderr
     assert f"localhost:{other} init-addr last,libc,none\n" in (tmp_path / "haproxy.cfg").read_text()
+
+
+@pytest.mark.only_on("postgres")
+@pytest.mark.parametrize("scheme", ["http", "https"])
+def test_cluster_init_creates_its_ini_file_and_makes_haproxy_listen_as_the_url_says(tmp_path, scheme):
+    port = free_port()
+    done = subprocess.run([BINARY, "cluster", "init", "--config", "new.ini", "--url", f"{scheme}://127.0.0.1:{port}/", "--nodes",
+                           f"127.0.0.1:{free_port()}", "--database", f"postgres://127.0.0.1:{free_port()}"],
+                          cwd=tmp_path, input="", capture_output=True, text=True, timeout=60)
+    make_certificates(tmp_path)
+    (tmp_path / "both.pem").write_text((tmp_path / "server.pem").read_text() + (tmp_path / "server.key").read_text())
+    checked = subprocess.run(["haproxy", "-c", "-f", "haproxy.cfg"], cwd=tmp_path, capture_output=True, text=True, timeout=60,
+                             env=os.environ | {"MD_CERTIFICATE": "both.pem"})
+
+    assert (done.returncode, checked.returncode) == (0, 0), done.stderr + checked.stderr
+    assert f"root_url = {scheme}://127.0.0.1:{port}/" in (tmp_path / "new.ini").read_text()
+    text = (tmp_path / "haproxy.cfg").read_text()
+    assert re.findall(r"presetenv MD_LISTEN\w* +(.*)", text) == [f":{port}"]
+    assert (" ssl crt " in text, f"X-Forwarded-Proto {scheme}\n" in text) == (scheme == "https", True)

@@ -1,25 +1,20 @@
-"""Runs the commands of the tutorial, the high availability guide and the backup page, with only paths, hosts, ports and owners replaced.
+"""Runs the commands of the tutorial, the pages on clusters without Patroni and the backup page, with only paths, hosts and owners replaced.
 
 The unit's ExecStart replaces systemctl. Two kinds of blocks are left out: `apt-get install`, because a test must not change the machine
 (tests/install checks the package), and the MariaDB backup, because test_cluster_backup.py covers it without starting another server.
 """
-import collections
 import contextlib
-import grp
-import json
 import os
-import pwd
 import re
 import shlex
 import shutil
-import types
 
 import pytest
 import requests
 
 import databases
-from proxies.balancers import HaProxy
 from cluster import own_database_server
+from guide import DATABASE_HOSTS, GUIDE, WORKER_THREADS, Site, admin_api, copy
 from manual import Machine, Page
 from node import ROOT
 from ports import accepts, free_port, wait_until
@@ -28,22 +23,9 @@ from receiver import Receiver
 
 pytestmark = pytest.mark.only_on("sqlite")
 
-GUIDE = "docs/operate/high-availability.md"
+OWN_DATABASE = "docs/reference/database-setup.md"
 BY_HAND = "docs/reference/manual-cluster-setup.md"
 BACKUP = "docs/operate/backup-and-restore.md"
-WORKER_THREADS = 4  # the default with two CPUs, whatever this machine has
-
-
-def admin_api(machine, password):
-    session = requests.Session()
-    session.trust_env = False
-    session.auth = ("admin", password)
-    return lambda method, path, **options: session.request(method, f"http://127.0.0.1:{machine.port}/api/{path}", timeout=30, **options)
-
-
-def copy(source, target, *files):
-    for file in files:
-        shutil.copy(source.home / file, target.home)
 
 
 @pytest.fixture
@@ -114,74 +96,31 @@ def database_machine(root, server, hosts):
     return machine
 
 
-def load_balancer_machine(root, haproxy, names):
-    """Starts HAProxy as Debian's unit does, with the variables of /etc/default/haproxy."""
-    machine = Machine(root, names)
-
-    def restart(_):
-        haproxy.stop()
-        variables = {name: value for name, value in haproxy.process.environment.items() if not name.startswith("MD_NODE_")}
-        variables |= dict(line.split("=") for line in (root / "etc/default/haproxy").read_text().split())
-        variables |= {"MD_USER": pwd.getpwuid(os.getuid()).pw_name, "MD_GROUP": grp.getgrgid(os.getgid()).gr_name}
-        variables["MD_CERTIFICATE"] = str(root / "etc/haproxy/metrics-dashboard.pem")
-        haproxy.process = Process(["haproxy", "-db", "-f", root / "etc/haproxy/haproxy.cfg"], root / "journal", environment=variables)
-        haproxy.start().wait_ready()
-
-    machine.services["haproxy"] = restart
-    (root / "etc/default/haproxy").touch()
-    shutil.copy(haproxy.folder / "server.pem", machine.home / "site.pem")
-    shutil.copy(haproxy.folder / "server.key", machine.home / "site.key")
-    return machine
-
-
 @contextlib.contextmanager
 def machines(root, standbys=0):
     """Those of the guide, with their packages and certificates."""
-    with own_database_server("postgres") as server, contextlib.ExitStack() as stack:
-        nodes = [Machine(root / f"node-{number}", {}, {"MD_SERVER_WORKER_THREADS": str(WORKER_THREADS)}) for number in (1, 2, 3)]
-        haproxy = HaProxy(root / "haproxy", [types.SimpleNamespace(port=node.port, is_running=True) for node in nodes])
-        stack.callback(haproxy.stop)
-        servers = [server, *(stack.enter_context(own_database_server("postgres")) for _ in range(standbys))]
-        hosts = {",".join(f"db{i}.example.org:5432" for i in (1, 2, 3)): ",".join(f"127.0.0.1:{each.port}" for each in servers)}
-        for standby in servers[1:]:
+    with contextlib.ExitStack() as stack:
+        server, *others = servers = [stack.enter_context(own_database_server("postgres")) for _ in range(1 + standbys)]
+        hosts = {",".join(f"{host}:5432" for host in DATABASE_HOSTS): ",".join(f"127.0.0.1:{each.port}" for each in servers)}
+        for standby in others:
             for file in ("server.pem", "server.key"):
                 shutil.copyfile(server.process.folder / file, standby.process.folder / file)
-        database, *others = (database_machine(root / f"db{i}", each, hosts) for i, each in enumerate(servers, 1))
-        names = {"https://metrics.example.org": haproxy.url, "db.example.org:5432": f"127.0.0.1:{server.port}", **hosts,
-                 "10.0.0.1, 10.0.0.2": "127.0.0.1", "10.0.0.1,10.0.0.2": "127.0.0.1",
-                 **{f"10.0.0.1{i}:3000": f"127.0.0.1:{node.port}" for i, node in enumerate(nodes, 1)}}
-        for node in nodes:
-            stack.callback(node.server.kill)
-            node.names |= names
-            node.environment["CURL_CA_BUNDLE"] = str(haproxy.authority)
+        site = stack.enter_context(Site(root, {"db.example.org:5432": f"127.0.0.1:{server.port}", **hosts}))
+        site.server, site.own_page = server, Page(OWN_DATABASE)
+        site.database, *site.standbys = (database_machine(root / f"db{i}", each, hosts) for i, each in enumerate(servers, 1))
+        for node in site.nodes:
             shutil.copy(server.process.folder.parent / "tls/ca.pem", node.home / "database-ca.pem")
-        yield types.SimpleNamespace(nodes=nodes, server=server, database=database, standbys=others, haproxy=haproxy,
-                                    load_balancer=load_balancer_machine(root / "load-balancer", haproxy, names))
+        yield site
 
 
 def follow_the_guide(site):
-    """Steps 1 to 4. `site.commands` counts them for each machine, with the copies that it receives."""
-    site.page = page = Page(GUIDE)
-    site.commands = collections.Counter()
-
-    def run(machine, block, *files):
-        copy(first, machine, *files)
-        site.commands[machine] += len(files) + len(block.replace("\\\n", "").splitlines())
-        return machine.run(block)
-
-    first, *others = site.nodes
-    [accept_connections] = page.take("Install the packages")
+    """Until the load balancer runs."""
+    [accept_connections] = site.own_page.take("Prepare your own PostgreSQL servers")
     for machine in (site.database, *site.standbys):
         machine.run(accept_connections)
-    site.told = run(first, *page.take("1. Set up the first node"))
-    run(site.database, *page.take("2. Create the database"), "postgresql.sql")
-    join, start = page.take("3. Start the nodes")
-    run(first, start)
-    for node in others:
-        run(node, join + start, "cluster.join")
-    shutil.copy(first.home / "haproxy.cfg", site.load_balancer.root / "etc/haproxy")
-    run(site.load_balancer, *page.take("4. Start the load balancer"), "haproxy.cfg")
-    site.password = (first.settings / "admin-password").read_text()
+    site.told = site.run(site.nodes[0], *site.own_page.take("Set up the first node"))
+    site.run(site.database, *site.own_page.take("Create the database"), "postgresql.sql")
+    site.start_nodes_and_load_balancer()
     return site
 
 
@@ -191,27 +130,30 @@ def installed(tmp_path_factory):
         yield follow_the_guide(site)
 
 
-def test_two_nodes_take_ten_commands_and_a_further_node_three(installed):
-    third = installed.commands[installed.nodes[2]]
-    assert (installed.commands.total() - third, third) == (10, 3)
+def test_three_nodes_take_thirteen_commands_and_the_first_prints_no_error(installed):
+    assert installed.commands == 13
+    assert "Create the database: run postgresql.sql" in installed.told and "not usable" not in installed.told
 
 
-def test_the_guide_ends_with_two_standbys_and_only_good_checks(tmp_path):
+def test_standbys_by_hand_leave_the_failover_unknown_and_one_can_be_promoted(tmp_path):
     with machines(tmp_path, standbys=2) as site:
-        page, first = follow_the_guide(site).page, site.nodes[0]
-        create_user, copy_primary, wait_for_one = page.take("6. Add two standbys")
+        page = follow_the_guide(site).own_page
+        create_user, copy_primary, wait_for_one = page.take("Add two standbys")
         site.database.run(create_user)
         for standby in site.standbys:
             copy(site.database, standby, "replication-password")
             standby.run(copy_primary)
         for machine in (site.database, *site.standbys):
             machine.run(wait_for_one)
-        back_up, check = page.take("7. Make a backup and run the checks")
-        first.run(back_up.replace(" - > ", " - 2> /dev/null > "))
-        report = {}
-        ignoring_status = check.strip() + " || true\n"
-        wait_until(lambda: report.update(text=first.run(ignoring_status)) or "All checks are good" in report["text"], 90, report, 1)
-        assert set(re.findall(r"^  (\w+) ", first.run(check), re.M)) == {"good"}
+        report = site.wait_for_checks("Checks: 0 bad, 2 unknown")
+        assert re.findall(r"^  unknown ([\w-]+)", report, re.M) == ["failover", "backup"]
+
+        site.server.stop()
+        site.standbys[0].run(*page.take("Fail over by hand"))
+
+        api = admin_api(site.nodes[0], site.password)
+        wait_until(lambda: api("POST", "folders", json={"title": "After"}).ok, 60, "saves work again", 1)
+        assert page.unused == []
 
 
 def test_the_manual_steps_give_a_cluster_too(tmp_path):
@@ -252,7 +194,7 @@ def test_the_commands_replace_no_key_and_no_settings_by_themselves(installed, tm
         return told
 
     first, other = installed.nodes[0], Machine(tmp_path / "node-4", installed.nodes[0].names)
-    [init], join = Page(GUIDE).take("1. Set up the first node"), "metrics-dashboard-server cluster join cluster.join"
+    [init], join = Page(OWN_DATABASE).take("Set up the first node"), "metrics-dashboard-server cluster join cluster.join"
     key, password = ((first.settings / name).read_text() for name in ("secret-key", "database-password"))
     assert "sign in as before" in first.run(init)
     assert (first.settings / "secret-key").read_text() == key
@@ -295,19 +237,16 @@ def test_the_nodes_open_as_many_connections_as_the_guide_says(installed, tmp_pat
 
 
 def test_the_cluster_of_the_guide_survives_a_killed_node(installed):
-    page, first = installed.page, installed.nodes[0]
+    first, haproxy = installed.nodes[0], installed.haproxy
     api = admin_api(first, installed.password)
     wait_until(lambda: not api("GET", "cluster").json()["findings"], 30, "the nodes notice that the load balancer has started", 0.3)
-    *readiness, cluster = map(json.loads, first.run(*page.take("5. Sign in and check the cluster")).splitlines())
-    assert [each["state"] for each in readiness] == ["ready"] * 3
-    assert sorted(node["name"] for node in cluster["nodes"]) == ["node-1", "node-2", "node-3"]
-    assert cluster["findings"] == []
+    assert sorted(node["name"] for node in api("GET", "cluster").json()["nodes"]) == ["node-1", "node-2", "node-3"]
 
-    responses = first.run(*page.take("8. Test failover")).splitlines()
+    first.run("systemctl kill -s KILL metrics-dashboard-server\n")
+    responses = [requests.get(f"{haproxy.url}/login", verify=haproxy.authority, timeout=30) for _ in range(6)]
     first.run("systemctl start metrics-dashboard-server\n")  # as Restart=on-failure does
 
-    assert len(responses) == 6 and set(responses) <= {"200 node-2", "200 node-3"}
-    assert {heading for heading, _ in page.unused} <= {"Console failover", "6. Add two standbys", "7. Make a backup and run the checks"}
+    assert {(each.status_code, each.headers["X-Mdash-Node"]) for each in responses} <= {(200, "node-2"), (200, "node-3")}
 
 
 def test_a_postgresql_backup_restores_the_data(installed):
@@ -343,7 +282,7 @@ def test_the_load_balancer_reaches_nodes_that_use_tls(installed):
 
 
 def test_the_files_that_the_guide_names_are_shipped():
-    text = "".join(Page(page).text for page in (GUIDE, BY_HAND, "docs/reference/deployment.md"))
+    text = "".join(Page(page).text for page in (GUIDE, OWN_DATABASE, BY_HAND, "docs/reference/deployment.md"))
     named = set(re.findall(r"(?:resources|/usr/share/metrics-dashboard)/([\w./-]+\w)", text))
     assert len(named) >= 5
     assert [name for name in named if not (ROOT / "resources" / name).exists()] == []

@@ -2,6 +2,7 @@
 
 #include "features/maintenance/checks/verdicts.h"
 #include "platform/cluster/lossprediction.h"
+#include "platform/storage/hostaddress.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,6 +23,27 @@ LostParts::Database databaseWithStandbys(const Replication &replication, qint64 
     return LostParts::Database::Unwritable;
 }
 
+/// Whether Patroni, or a tool that an administrator has confirmed, would promote a standby that is not lost.
+bool isStandbyPromoted(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts, const QStringList &lostIds, LossOutcome &outcome)
+{
+    QStringList successors = patroniReportOf(facts).value_or(PatroniReport()).successors;
+    for (const DatabaseHost &host : hosts) {
+        if (lostIds.contains(partIdOf(host)))
+            successors.removeAll(HostAddress::parse(host.address, 0).host.toLower());
+    }
+    if (successors.isEmpty() && !facts.handled.contains(failoverCheck)) {
+        outcome.effects.append(
+            userText("chain.notPromoted", u"Nothing is known that would promote a standby, so the database stays down."_s));
+        return false;
+    }
+    outcome.assumptions.append(
+        hosts.size() == 1
+            ? userText("chain.addressMoves", u"Your failover tool promotes a standby, and moves the database's address to it."_s)
+            : userText("chain.standbyPromoted",
+                       u"Your failover tool promotes a standby. The nodes do not, and treat the database as down until then."_s));
+    return true;
+}
+
 /// A standby that the nodes do not list takes over only behind a virtual address or a proxy.
 LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector<DatabaseHost> &hosts, const QStringList &lostIds,
                                       LossOutcome &outcome)
@@ -36,19 +58,15 @@ LostParts::Database databaseAfterLoss(const ChainFacts &facts, const std::vector
         currentStandbys += !isLost && host.isCurrentStandby() ? 1 : 0;
     }
     const qint64 connected = replication.standbys.value_or(lostStandbys + currentStandbys);
-    const qint64 confirming = replication.needsEveryStandby ? std::min(connected, replication.awaited) : connected;
+    const bool isReplaced = patroniReportOf(facts).value_or(PatroniReport()).replacesStandby;
+    const qint64 confirming = replication.needsEveryStandby && !isReplaced ? std::min(connected, replication.awaited) : connected;
     if (!isPrimaryLost && lostStandbys > 0 && confirming < connected)
         outcome.assumptions.append(userText("chain.lostIsSynchronous", u"The lost standby is one of those that commits wait for."_s));
     if (!isPrimaryLost)
         return lostStandbys > 0 ? databaseWithStandbys(replication, confirming - lostStandbys, outcome) : LostParts::Database::Kept;
     const bool hasUnlistedStandby = hosts.size() == 1 && connected > 0;
-    if (currentStandbys == 0 && !hasUnlistedStandby)
+    if ((currentStandbys == 0 && !hasUnlistedStandby) || !isStandbyPromoted(facts, hosts, lostIds, outcome))
         return LostParts::Database::Lost;
-    outcome.assumptions.append(
-        hasUnlistedStandby
-            ? userText("chain.addressMoves", u"Your failover tool promotes a standby, and moves the database's address to it."_s)
-            : userText("chain.standbyPromoted",
-                       u"Your failover tool promotes a standby. The nodes do not, and treat the database as down until then."_s));
     if (replication.awaited > 0)
         outcome.assumptions.append(userText("chain.sameQuorum", u"Its successor waits for as many standbys, and the others follow it."_s));
     if (replication.isSynchronous != true)

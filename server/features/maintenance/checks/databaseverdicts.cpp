@@ -132,15 +132,58 @@ CheckVerdict judgeStandbys(const SurvivalFacts &facts)
     return *standbys == 0 ? noStandby(CheckState::Bad) : judgeDatabaseHosts(facts, *standbys);
 }
 
+std::optional<PatroniReport> patroniReportOf(const SurvivalFacts &facts)
+{
+    const auto weightOf = [](const PatroniReport &report) {
+        return std::tuple(report.isPaused, !report.primary.isEmpty(), report.successors.isEmpty(), !report.replacesStandby);
+    };
+    std::optional<PatroniReport> chosen;
+    for (const CheckedNode &node : facts.nodes) {
+        if (node.network && node.network->patroni && (!chosen || weightOf(*node.network->patroni) > weightOf(*chosen)))
+            chosen = node.network->patroni;
+    }
+    return chosen;
+}
+
+CheckVerdict judgeFailover(const SurvivalFacts &facts)
+{
+    const std::optional<PatroniReport> patroni = patroniReportOf(facts);
+    if (std::ranges::none_of(facts.nodes, [](const CheckedNode &node) { return node.network && node.network->databaseHosts > 0; }))
+        return notProbedYet();
+    if (!patroni)
+        return {
+            CheckState::Unknown, userText("checks.noFailoverTool", u"Nothing is known that would promote a standby. The nodes do not."_s),
+            userText(
+                "checks.noFailoverToolAdvice",
+                u"With Patroni, set [database] patroni_urls. If another tool or your provider promotes a standby, mark the check as handled elsewhere."_s)};
+    const auto withFailure = [&](const UserText &text) { return patroni->failure.isEmpty() ? text : text + u' ' + patroni->failure; };
+    if (patroni->isPaused)
+        return {CheckState::Bad, userText("checks.patroniPaused", u"Patroni is paused, so it would not promote a standby."_s),
+                userText("checks.patroniPausedAdvice", u"Run patronictl resume."_s)};
+    const UserText advice =
+        userText("checks.patroniAdvice", u"Check the services patroni and etcd on each database server, and run patronictl list."_s);
+    if (patroni->primary.isEmpty())
+        return {CheckState::Unknown, withFailure(userText("checks.patroniUnseen", u"No Patroni member says that it runs the primary."_s)),
+                advice};
+    if (patroni->lacksEtcd)
+        return {CheckState::Bad,
+                userText("checks.patroniWithoutEtcd", u"Patroni on %1 does not reach etcd, which a failover needs."_s, patroni->primary),
+                advice};
+    if (patroni->successors.isEmpty())
+        return {CheckState::Bad, withFailure(userText("checks.noSuccessor", u"Patroni has no standby that it would promote."_s)), advice};
+    return {CheckState::Good, userText("checks.successor", u"If the primary %1 fails, Patroni promotes %2."_s, patroni->primary,
+                                       patroni->successors.join(u" / "_s))};
+}
+
 CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts)
 {
-    if (facts.replication && facts.replication->needsEveryStandby)
+    if (facts.replication && facts.replication->needsEveryStandby && !patroniReportOf(facts).value_or(PatroniReport()).replacesStandby)
         return {
             CheckState::Bad,
             userText("checks.noSpareStandby", u"No synchronous standby is spare, so the failure of one stops all writes."_s),
             userText(
                 "checks.noSpareStandbyAdvice",
-                u"Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere."_s)};
+                u"Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere."_s)};
     const auto isSynchronous = facts.replication.value_or(Replication()).isSynchronous;
     if (!isSynchronous)
         return unknownReplication(facts.replication);

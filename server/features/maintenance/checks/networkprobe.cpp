@@ -2,6 +2,7 @@
 
 #include "api/codec/describedjson.h"
 #include "features/maintenance/checks/certificatefacts.h"
+#include "features/maintenance/checks/patroniprobe.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/certificateexpiry.h"
@@ -22,10 +23,10 @@ constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
 
 } // namespace
 
-NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database,
+NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, QStringList patroniUrls,
                            std::function<void()> onChanged)
     : m_cipher(secretKey), m_nodeId(std::move(nodeId)), m_publicUrl(std::move(publicUrl)), m_database(std::move(database)),
-      m_onChanged(std::move(onChanged)), m_thread(probeInterval, [this] { run(); })
+      m_patroniUrls(std::move(patroniUrls)), m_onChanged(std::move(onChanged)), m_thread(probeInterval, [this] { run(); })
 {}
 
 void NetworkProbe::setNodes(const ClusterState &cluster, const std::vector<CheckedNode> &nodes)
@@ -137,12 +138,14 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
 void NetworkProbe::probeHosts(const QString &clusterId, NetworkReport &report)
 {
     report.hosts = probeDatabaseHosts(m_database, clusterId, report.hosts);
+    if (!m_patroniUrls.isEmpty())
+        report.patroni = probePatroni(m_egress, m_patroniUrls, m_database);
     report.verifiesDatabase = verifiesServerCertificate(m_database);
     const bool hasPrimary = std::ranges::count(report.hosts, DatabaseHost::Role::Primary, &DatabaseHost::role) > 0;
     report.databaseHosts = static_cast<int>(m_database.hosts.size());
     report.reachedDatabaseHosts =
         hasPrimary ? 1 + static_cast<int>(std::ranges::count_if(report.hosts, &DatabaseHost::isCurrentStandby)) : 0;
-    const Millis usualInterval = report.hosts.size() > 1 ? hostProbeInterval : peerProbeInterval;
+    const Millis usualInterval = report.hosts.size() > 1 || report.patroni ? hostProbeInterval : peerProbeInterval;
     m_nextHostProbe.setRemainingTime(hasPrimary ? usualInterval : peerProbeInterval / 5);
 }
 

@@ -11,7 +11,7 @@
 namespace mdash {
 
 /// Requests /readyz through the load balancer and from the other nodes, on its own thread and without credentials. Also tries
-/// each configured database server. On SQLite, it only looks for another installation at the public URL. Thread-safe.
+/// each configured database server and its Patroni. On SQLite, it only looks for another installation at the public URL. Thread-safe.
 class NetworkProbe
 {
 public:
@@ -19,7 +19,8 @@ public:
     static constexpr std::string_view challengeHeader = "x-md-identify", identityField = "identity";
 
     /// @p publicUrl may be empty. @p onChanged is called on the probe's thread.
-    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, std::function<void()> onChanged);
+    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, QStringList patroniUrls,
+                 std::function<void()> onChanged);
     ~NetworkProbe() { *m_isStopping = true; }
 
     /// Nothing is probed before the first call. @p cluster also has the nodes that are starting, or have not written since a failover.
@@ -59,6 +60,7 @@ private:
     const PeerCipher m_cipher;
     const QString m_nodeId, m_publicUrl;
     const DatabaseOptions m_database;
+    const QStringList m_patroniUrls;
     const std::function<void()> m_onChanged;
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
     Egress m_egress{{}};

@@ -37,6 +37,24 @@ inline constexpr auto members<DatabaseHost> = MemberList{member("address", &Data
                                                          sparse("unidentified", &DatabaseHost::isUnidentified),
                                                          sparse("alias", &DatabaseHost::isAlias)};
 
+/// What the members of `[database] patroni_urls` say.
+struct PatroniReport
+{
+    QString primary{}; // its host; empty if it is not among those that respond
+    QStringList successors{}; // the hosts of the standbys that Patroni would promote
+    bool isPaused = false, lacksEtcd = false;
+    bool replacesStandby = false; // commits would go on without the synchronous standby
+    UserText failure{}; // of a member that could not be asked
+    friend bool operator==(const PatroniReport &, const PatroniReport &) = default;
+};
+template<>
+inline constexpr auto members<PatroniReport> = MemberList{sparse("primary", &PatroniReport::primary),
+                                                          sparse("successors", &PatroniReport::successors),
+                                                          sparse("paused", &PatroniReport::isPaused),
+                                                          sparse("lacksEtcd", &PatroniReport::lacksEtcd),
+                                                          sparse("replacesStandby", &PatroniReport::replacesStandby),
+                                                          sparse("failure", &PatroniReport::failure)};
+
 /// The field "network" of a node's heartbeat: what its probes found.
 struct NetworkReport
 {
@@ -49,6 +67,7 @@ struct NetworkReport
     int databaseHosts = 0, reachedDatabaseHosts = 0; // the former is 0 until they have been tried
     std::vector<DatabaseHost> hosts{}; // version 0.4.0 only counts them
     bool verifiesDatabase = false; // its certificate
+    std::optional<PatroniReport> patroni{}; // if the node is told of it
     friend bool operator==(const NetworkReport &, const NetworkReport &) = default;
 };
 template<>
@@ -62,6 +81,7 @@ inline constexpr auto members<NetworkReport> = MemberList{sparse("publicUrlError
                                                           sparse("databaseHosts", &NetworkReport::databaseHosts),
                                                           sparse("reachedDatabaseHosts", &NetworkReport::reachedDatabaseHosts),
                                                           sparse("hosts", &NetworkReport::hosts),
-                                                          sparse("verifiesDatabase", &NetworkReport::verifiesDatabase)};
+                                                          sparse("verifiesDatabase", &NetworkReport::verifiesDatabase),
+                                                          sparse("patroni", &NetworkReport::patroni)};
 
 } // namespace mdash

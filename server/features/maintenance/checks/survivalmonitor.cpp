@@ -34,7 +34,8 @@ void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()
         m_publicUrl = publicUrl;
         m_sendHeartbeat = sendHeartbeat;
         if (!isAlone() || !publicUrl.isEmpty())
-            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database, sendHeartbeat);
+            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database,
+                                                     m_node.settings->list(u"database"_s, u"patroni_urls"_s), sendHeartbeat);
     }
     publish();
 }

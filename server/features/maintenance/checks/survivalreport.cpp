@@ -26,6 +26,7 @@ std::vector<SurvivalGroup> survivalGroupsOf(const SurvivalFacts &facts)
         {u"database"_s,
          userText("checks.group.database", u"Loss of the database"_s),
          {check(u"standbys"_s, userText("checks.title.standbys", u"Standbys"_s), judgeStandbys),
+          check(failoverCheck, userText("checks.title.failover", u"Automatic failover"_s), judgeFailover),
           check(u"synchronous-commits"_s, userText("checks.title.synchronous", u"Synchronous commits"_s), judgeSynchronousCommits),
           check(u"replication-lag"_s, userText("checks.title.lag", u"Replication lag"_s), judgeReplicationLag),
           check(u"connections"_s, userText("checks.title.connections", u"Free connections"_s), judgeConnections),

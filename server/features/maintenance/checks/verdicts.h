@@ -32,6 +32,10 @@ struct CheckVerdict
 /// Bad if one of @p hosts accepts writes beside the primary.
 [[nodiscard]] CheckVerdict twoWritableServers(const std::vector<DatabaseHost> &hosts);
 [[nodiscard]] CheckVerdict judgeStandbys(const SurvivalFacts &facts);
+inline constexpr QLatin1StringView failoverCheck{"failover"};
+/// The worst report of the nodes that reach the primary's Patroni, or else of any node. Nothing if no node is told of Patroni.
+[[nodiscard]] std::optional<PatroniReport> patroniReportOf(const SurvivalFacts &facts);
+[[nodiscard]] CheckVerdict judgeFailover(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeReplicationLag(const SurvivalFacts &facts);
 [[nodiscard]] CheckVerdict judgeConnections(const SurvivalFacts &facts);

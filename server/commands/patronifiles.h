@@ -1,0 +1,15 @@
+#pragma once
+
+#include "commands/certificateauthority.h"
+#include "commands/clusterfiles.h"
+
+namespace mdash {
+
+/// The files of Patroni and etcd, by their path: one directory for each host of @p database. They hold secrets.
+/// Patroni's passwords are derived from the key of @p authority, so they stay the same as long as it does.
+[[nodiscard]] Result<QMap<QString, QByteArray>> patroniFilesOf(const DatabaseAddress &database, const KeyAndCertificate &authority);
+
+/// The value of `[database] patroni_urls` that fits those files.
+[[nodiscard]] QString patroniUrlsOf(const DatabaseAddress &database);
+
+} // namespace mdash
