@@ -314,7 +314,8 @@ inputs_patroni='docs/operate/high-availability.md tests/http'
 # shellcheck disable=SC2046
 part_patroni() {
     install_packages $(packages_of resources/packages/patroni) haproxy iproute2 python3-pytest python3-requests
-    unshare --net /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_patroni.py
+    unshare --net sh -c 'ip link set lo up && exec "$@"' sh \
+        /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_patroni.py
 }
 
 part_galera() {

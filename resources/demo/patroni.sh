@@ -48,11 +48,11 @@ kill_member() {
     kill -KILL $(running_on "$1" patroni.pid) $(running_on "$1" metrics-dashboard/postmaster.pid) 2>/dev/null
 }
 
+# shellcheck disable=SC2046
 stop_members() {
     for member in $MEMBERS; do
-        kill_member "$member"
-        # shellcheck disable=SC2046
-        kill -KILL $(running_on "$member" etcd.pid) 2>/dev/null
+        kill -KILL $(running_on "$member" patroni.pid) $(running_on "$member" etcd.pid) 2>/dev/null
+        kill -QUIT $(running_on "$member" metrics-dashboard/postmaster.pid) 2>/dev/null
     done
 }
 

@@ -64,7 +64,7 @@ class PatroniServer(Machine):
 
     def _signal_postgres(self, number: signal.Signals) -> None:
         """Patroni detaches it, so it is none of that process's descendants."""
-        with contextlib.suppress(FileNotFoundError, IndexError):
+        with contextlib.suppress(FileNotFoundError, IndexError, ProcessLookupError):
             postmaster = int((self.root / "var/lib/postgresql/metrics-dashboard/postmaster.pid").read_text().split()[0])
             if pathlib.Path(f"/proc/{postmaster}/cwd").readlink().is_relative_to(self.root):
                 os.kill(postmaster, signal.SIGSTOP)
@@ -87,7 +87,8 @@ class PatroniServer(Machine):
     def power_off(self) -> None:
         for unit in self.units.values():
             unit.kill()
-        self._signal_postgres(signal.SIGKILL)
+        self._signal_postgres(signal.SIGQUIT)  # which leaves no shared memory behind
+        self._signal_postgres(signal.SIGCONT)
 
     def ask(self, method: str, port: int, path: str, **options: Any) -> requests.Response:
         with requests.Session() as session:

@@ -2,7 +2,8 @@
 scope: metrics-dashboard
 name: "<name>"
 
-etcd3:
+# Version 2 of etcd's API, not "etcd3". With that, Debian 12's Patroni takes the lead back from its successor after its machine was frozen.
+etcd:
   hosts: "<etcd-hosts>"
   protocol: https
   cacert: /etc/patroni/ca.pem

@@ -39,7 +39,7 @@ def ip(command, enter=()):
 @contextlib.contextmanager
 def networks(folder):
     assert [name for _, name in socket.if_nameindex() if name.startswith(("e", "w"))] == [], "expected an empty network namespace"
-    for command in ("link set lo up", "link add switch type bridge", "address add 192.0.2.254/24 dev switch", "link set switch up"):
+    for command in ("link add switch type bridge", "address add 192.0.2.254/24 dev switch", "link set switch up"):
         ip(command)
     with contextlib.ExitStack() as stack:
         found = {}
@@ -191,14 +191,15 @@ def test_the_other_standby_replaces_the_synchronous_one(load, kind):
     assert load.site.primary() is primary
 
 
-def test_the_primary_keeps_working_without_etcd(load):
-    primary, began = load.site.primary(), len(load.saves)
+@pytest.mark.parametrize("count", [2, 3])
+def test_the_primary_keeps_working_without_etcd(load, count):
+    primary, began, lost = load.site.primary(), len(load.saves), load.site.servers[:count]
     timeline = primary.state()["timeline"]
-    for server in load.site.servers:
+    for server in lost:
         server.units["etcd"].kill()
     load.site.wait_for_checks("bad +failover: .* does not reach etcd")
-    wait_until(lambda: time.time() - primary.state()["dcs_last_seen"] > 40, 60, "the primary's lease would have ended twice", 1)
-    for server in load.site.servers:
+    wait_until(lambda: len(load.saves) > began + 300, 90, "the writers have saved for longer than two of the primary's leases", 1)
+    for server in lost:
         server.start("etcd")
 
     print(load.check())

@@ -92,7 +92,10 @@ def test_the_hosts_have_roles_and_a_failover_is_an_event():
                                     for part in response.json()["parts"] if part["kind"] == "database"}
 
         node.start()
-        wait_until(lambda: hosts() == {first: ("up", "Primary.", False), second: ("up", "Standby,", False)}, 60, "the roles", 0.3)
+        wait_until(lambda: hosts() == {first: ("up", "Primary.", True), second: ("up", "Standby,", False)}, 60, "the roles", 0.3)
+        assert "Nothing is known that would promote" in chain_of(node)[f"database:{first}"]["ifLost"]["effects"][0]
+        assert node.api()("PUT", "/api/cluster/checks/failover/handled", json={"note": "repmgr"}).ok
+        assert hosts()[first] == ("up", "Primary.", False)
         loss = chain_of(node)[f"database:{first}"]["ifLost"]
         assert "promotes a standby" in loss["assumptions"][0] and loss["effects"] == ["The latest changes can be lost."]
         primary.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'")

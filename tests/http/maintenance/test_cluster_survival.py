@@ -19,12 +19,12 @@ def test_the_api_the_metrics_and_the_command_agree(cluster, tmp_path):
     wait_for_check(node, "public-url", "good", "node-1, node-2, node-3")
     checks = checks_of(node)
     assert {name: check["state"] for name, check in checks.items() if check["state"] != "good"} == {
-        "standbys": "bad", "synchronous-commits": "bad", "replication-lag": "unknown", "backup": "unknown"}
+        "standbys": "bad", "failover": "unknown", "synchronous-commits": "bad", "replication-lag": "unknown", "backup": "unknown"}
     assert all(check["advice"] for check in checks.values() if check["state"] != "good")
     assert 29 <= (datetime.date.fromisoformat(checks["certificate"]["evidence"][-11:-1]) - datetime.date.today()).days <= 31
     assert metric(node, "md_cluster_check", check="standbys", state="bad") == 1
     assert (node.run("check-cluster").returncode, node.status_of("/readyz"), node.status_of("/api/health")) == (2, 200, 200)
-    for name in ("standbys", "synchronous-commits", "replication-lag"):
+    for name in ("standbys", "failover", "synchronous-commits", "replication-lag"):
         assert api("PUT", f"/api/cluster/checks/{name}/handled", json={"note": "Managed"}).ok
     assert checks_of(cluster.nodes[1])["standbys"]["handled"] == {"by": "admin", "note": "Managed"}
     assert node.run("check-cluster").returncode == 3

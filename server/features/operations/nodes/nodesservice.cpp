@@ -59,8 +59,9 @@ void addWriteFailure(ClusterOverview &overview, WriteMonitor::State writes)
         {},
         {},
         toError(failureOfWrites(writes)).detail,
-        userText("cluster.databaseUnwritableAdvice",
-                 u"Check the database's free disk space and its standbys. Until it accepts writes, running nodes may be shown as down."_s)};
+        userText(
+            "cluster.databaseUnwritableAdvice",
+            u"Check whether the database is read-only, and its free disk space and its standbys. Meanwhile, running nodes may be shown as down."_s)};
     findings.insert(findings.begin(), unwritable);
     overview.health.level = ClusterHealth::Level::Degraded;
     overview.health.messageId = u"cluster.health.findings"_s;
