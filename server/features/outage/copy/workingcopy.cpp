@@ -95,7 +95,8 @@ Result<CopyHeader> WorkingCopy::refresh(const OutageFiles &files, const CopyHead
     for (const TableDeclaration &table : declaredTables()) {
         if (!table.hasCopiedRows() || table.isAlertState() || (table.alerting == AlertingUse::Reads && table.copied == Copied::Writable))
             continue;
-        TRY(file->run(u"DELETE FROM main.%1 WHERE copy_hash NOT IN (SELECT copy_hash FROM newer.%1)"_s.arg(table.name)));
+        TRY(file->run(
+            u"DELETE FROM main.%1 WHERE copy_hash IS NOT NULL AND copy_hash NOT IN (SELECT copy_hash FROM newer.%1)"_s.arg(table.name)));
         TRY(file->run(u"INSERT OR REPLACE INTO main.%1 SELECT * FROM newer.%1"
                       " WHERE copy_hash NOT IN (SELECT copy_hash FROM main.%1 WHERE copy_hash IS NOT NULL)"_s.arg(table.name)));
     }
