@@ -17,6 +17,7 @@
 #include "features/operations/audit/auditstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "features/outage/mode/readauthorisation.h"
+#include "features/outage/signin/outagecodes.h"
 #include "features/signin/settings/signinconfiguration.h"
 #include "platform/crypto/opensslexit.h"
 #include "platform/feature/buildinfo.h"
@@ -32,6 +33,7 @@
 #include "runtime/stopsignals.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QProcessEnvironment>
 #include <QTextStream>
 
@@ -250,19 +252,29 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     return login ? print(u"changed the password of %1 and revoked that user's sessions"_s.arg(*login)) : reportFatal(login.error());
 }
 
-int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &options)
+int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &configured)
 {
-    const auto database = mdash::openServedDatabase(options);
+    const mdash::SystemClock clock;
+    const mdash::OutageFiles files(configured.dataPath);
+    if (const mdash::OutageCodes codes(files, clock); codes.areAccepted()) {
+        const auto code = codes.create(command.login, operatorName());
+        return code ? print(QString::fromLatin1(code->reveal())) : reportFatal(code.error());
+    }
+    if (QFile::exists(files.workingCopy))
+        QTextStream(stderr) << "metrics-dashboard-server: this node serves no users from its local copy, so the code needs the database; "
+                               "if that is unavailable, use another node, or see admin authorise-outage-reads\n";
+    const auto options = mdash::followDbMigrations(configured);
+    const auto database = options.and_then(mdash::openServedDatabase);
     if (!database)
         return reportFatal(database.error());
-    const auto created = mdash::createSignInCode(**database, command.login, options.settings->text(u"security"_s, u"admin_user"_s));
+    const auto created = mdash::createSignInCode(**database, command.login, options->settings->text(u"security"_s, u"admin_user"_s));
     if (!created)
         return reportFatal(created.error());
     if (!created->createdLogin.isEmpty()) {
-        audit(options, u"admin sign-in-code"_s, u"user"_s, created->createdLogin);
+        audit(*options, u"admin sign-in-code"_s, u"user"_s, created->createdLogin);
         QTextStream(stderr) << "metrics-dashboard-server: created the server administrator " << created->createdLogin << '\n';
     }
-    audit(options, u"admin sign-in-code"_s, u"session"_s, command.login);
+    audit(*options, u"admin sign-in-code"_s, u"session"_s, command.login);
     return print(QString::fromLatin1(created->code.reveal()));
 }
 
@@ -436,6 +448,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         return authoriseOutageReads(*options);
     if (options && command.kind == Kind::EndOutageReads)
         return endOutageReads(*options);
+    if (options && command.kind == Kind::SignInCode)
+        return printSignInCode(command, *options);
     if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks
         options = options.and_then(mdash::followDbMigrations);
     if (!options)
@@ -451,7 +465,6 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::ConfirmBackup: return confirmBackup(command, *options);
     case Kind::Restore: return restore(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
-    case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::AcceptDatabaseServer: return acceptDatabaseServer(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);
     default: return serveAndRestart(*options, signals);

@@ -128,6 +128,7 @@ public:
         m_backend->servesSilences = access.silences;
         m_backend->acceptsAlerts = access.postedAlerts;
         m_backend->hasAlertStates = access.alertStates;
+        m_backend->servesSignIns = access.signIns;
         m_backend->confirmedUntil = access.confirmedUntil;
     }
 

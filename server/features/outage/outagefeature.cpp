@@ -5,6 +5,7 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/received/receivedalertsfeature.h"
 #include "features/identity/permissions/permissionsfeature.h"
+#include "features/identity/sessions/sessionsfeature.h"
 #include "features/operations/audit/auditfeature.h"
 #include "features/operations/dbmigration/dbmigrationstore.h"
 #include "features/operations/health/healthfeature.h"
@@ -14,6 +15,7 @@
 #include "features/outage/journal/outageentries.h"
 #include "features/outage/journal/silenceauthors.h"
 #include "features/outage/outageservice.h"
+#include "features/outage/signin/codeclaims.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/setaside.h"
 #include "platform/feature/registeredmetrics.h"
@@ -29,7 +31,7 @@ OutageNode::OutageNode(NodeBase &node, Dependencies deps)
       m_rpc(deps.get<ClusterRpc>()), m_modeGauge(registeredGauge(*node.registry, "md_outage_mode", "1 while this node is in outage mode.")),
       m_copiedAtGauge(registeredGauge(*node.registry, "md_outage_copy_timestamp_seconds",
                                       "When this node last updated its local copy of the database, or 0.")),
-      m_board(std::make_shared<StatusBoard>(node.outage, node.boot, node.secretKey))
+      m_board(std::make_shared<StatusBoard>(node.outage, node.boot, node.secretKey)), m_claims(std::make_unique<CodeClaims>(node))
 {
     deps.get<HealthNode>().readinessExtension = std::bind_front(&StatusBoard::extendReadiness, m_board);
 }
@@ -102,6 +104,7 @@ void OutageNode::noteEmptied() const
 void OutageNode::declare(DirectRoutes &routes)
 {
     routes.addHealth(std::string(PeerCipher::journalPath), std::bind_front(&StatusBoard::serveJournal, m_board));
+    routes.addHealth(std::string(PeerCipher::codePath), std::bind_front(&CodeClaims::serve, m_claims.get()));
 }
 
 /// Changes of access and membership are copied at once.
@@ -155,7 +158,10 @@ OutageWorker::OutageWorker(WorkerBase &worker, Dependencies deps)
     if (!worker.node.outage.isOnCopy())
         return;
     const auto journal = m_outage.m_board->journal();
-    m_auditor = std::make_unique<JournallingAuditor>(deps.get<AuditWorker>().auditor, worker.database, journal);
+    m_auditor = std::make_unique<JournallingAuditor>(deps.get<AuditWorker>().auditor, worker.database, worker.worker, journal);
+    deps.get<SessionsWorker>().loginRoutes.useOutageCode = [this, worker, journal](const Secret &code) {
+        return m_outage.m_claims->use(worker, *journal, code);
+    };
     deps.get<ReceivedAlertsWorker>().service.onPosted = [journal](OrgId orgId, const ReceivedAlerts &alerts, TimePoint time) {
         return journal->add(entriesOfPostedAlerts(orgId, alerts, time));
     };

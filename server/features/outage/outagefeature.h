@@ -10,6 +10,7 @@
 namespace mdash {
 
 class AlertDeliveryNode;
+class CodeClaims;
 class EvaluationNode;
 struct AlertingWorker;
 struct AuditWorker;
@@ -18,6 +19,7 @@ class OutageService;
 struct OutageWorker;
 struct PermissionsWorker;
 struct ReceivedAlertsWorker;
+struct SessionsWorker;
 class SilenceAuthors;
 class StatusBoard;
 
@@ -60,13 +62,14 @@ private:
     PostTo<Worker> m_post;
     prometheus::Gauge &m_modeGauge, &m_copiedAtGauge;
     std::shared_ptr<StatusBoard> m_board;
+    const std::unique_ptr<CodeClaims> m_claims;
     Millis m_cleansUpAt{0}; // by the boot clock
     std::unique_ptr<OutageService> m_service; // null if outage mode is off, and on the working copy
 };
 
 struct OutageWorker final : WorkerPart
 {
-    using Dependencies = Uses<OutageNode, ClusterRpc, PermissionsWorker, AuditWorker, AlertingWorker, ReceivedAlertsWorker>;
+    using Dependencies = Uses<OutageNode, ClusterRpc, PermissionsWorker, AuditWorker, AlertingWorker, ReceivedAlertsWorker, SessionsWorker>;
     OutageWorker(WorkerBase &worker, Dependencies deps);
     ~OutageWorker() override;
     void declare(Router &router) override;

@@ -19,7 +19,7 @@ struct Authentication
     bool isByHeader = false;
     std::string redirect; // a page load that must be repeated, for another one got the new token; else empty
     /// The answer needs a slow hash that runs elsewhere: ask again, on a worker, when this is finished. An error ends
-    /// the request.
+    /// the request. With `error`, the session may still arrive from outage mode, and that error applies if it does not.
     std::optional<QFuture<Result<void>>> wait;
     /// A proxy may have added the credential because of its own cookie, so the request needs the cross-site check.
     bool isByProxy = false;

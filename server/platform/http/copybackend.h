@@ -15,13 +15,16 @@ struct CopyBackend
     using BootTime = std::function<std::chrono::milliseconds()>;
     CopyBackend(WorkerPool &pool, const Router &routes, BootTime now) : workers(pool), router(routes), bootTime(std::move(now)) {}
 
-    [[nodiscard]] bool serves(const Route &route) const
+    /// A database that only responds to reads serves them, but not to a caller whose session @p isOnlyHere.
+    [[nodiscard]] bool serves(const Route &route, bool isOnlyHere = false) const
     {
         const bool isConfirmed = bootTime() < confirmedUntil.load();
+        const bool signsIn = route.effect.audited() && route.effect.audited()->recording == AuditedObject::Recording::SignIn;
+        const bool reads = isOnlyHere || signsIn ? servesSignIns : servesReads;
         switch (route.onCopy) {
-        case OnCopy::Reads: return isConfirmed && servesReads && route.effect.kind() != Effect::Kind::Write;
+        case OnCopy::Reads: return isConfirmed && reads && route.effect.kind() != Effect::Kind::Write;
         case OnCopy::AlertStates:
-        case OnCopy::OwnSession: return isConfirmed && servesReads;
+        case OnCopy::OwnSession: return isConfirmed && reads;
         case OnCopy::Silences: return isConfirmed && servesSilences;
         case OnCopy::PostedAlerts: return acceptsAlerts;
         case OnCopy::Never: break;
@@ -37,7 +40,7 @@ struct CopyBackend
     WorkerPool &workers;
     const Router &router;
     const BootTime bootTime;
-    std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false}, hasAlertStates{false};
+    std::atomic<bool> servesReads{false}, servesSilences{false}, acceptsAlerts{false}, hasAlertStates{false}, servesSignIns{false};
     std::atomic<std::chrono::milliseconds> confirmedUntil{}; // see CopyAccess
     std::atomic<bool> isClosing{false}; // connections that still use it are closed
 };

@@ -235,7 +235,7 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
     if (!who.redirect.empty() && !isPublic)
         return Reply(Result<Response>(Response::redirect(who.redirect)));
     if (who.error && route.withoutDatabase != WithoutDatabase::Remembers)
-        return guarded(route, job.request, Principal{});
+        return isPublic ? run(context, route, job.request, Principal{}) : guarded(route, job.request, Principal{});
     if (isFromForeignSite(job.request, who)) {
         m_metrics.refusedOrigins.Increment();
         return fail(ErrorCode::Forbidden, userText("http.originNotAllowed", u"origin not allowed"_s), u"origin.notAllowed"_s);
@@ -284,6 +284,10 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
         who = context.authenticator().authenticate(job->request);
     if (who.principal.isSignedIn())
         m_recentCallers.record(job->request, who.principal);
+    if (who.wait && who.error && leaveSessionToCopy(job))
+        return;
+    if (who.error && waits == 0)
+        who.wait.reset();
     if (who.wait && waits == 0)
         who = unauthenticated({ErrorCode::TooManyRequests,
                                userText("auth.tooManySignIns", u"Too many sign-ins at once, please try again"_s),
@@ -315,6 +319,24 @@ bool Dispatcher::passToCopy(HandlerContext &context, const std::shared_ptr<Job> 
     job->route = match->index;
     static_cast<void>(copy->workers.post([this, job, who](Worker &worker) { serveAs(worker.graph<HandlerContext>(), job, who); }));
     return true; // the sink of a job that was not taken responds by itself
+}
+
+/// For a session that began in outage mode. A database that only responds to reads cannot store it.
+bool Dispatcher::leaveSessionToCopy(const std::shared_ptr<Job> &job) const
+{
+    const auto copy = job->offeredCopy.lock();
+    if (!copy || !copy->servesSignIns)
+        return false;
+    const auto match = copy->router.match(job->request.method, job->request.path);
+    if (!match || !copy->serves(copy->router.at(match->index), true)) {
+        job->reply->answer(refused(notPossibleInOutage(), job->request));
+        return true;
+    }
+    job->offeredCopy.reset();
+    job->copy = copy;
+    job->route = match->index;
+    static_cast<void>(copy->workers.post([this, job](Worker &worker) { serve(worker, job); }));
+    return true;
 }
 
 void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const

@@ -31,7 +31,7 @@ struct Job
     std::optional<std::size_t> route; // index in the router; none: nothing matches
     std::shared_ptr<ReplySink> reply;
     std::chrono::steady_clock::time_point arrival = std::chrono::steady_clock::now(); // all of the request was there by then
-    std::weak_ptr<const CopyBackend> offeredCopy{}; // see CopyBackend::completes()
+    std::weak_ptr<const CopyBackend> offeredCopy{}; // in outage mode, unless the job runs on it
     std::shared_ptr<const CopyBackend> copy{}; // once the job has passed to it; `route` is then from its router
 };
 
@@ -52,6 +52,7 @@ private:
     [[nodiscard]] static const Route &routeOf(HandlerContext &context, const Job &job);
     void authenticate(Worker &worker, const std::shared_ptr<Job> &job, int waits) const;
     [[nodiscard]] bool passToCopy(HandlerContext &context, const std::shared_ptr<Job> &job, const Authentication &who) const;
+    [[nodiscard]] bool leaveSessionToCopy(const std::shared_ptr<Job> &job) const;
     void serveAs(HandlerContext &context, const std::shared_ptr<Job> &job, Authentication who) const;
     [[nodiscard]] Result<Reply> reply(HandlerContext &context, const Job &job, Authentication &who) const;
     [[nodiscard]] Reply run(HandlerContext &context, const Route &route, const Request &request, const Principal &caller) const;

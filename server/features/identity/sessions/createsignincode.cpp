@@ -32,6 +32,18 @@ Result<OperatorSignInCode> codeOfNewAdministrator(Database &database, const QStr
 
 } // namespace
 
+Result<User> userForSignInCode(Database &database, const QString &login)
+{
+    const UserId administrator = TRY(AdministratorsStore(database).first());
+    UsersStore users(database);
+    const auto user = TRY(login.isEmpty() ? users.find(administrator) : users.findByIdentifier(login));
+    if (!user)
+        return fail(ErrorCode::NotFound, u"user not found"_s);
+    if (user->isDisabled)
+        return fail(ErrorCode::Conflict, u"%1 is disabled and cannot sign in"_s.arg(user->login));
+    return *user;
+}
+
 Result<OperatorSignInCode> createSignInCode(Database &database, const QString &login, const QString &defaultLogin)
 {
     const auto schema = TRY(SchemaStore(database).state());
@@ -41,14 +53,11 @@ Result<OperatorSignInCode> createSignInCode(Database &database, const QString &l
                         .arg(schema.expanded)
                         .arg(schemaRelease));
     const UserId administrator = TRY(AdministratorsStore(database).first());
-    UsersStore users(database);
-    const auto user = TRY(login.isEmpty() ? users.find(administrator) : users.findByIdentifier(login));
-    if (!user && !administrator.isSet())
+    const auto user = userForSignInCode(database, login);
+    if (!user && user.error().code == ErrorCode::NotFound && !administrator.isSet())
         return codeOfNewAdministrator(database, login.isEmpty() ? defaultLogin : login);
     if (!user)
-        return fail(ErrorCode::NotFound, u"user not found"_s);
-    if (user->isDisabled)
-        return fail(ErrorCode::Conflict, u"%1 is disabled and cannot sign in"_s.arg(user->login));
+        return tl::unexpected(user.error());
     return SignInCodesStore(database).create(user->id).map([](const Secret &code) { return OperatorSignInCode{code}; });
 }
 

@@ -60,7 +60,8 @@ void LoginRoutes::declare(Router &router)
     const Effect signsOut = Effect::writes({.kind = "session", .recording = AuditedObject::Recording::SignOut}).evenIfReadOnly();
     for (const auto &[path, keeper] : {std::pair("/login", Keeper::Cookie), std::pair("/api/login/console", Keeper::Program)}) {
         router.add({Method::Post, path, Access::everyone(), signsIn, 16_KiB,
-                    [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
+                    [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }},
+                   OnCopy::OwnSession);
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(),
                 signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)), 1_KiB,
@@ -90,13 +91,16 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
         return bad;
     if (const auto deliverable = m_cookies.checkDeliverable(request); !deliverable && keeper == Keeper::Cookie)
         return Result<Response>(tl::unexpected(deliverable.error()));
-    if (user.isEmpty() && password.isEmpty() && !code.isEmpty()) {
-        return m_codes.use(code).and_then([&](const std::optional<SignInCodesStore::Owner> &who) {
-            return who ? begin(*who, request, keeper, who->grantUid)
-                       : fail(ErrorCode::Unauthenticated, userText("auth.invalidSignInCode", u"Invalid or expired sign-in code"_s),
-                              u"login.code"_s);
-        });
-    }
+    if (user.isEmpty() && password.isEmpty() && !code.isEmpty())
+        return signInWithCode(code, request, keeper);
+    if (useOutageCode)
+        return fail(
+            ErrorCode::Unavailable,
+            userText(
+                "auth.onlyCodeInOutage",
+                u"Passwords do not work while the database is unavailable. Run \"metrics-dashboard-server admin sign-in-code\" on a node. Enter that one-time code in the console, or open %1/login?code=CODE in a browser."_s,
+                QString::fromStdString(m_subUrl)),
+            u"login.needsCode"_s);
     if (!m_external->allowsForm())
         return fail(ErrorCode::InvalidInput,
                     userText("auth.formDisabled", u"Signing in with a password is disabled. Use single sign-on."_s),
@@ -107,6 +111,20 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
     signIn->promise.start();
     proceed(signIn);
     return signIn->promise.future();
+}
+
+Reply LoginRoutes::signInWithCode(const Secret &code, const Request &request, Keeper keeper)
+{
+    const auto admit = [this, request, keeper](const CodeOwner &owner) {
+        return owner.and_then([&](const std::optional<SignInCodesStore::Owner> &who) {
+            return who ? begin(*who, request, keeper, who->grantUid)
+                       : fail(ErrorCode::Unauthenticated, userText("auth.invalidSignInCode", u"Invalid or expired sign-in code"_s),
+                              u"login.code"_s);
+        });
+    };
+    if (useOutageCode)
+        return continueOn(m_worker, useOutageCode(code), admit);
+    return admit(m_codes.use(code));
 }
 
 /// Looks again after each hash: another node may have replaced the one that was verified meanwhile. Each hash is a try that
@@ -141,7 +159,7 @@ Result<Response> LoginRoutes::answer(const PasswordCheck::Outcome &outcome, cons
 Result<Response> LoginRoutes::begin(const Identity &who, const Request &request, Keeper keeper, const QString &grantUid)
 {
     if (keeper == Keeper::Cookie)
-        return beginWithCookie(who.userId, request, grantUid);
+        return beginWithCookie(who, request, grantUid);
     return m_sessions.beginBearer(who.userId, traitsOf(request), grantUid).map([&](const BearerToken &made) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("token", made.token).member("expiresAt", made.expiresAt).member("user", who.login).endObject();
@@ -149,14 +167,14 @@ Result<Response> LoginRoutes::begin(const Identity &who, const Request &request,
     });
 }
 
-Result<Response> LoginRoutes::beginWithCookie(UserId userId, const Request &request, const QString &grantUid)
+Result<Response> LoginRoutes::beginWithCookie(const Identity &who, const Request &request, const QString &grantUid)
 {
-    const auto token = m_sessions.begin(userId, traitsOf(request), grantUid);
+    const auto token = m_sessions.begin(who.userId, traitsOf(request), grantUid);
     if (!token)
         return tl::unexpected(token.error());
     const std::string target = targetOf(request);
     Response response = Response::json(jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("message", "Logged in");
+        json.beginObject().member("message", "Logged in").member("user", who.login);
         if (!target.empty())
             json.member("redirectUrl", target);
         json.endObject();

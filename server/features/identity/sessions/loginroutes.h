@@ -27,15 +27,20 @@ public:
     void declare(Router &router);
     void use(ExternalSignIn &external) { m_external = &external; }
 
+    using CodeOwner = Result<std::optional<SignInCodesStore::Owner>>;
+    /// Set on the working copy, where it replaces passwords and SignInCodesStore::use().
+    std::function<QFuture<CodeOwner>(const Secret &code)> useOutageCode;
+
 private:
     /// What the token of a new session is kept in: a cookie, or the memory of a program that sends it by header.
     enum class Keeper { Cookie, Program };
     struct SignIn;
     Reply signIn(const Request &request, Keeper keeper);
+    Reply signInWithCode(const Secret &code, const Request &request, Keeper keeper);
     void proceed(const std::shared_ptr<SignIn> &signIn);
     Result<Response> answer(const PasswordCheck::Outcome &outcome, const SignIn &signIn);
     Result<Response> begin(const Identity &who, const Request &request, Keeper keeper, const QString &grantUid = {});
-    Result<Response> beginWithCookie(UserId userId, const Request &request, const QString &grantUid);
+    Result<Response> beginWithCookie(const Identity &who, const Request &request, const QString &grantUid);
     void hashAnew(UserId userId, const QString &old, const Secret &password);
     Result<Response> signOut(const Request &request, const Principal &caller);
     Result<Response> endSession(const Request &request, const Principal &caller);

@@ -213,6 +213,8 @@ Authentication SessionAuthenticator::bySession(const SessionCheck &check)
 {
     if (check.isRemembered)
         return remembered(check);
+    if (check.mayArrive)
+        return {.error = m_options.isInOutageMode() ? notPossibleInOutage() : *check.refusal, .wait = m_options.awaitJournal()};
     if (check.refusal)
         return failed(*check.refusal);
     Authentication answer = signedIn(check.identity, Principal::Kind::User, check.now);
@@ -228,7 +230,7 @@ Authentication SessionAuthenticator::byCookie(std::string_view token, const Requ
 {
     const SessionCheck check = m_sessions.check(token, wantedOrganisation(request), traitsOf(request));
     Authentication answer = bySession(check);
-    if (check.clearsCookie)
+    if (check.clearsCookie && answer.error->code == ErrorCode::Unauthenticated)
         answer.setCookies = m_cookies.clear();
     if (check.isStale)
         repeatStale(answer, request);

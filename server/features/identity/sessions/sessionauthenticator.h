@@ -23,6 +23,8 @@ struct AuthenticationOptions
     /// While the database does not answer: how old what this node remembers is.
     std::function<Millis()> ageOfMemory = [] { return Millis{0}; };
     bool isOnCopy = false; // in outage mode, which has no passwords and cannot store refreshed tokens
+    std::function<bool()> isInOutageMode{}; // the node, whichever set of features asks
+    std::function<QFuture<Result<void>>()> awaitJournal{}; // finishes after the next exchange of outage journals
 };
 
 /// Says who sends a request: JWT, bearer token, Basic, auth proxy, session cookie or anonymous, in this order; a bad credential of the

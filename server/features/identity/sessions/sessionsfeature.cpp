@@ -3,6 +3,7 @@
 #include "features/identity/sessions/sessionnotices.h"
 #include "features/identity/sessions/signedoutuser.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/cluster/outagetimers.h"
 #include "platform/feature/registeredmetrics.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -43,7 +44,7 @@ CookieOptions cookieOptions(const NodeBase &node)
     return cookies;
 }
 
-AuthenticationOptions authenticationOptions(const NodeBase &node)
+AuthenticationOptions authenticationOptions(const NodeBase &node, AnswerDelay &delay)
 {
     const Settings &settings = *node.settings;
     AuthenticationOptions authentication;
@@ -54,6 +55,8 @@ AuthenticationOptions authenticationOptions(const NodeBase &node)
     authentication.lastSeenInterval = settings.duration(u"users"_s, u"last_seen_update_interval"_s);
     authentication.subUrl = node.subUrl().toStdString();
     authentication.isOnCopy = node.outage.isOnCopy();
+    authentication.isInOutageMode = [&outage = node.outage] { return outage.isOnCopy() || outage.isReplacedByCopy; };
+    authentication.awaitJournal = [&delay] { return delay.after(timers::outageRound * 3 / 2); };
     return authentication;
 }
 
@@ -63,7 +66,7 @@ SessionsNode::SessionsNode(NodeBase &node, Dependencies deps)
     : tokens(node.secretKey), lifetimes(lifetimesOf(*node.settings)), cookies(cookieOptions(node)),
       passwords(deps.get<UsersNode>().hasher, node.clock), importedHashes(node.clock),
       throttleKey(deriveKey(node.secretKey, "login-throttle")),
-      checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)), authentication(authenticationOptions(node)),
+      checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)), authentication(authenticationOptions(node, delay)),
       m_warnings(node.warnings), m_hasher(deps.get<UsersNode>().hasher),
       m_hashQueue(registeredGauge(*node.registry, "md_login_hash_queue", "Password hash computations that are running or queued.")),
       m_active(registeredGauge(*node.registry, "md_sessions_active", "Sessions in the cluster that were active in the last 15 minutes."))
@@ -101,11 +104,10 @@ Result<void> SessionsNode::check(const Settings &settings)
 
 std::vector<PeriodicJob> SessionsNode::jobs(NodeBase &node)
 {
-    static constexpr Millis endedSessionsRetention = 24h;
     const SessionLifetimes lifetimes = lifetimesOf(*node.settings);
     return {guardedJob(u"sessions"_s, 10min,
                        [lifetimes](Database &database) {
-                           return SessionsStore(database).removeEnded(lifetimes, endedSessionsRetention, Jobs::batchRows);
+                           return SessionsStore(database).removeEnded(lifetimes, SessionsStore::endedRetention, Jobs::batchRows);
                        }),
             sessionNoticesJob(node.mailer, node.rootUrl.toString(QUrl::FullyEncoded), *node.settings),
             guardedJob(u"login-throttles"_s, 10min,
@@ -153,7 +155,8 @@ void SessionsNode::warnAboutUnknownProxy()
 }
 
 SessionsWorker::SessionsWorker(WorkerBase &worker, Dependencies deps)
-    : store(worker.database), authenticationStore(worker.database), throttleStore(worker.database), signInCodes(worker.database),
+    : store(worker.database, worker.node.outage.isOnCopy()), authenticationStore(worker.database), throttleStore(worker.database),
+      signInCodes(worker.database),
       service(store, deps.get<SessionsNode>().tokens, deps.get<SessionsNode>().lifetimes, deps.get<SessionsNode>().checked,
               deps.get<SessionsNode>().counters, worker.node.outage.isOnCopy()),
       throttle(throttleStore, deps.get<SessionsNode>().throttleKey, deps.get<SessionsNode>().counters),

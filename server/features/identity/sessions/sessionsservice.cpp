@@ -47,6 +47,14 @@ SessionCheck revoked()
 
 } // namespace
 
+std::string SessionsService::newSid() const
+{
+    std::string sid = SessionTokens::newSid();
+    if (m_isOnCopy)
+        sid.front() = SessionToken::outageMark;
+    return sid;
+}
+
 Result<StoredSession> SessionsService::make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client,
                                             const QString &grantUid)
 {
@@ -64,7 +72,7 @@ Result<StoredSession> SessionsService::make(UserId userId, const std::string &si
 
 Result<IssuedToken> SessionsService::begin(UserId userId, const ClientTraits &client, const QString &grantUid)
 {
-    const std::string sid = SessionTokens::newSid();
+    const std::string sid = newSid();
     return make(userId, sid, 1, client, grantUid).map([&](const StoredSession &made) {
         return IssuedToken{m_tokens.write(sid, 1), (made.state.rotatedAt + m_lifetimes.rotation.count()) / 1'000};
     });
@@ -72,7 +80,7 @@ Result<IssuedToken> SessionsService::begin(UserId userId, const ClientTraits &cl
 
 Result<BearerToken> SessionsService::beginBearer(UserId userId, const ClientTraits &client, const QString &grantUid)
 {
-    const std::string sid = SessionTokens::newSid();
+    const std::string sid = newSid();
     return make(userId, sid, 0, client, grantUid).map([&](const StoredSession &made) {
         return BearerToken{m_tokens.writeBearer(sid), made.state.createdAt + m_lifetimes.absolute.count()};
     });
@@ -106,10 +114,12 @@ SessionCheck SessionsService::look(const SessionToken &presented, OrgId wantedOr
     const auto found = m_store.find(sidHash, wantedOrg);
     if (!found)
         return recall(found.error(), presented, sidHash, wantedOrg);
-    if (!*found && m_isOnCopy) // it may be newer than the copy, so the cookie stays
-        return failed(toError(SqlFailure::NotInCopy));
-    if (!*found)
-        return refuseSession(u"Unauthorized"_s, u"session.invalid"_s);
+    if (!*found) {
+        // It may be newer than the copy, so the cookie stays.
+        SessionCheck unknown = m_isOnCopy ? failed(toError(SqlFailure::NotInCopy)) : refuseSession(u"Unauthorized"_s, u"session.invalid"_s);
+        unknown.mayArrive = presented.sid.starts_with(SessionToken::outageMark);
+        return unknown;
+    }
     SessionCheck check = judged(presented, **found, client);
     if (!check.refusal)
         m_checked.put(sidHash, wantedOrg, {check.id, presented.n, check.identity});

@@ -43,6 +43,7 @@ struct SessionCheck
     QString writeReason;
     bool isRemembered = false; // refused since the database does not answer, but this node had just checked the session
     bool isRefreshDue = false; // for its OAuth tokens
+    bool mayArrive = false; // refused as unknown, but it began in outage mode, so a journal may still bring it
 };
 
 /// Sign-in sessions by counter tokens. One per worker; key, memory and counters are the node's.
@@ -79,6 +80,7 @@ public:
     Result<void> revokeAll(UserId userId, const QString &why);
 
 private:
+    [[nodiscard]] std::string newSid() const;
     Result<StoredSession> make(UserId userId, const std::string &sid, qint64 n, const ClientTraits &client, const QString &grantUid);
     SessionCheck look(const SessionToken &presented, OrgId wantedOrg, const ClientTraits &client);
     SessionCheck judged(const SessionToken &presented, const StoredSession &session, const ClientTraits &client);

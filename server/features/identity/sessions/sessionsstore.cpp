@@ -69,9 +69,8 @@ Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, c
                               {sidHash, userId, n, clientIp, userAgent});
         if (!id)
             return tl::unexpected(id.error());
-        const auto seen = m_database.execute(u"UPDATE user_account SET last_seen_at = DBNOW WHERE id = ?"_s, {userId});
-        if (!seen)
-            return tl::unexpected(seen.error());
+        if (!m_isOnCopy) // its users are read-only
+            TRY(m_database.execute(u"UPDATE user_account SET last_seen_at = DBNOW WHERE id = ?"_s, {userId}));
         if (!grantUid.isEmpty())
             TRY(attachGrant(SessionId{*id}, grantUid));
         return SessionId{*id};

@@ -39,7 +39,9 @@ struct OwnedSession
 class SessionsStore
 {
 public:
-    explicit SessionsStore(Database &database) : m_database(database) {}
+    static constexpr std::chrono::hours endedRetention{24};
+
+    explicit SessionsStore(Database &database, bool isOnCopy = false) : m_database(database), m_isOnCopy(isOnCopy) {}
 
     /// @p wantedOrg is what the request asks for; 0 means the user's active organisation.
     [[nodiscard]] Result<std::optional<StoredSession>> find(const QString &sidHash, OrgId wantedOrg);
@@ -89,6 +91,7 @@ private:
     Result<bool> revoke(Transaction &transaction, SessionId id, const QString &why);
 
     Database &m_database;
+    const bool m_isOnCopy;
 };
 
 } // namespace mdash

@@ -11,6 +11,8 @@ namespace mdash {
 /// What a session cookie says: `sid "." base36(n) "." mac`. Whoever holds one and the key can derive the next.
 struct SessionToken
 {
+    static constexpr char outageMark = '0'; // replaces the first character of the sid of a session that began in outage mode
+
     std::string sid; // 128 random bits in lower-case base32, 26 characters
     qint64 n = 0;    // counts the rotations
 };

@@ -3,14 +3,17 @@
 #include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+const DeclaredTables signInCodeTables{{u"sign_in_code"_s, Copied::Empty}}; // a sign-out deletes from it
+
 namespace {
 
 constexpr qint64 lifetimeMs = std::chrono::milliseconds(SignInCodesStore::lifetime).count();
-constexpr std::size_t codeLength = 32; // 190 random bits, so no rate limit is needed
 
 QString hashOf(const Secret &code)
 {

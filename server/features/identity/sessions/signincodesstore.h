@@ -11,6 +11,7 @@ class SignInCodesStore
 {
 public:
     static constexpr std::chrono::seconds lifetime{90};
+    static constexpr std::size_t codeLength = 32; // 190 random bits, so no rate limit is needed
 
     explicit SignInCodesStore(Database &database) : m_database(database) {}
 

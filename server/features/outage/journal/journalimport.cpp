@@ -3,6 +3,7 @@
 #include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/alerting/delivery/trialdelivery.h"
+#include "features/identity/people/usersstore.h"
 #include "features/identity/sessions/sessionsstore.h"
 #include "features/identity/sessions/signedoutuser.h"
 #include "features/outage/journal/deliveryentry.h"
@@ -80,6 +81,21 @@ Result<void> JournalImport::applyAcknowledgement(const OutageEntry &entry, const
     return {};
 }
 
+/// A session whose user has lost access is stored as revoked, so that no later import can revive it.
+Result<void> JournalImport::applySignIn(const OutageEntry &entry, const JsonValue &body)
+{
+    const UserId userId{body["userId"].integer()};
+    const auto user = TRY(UsersStore(m_database).find(userId));
+    const bool isSameUser = user && user->uid == body["userUid"].text(); // a restored database may have given the id to another
+    const bool mayHaveEnded = !m_isOnCopy && m_services.now() - fromEpochMillis(entry.time) > SessionsStore::endedRetention;
+    const auto revokedAt = isSameUser && !user->isDisabled && !mayHaveEnded ? std::nullopt : std::optional(epochMillisOf(m_services.now()));
+    TRY(m_database.execute(u"INSERT INTO user_session (sid_hash, user_id, n, created_at, rotated_at, seen_at, client_ip, user_agent,"
+                           " revoked_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) {ifabsent sid_hash}"_s,
+                           {entry.key, userId, static_cast<qint64>(body["n"].integer()), entry.time, entry.time, entry.time,
+                            body["address"].text(u""_s), body["userAgent"].text(u""_s), revokedAt}));
+    return {};
+}
+
 Result<void> JournalImport::applySession(const JsonValue &row)
 {
     const auto id = TRY(m_database.selectOne(u"SELECT id FROM user_session WHERE sid_hash = ?"_s, {row["sid_hash"].text()},
@@ -131,6 +147,8 @@ Result<void> JournalImport::applyOne(const OutageEntry &entry)
         return applySilence(entry, body);
     if (entry.kind == OutageEntry::acknowledgement)
         return applyAcknowledgement(entry, body);
+    if (entry.kind == OutageEntry::signIn)
+        return applySignIn(entry, body);
     if (entry.kind == OutageEntry::session)
         return applySession(body);
     if (m_isOnCopy)

@@ -42,6 +42,7 @@ private:
     Result<void> applySilence(const OutageEntry &entry, const JsonValue &body);
     Result<void> endSilence(const OutageEntry &entry, const QString &author);
     Result<void> applyAcknowledgement(const OutageEntry &entry, const JsonValue &body);
+    Result<void> applySignIn(const OutageEntry &entry, const JsonValue &body);
     Result<void> applySession(const JsonValue &row);
     Result<void> applyRevocation(const OutageEntry &entry, const QString &payload);
     Result<void> insertOnce(const QString &table, const JsonValue &row, const QString &condition, const SqlValues &values);

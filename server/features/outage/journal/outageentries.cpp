@@ -101,6 +101,19 @@ Result<OutageEntries> entriesOfStoredPosts(Database &database, TimePoint since)
     return entries;
 }
 
+Result<OutageEntries> entriesOfSignIns(Database &copy)
+{
+    const auto read = [](const Row &row) {
+        return OutageEntry{OutageEntry::signIn, row.text(0), row.integer(1), {jsonBody([&](JsonWriter &json) {
+                               json.beginObject().member("userId", row.integer(2)).member("userUid", row.text(3));
+                               json.member("n", row.integer(4)).member("address", row.text(5)).member("userAgent", row.text(6)).endObject();
+                           })}};
+    };
+    return copy.select(u"SELECT s.sid_hash, s.created_at, u.id, u.uid, s.n, s.client_ip, s.user_agent FROM user_session s"
+                       " JOIN user_account u ON u.id = s.user_id WHERE s.copy_hash IS NULL AND s.revoked_at IS NULL"_s,
+                       {}, read);
+}
+
 Result<OutageEntries> entriesOfAuditEvent(Database &database, const QString &traceId)
 {
     const auto event = TRY(database.selectOne(u"SELECT id, created_at FROM audit_event WHERE trace_id = ? ORDER BY id DESC LIMIT 1"_s,

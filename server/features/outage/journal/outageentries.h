@@ -32,6 +32,8 @@ struct SilenceAuthor
 [[nodiscard]] Result<OutageEntries> entriesOfAcknowledgements(Database &database, TimePoint since);
 /// The posted alerts that started, changed or ended at @p since or later.
 [[nodiscard]] Result<OutageEntries> entriesOfStoredPosts(Database &database, TimePoint since);
+/// The sessions that have begun on the working @p copy.
+[[nodiscard]] Result<OutageEntries> entriesOfSignIns(Database &copy);
 /// Empty if there is no such event.
 [[nodiscard]] Result<OutageEntries> entriesOfAuditEvent(Database &database, const QString &traceId);
 

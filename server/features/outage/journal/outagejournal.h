@@ -15,6 +15,7 @@ struct OutageEntry
     static constexpr QLatin1StringView delivery{"delivery"}, postedAlert{"alert"}, silence{"silence"}, session{"session"};
     static constexpr QLatin1StringView revocation{"revocation"}, audit{"audit"}, event{"event"}, result{"result"};
     static constexpr QLatin1StringView acknowledgement{"acknowledgement"}; // an evaluation has changed its end
+    static constexpr QLatin1StringView signIn{"sign-in"}; // a session that began on a working copy
 
     QString kind, key;
     qint64 time = 0; // epoch ms by the database's clock

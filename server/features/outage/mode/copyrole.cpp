@@ -39,6 +39,7 @@ CopyAccess accessOf(const NodeObservations &node, const IncidentObservations &se
             .silences = admitsUsers && copy.canStore && !left.silences,
             .postedAlerts = hasAlerts && knowsRevocations && !seen.poll->any(takesPosts),
             .alertStates = hasAlerts && node.database.isServing(),
+            .signIns = admitsUsers && node.settings.servesStale && copy.canStore && !left.silences,
             .confirmedUntil = seen.poll->beganAt + timers::stuckRound};
 }
 

@@ -57,7 +57,7 @@ private:
     std::shared_ptr<OutageJournal> m_journal;
     JournalCursor m_changes{m_context, [](const OutageEntry &entry) {
                                 return entry.kind == OutageEntry::silence || entry.kind == OutageEntry::acknowledgement ||
-                                       entry.kind == OutageEntry::session;
+                                       entry.kind == OutageEntry::session || entry.kind == OutageEntry::signIn;
                             }};
     JournalCursor m_records{m_context,
                             [](const OutageEntry &entry) { return entry.kind == OutageEntry::audit || entry.kind == OutageEntry::event; }};

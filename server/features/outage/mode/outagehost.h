@@ -29,6 +29,7 @@ struct CopyAccess
 {
     bool reads = false, silences = false, postedAlerts = false;
     bool alertStates = false; // and silences, for callers that the database admits
+    bool signIns = false; // with a code, and the reads of those sessions
     Millis confirmedUntil{0}; // by the boot clock; reads and silences end then, because a node that was frozen must ask its peers first
 };
 

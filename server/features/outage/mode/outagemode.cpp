@@ -4,6 +4,7 @@
 #include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/journalimport.h"
 #include "features/outage/journal/outageentries.h"
+#include "features/outage/signin/outagecodes.h"
 
 #include <QFile>
 
@@ -58,6 +59,7 @@ OutageMode::~OutageMode()
 {
     m_server->control().setNotifyMode(NotifyMode::Paused);
     m_context.control.isReplacedByCopy = false;
+    OutageCodes(m_context.files, m_context.clock).setAccepted(false);
     m_context.evaluation.leaveToPeers({});
     qWarning() << "leaving outage mode";
 }
@@ -188,6 +190,7 @@ void OutageMode::steer(const CopyRole &role)
     m_server->control().mayMissPostedAlerts = role.mayMissPostedAlerts;
     m_server->control().setNotifyMode(role.notifyMode, role.notifiesUntil);
     m_server->setAccess(role.access);
+    OutageCodes(m_context.files, m_context.clock).setAccepted(role.access.signIns);
 }
 
 void OutageMode::journalOwnWork(const CopyRole &role, bool isSender)

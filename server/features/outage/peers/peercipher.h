@@ -13,8 +13,8 @@ class PeerCipher
 {
 public:
     static constexpr std::string_view challengeHeader = "x-md-challenge", requestHeader = "x-md-request", callerHeader = "x-md-caller";
-    static constexpr std::string_view journalPath = "/api/cluster/outage/journal";
-    enum class Message { Status, JournalRequest, Journal, Identity, Caller, SuccessionRequest, Succession };
+    static constexpr std::string_view journalPath = "/api/cluster/outage/journal", codePath = "/api/cluster/outage/code";
+    enum class Message { Status, JournalRequest, Journal, Identity, Caller, SuccessionRequest, Succession, Code, CodeGrant };
 
     explicit PeerCipher(const Secret &secretKey);
 

@@ -86,4 +86,13 @@ Result<JournalPage> PeerClient::journalOf(const QString &url, qint64 after)
     return m_cipher.open(PeerCipher::Message::Journal, challenge, response.body).and_then(readResponse<JournalPage>);
 }
 
+QFuture<Result<EgressResponse>> PeerClient::claimCode(const QString &url, const std::string &challenge, const Secret &code)
+{
+    EgressRequest request = peerRequest(url, PeerCipher::codePath, challenge);
+    request.timeout = 2 * timers::peerTimeout;
+    request.headers.emplace_back(PeerCipher::requestHeader,
+                                 m_cipher.seal(PeerCipher::Message::Code, challenge, code.reveal().toStdString()));
+    return m_egress.send(std::move(request));
+}
+
 } // namespace mdash

@@ -14,6 +14,8 @@ public:
 
     [[nodiscard]] std::vector<Result<PeerStatus>> statusOf(const std::vector<ListedNode> &targets, PeerStatus caller) override;
     [[nodiscard]] Result<JournalPage> journalOf(const QString &url, qint64 after) override;
+    /// Asks the node at @p url to use up its sign-in code. Does not block. The response is a sealed CodeGrant.
+    [[nodiscard]] QFuture<Result<EgressResponse>> claimCode(const QString &url, const std::string &challenge, const Secret &code);
 
 private:
     [[nodiscard]] Result<PeerStatus> readStatus(const ListedNode &target, const QString &clusterId, const std::string &challenge,

@@ -295,8 +295,8 @@ void HttpSession::hand(const std::shared_ptr<Job> &job)
     const Dispatcher &dispatcher = m_context.dispatcher;
     const ServerContext::Backend *backend = m_context.backend();
     const auto serve = [&dispatcher, job](Worker &worker) { dispatcher.serve(worker, job); };
-    if (const auto copy = m_copy || !job->route ? nullptr : m_context.copy(); copy && copy->completes(backend->router.at(*job->route)))
-        job->offeredCopy = copy;
+    if (!m_copy)
+        job->offeredCopy = m_context.copy();
     const bool isLimited = !m_copy && job->route && mayWrite(backend->router.at(*job->route));
     bool isTaken = false;
     const auto post = [&] {
