@@ -82,7 +82,8 @@ void ClusterClient::signIn(const Credentials &credentials)
 {
     m_credentials = credentials;
     m_authorization = {};
-    if (m_state.node.isEmpty())
+    m_retry.stop(); // each search ends in an attempt, and a second one would find a code used
+    if (m_state.node.isEmpty() || m_search)
         retryNow();
     else
         startSession();
@@ -257,6 +258,12 @@ void ClusterClient::startSession()
             return sendWaiting();
         }
         next.problem = session.error().detail;
+        if (session.error().messageId == "login.needsCode"_L1) { // the user can enter one, or wait until the password works again
+            next.phase = Phase::SignInNeeded;
+            set(next);
+            m_retry.start(10s);
+            return failWaiting(session.error(), false);
+        }
         if (session.error().code == ErrorCode::Unavailable) { // another node may be able to verify the credentials
             next.phase = Phase::Searching;
             set(next);

@@ -30,7 +30,9 @@ tl::unexpected<Error> rejection(const NodeOutcome &outcome, const Credentials &c
                     SignInTexts::tr("Password sign-in is disabled on this server. Sign in with a browser instead."));
     if (error.messageId == "login.refused"_L1) // the password is correct, but an LDAP group is missing, for example
         return fail(ErrorCode::Unauthenticated, error.detail);
-    if (outcome.status == 502 && !requestIdIn(outcome).isEmpty()) // the node cannot reach the LDAP directory
+    if (error.messageId == "login.needsCode"_L1)
+        return fail(ErrorCode::Unavailable, error.detail, error.messageId);
+    if (outcome.status == 502 && !requestIdIn(outcome).isEmpty()) // the node cannot reach the LDAP directory, or the code's node
         return fail(ErrorCode::Unavailable, error.detail);
     if (outcome.status >= 500)
         return fail(ErrorCode::Unavailable,

@@ -22,8 +22,8 @@ NEWER_NOTIFICATIONS = """
 
 
 class Faults:
-    def __init__(self, cluster, source, receiver):
-        self.cluster, self.server, self.source = cluster, cluster.server, source
+    def __init__(self, cluster, source, receiver, folder):
+        self.cluster, self.server, self.source, self.folder = cluster, cluster.server, source, folder
         self.scenario = AlertScenario(cluster.nodes[1], receiver, prom=f"http://127.0.0.1:{source.port}")
         self.scenario.configure({"others": [{}], "pager": [{"url": f"http://127.0.0.1:{free_port()}"}]},
                                 [{"matchers": ["alertname=stuck"], "receiver": "pager", "group_interval": "1h"}])
@@ -138,6 +138,9 @@ class Faults:
         wait_for_copies(self.cluster.nodes)
         self.database_down()
 
+    def make_code(self):
+        (self.folder / "code").write_text(self.cluster.nodes[2].run("admin", "sign-in-code", "--login", "operator").stdout.strip())
+
     def table_locked(self):
         held = contextlib.ExitStack()
         held.enter_context(self.server.session("BEGIN; LOCK alert_outbox", self.cluster.database))
@@ -153,7 +156,7 @@ def test_every_page_shows_every_fault(tmp_path):
             node.environment |= TEST_HOSTS
         cluster.start()
         prometheus.set(load=1, **{"1+1": 2})
-        faults = Faults(cluster, source, receiver)
+        faults = Faults(cluster, source, receiver, tmp_path)
         log = tmp_path / "steps.log"  # a pipe would fill up and block the program
         steps = begin_step("faults", f"-nocrashhandler -o {log},txt", cluster.nodes[0], tmp_path, MDASH_DEEDS=str(tmp_path),
                            MDASH_BALANCER=cluster.url, MDASH_AUTHORITY=str(cluster.balancer.authority), **TEST_HOSTS)

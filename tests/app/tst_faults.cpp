@@ -4,6 +4,8 @@
 #include "widgets/colours.h"
 #include "windowkit.h"
 
+#include <QComboBox>
+#include <QLineEdit>
 #include <QSignalSpy>
 #include <QStatusBar>
 #include <QTabWidget>
@@ -321,10 +323,25 @@ private Q_SLOTS:
         window.go(u"dashboards"_s);
         WAIT_TO_SEE(*window.page(u"dashboards"_s), u"Ops|"_s);
 
+        const UserConsole latecomer(u"operator"_s, m_settings.path());
+        MainWindow &lateWindow = latecomer.cluster.window();
+        WAIT_TO_SEE(lateWindow, u"admin sign-in-code"_s);
+        saveScreenshots(lateWindow, u"outage-sign-in"_s);
+        QVERIFY(request(u"make-code"_s));
+        QFile code(qEnvironmentVariable("MDASH_DEEDS") + u"/code"_s);
+        QVERIFY(code.open(QIODevice::ReadOnly));
+        part<QComboBox>(lateWindow, u"kind"_s).setCurrentText(u"One-time code"_s);
+        QTest::keyClicks(&part<QLineEdit>(lateWindow, u"secret"_s), QString::fromLatin1(code.readAll()) + u'\r');
+        WAIT_TO_SEE(lateWindow, u" sends the notifications."_s);
+        saveScreenshots(lateWindow, u"outage-signed-in"_s);
+        lateWindow.go(u"dashboards"_s);
+        WAIT_TO_SEE(*lateWindow.page(u"dashboards"_s), u"Ops|"_s);
+
         QVERIFY(request(u"heal after the outage"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode:"_s), qPrintable(visibleText(window)), 2 * timeoutMs);
         expectPage(window, *window.page(u"overview"_s), Shown::Current);
         saveScreenshots(window, u"outage-after"_s);
+        expectPage(lateWindow, *lateWindow.page(u"overview"_s), Shown::Current);
 
         QVERIFY(request(u"table-locked"_s));
         for (const QString &text : {u"Alerting has been unable to use "_s, u"signing in work."_s, u" sends the notifications."_s})

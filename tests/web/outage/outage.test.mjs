@@ -84,6 +84,19 @@ it('lists the active alerts, and silences one', async () => {
   await page.getByRole('row').getByText('A disk is being added').waitFor({ timeout })
 })
 
+it('points from a refused password to a code, which signs in', async () => {
+  await page.goto(`${node.url}/logout`)
+  await page.locator('input[name=user]').fill('night-shift')
+  await page.locator('input[name=password]').fill('night-shift')
+  await page.keyboard.press('Enter')
+  await see(/Passwords do not work .*admin sign-in-code.* open \/login\?code=CODE/)
+  await picture(page, 'outage-sign-in')
+  await page.goto(`${node.url}/login?code=${node.signInCode()}`)
+  await see(/node-a sends the notifications/)
+  await page.goto(`${node.url}/alerting/silences`)
+  await see('A disk is being added')
+})
+
 it('removes the banner and keeps the silence when the database is back', async () => {
   postgres.resume()
   await see(/Outage mode/, 'hidden')

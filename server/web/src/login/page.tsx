@@ -22,7 +22,7 @@ const loginDecoder = object({ message: optional(string), redirectUrl: optional(s
 const sendsMail = (): boolean => document.querySelector<HTMLMetaElement>('meta[name=mail]')?.content === 'on'
 
 /** Whether the server gives a reason other than a wrong password, such as a missing LDAP group or an unreachable directory. */
-const isExplained = (error: ApiError): boolean => error.messageId === 'login.refused' || error.messageId === 'login.needsHttps' || (error.status === 502 && error.traceId !== undefined)
+const isExplained = (error: ApiError): boolean => /^login\.(refused|needsHttps|needsCode)$/.test(error.messageId ?? '') || (error.status === 502 && error.traceId !== undefined)
 
 /** Why the last try failed, in a sentence that says what to do. */
 function sentenceOf(error: ApiError): string {
