@@ -28,7 +28,7 @@ QString outageAccessMessage(const OutageReport &outage)
             "Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not.");
     if (!outage.reads)
         return ConnectionBanner::tr("This node serves no dashboards until it is back.");
-    return outage.silences ? ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, signing in and history do not.")
+    return outage.silences ? ConnectionBanner::tr("Dashboards, alerts and silences work. Saving, passwords and history do not.")
                            : ConnectionBanner::tr("Dashboards work. Silences and other changes do not.");
 }
 
