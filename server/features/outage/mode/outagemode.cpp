@@ -4,7 +4,7 @@
 #include "features/outage/copy/workingcopy.h"
 #include "features/outage/journal/journalimport.h"
 #include "features/outage/journal/outageentries.h"
-#include "features/outage/signin/outagecodes.h"
+#include "features/outage/mode/outagecodes.h"
 
 #include <QFile>
 

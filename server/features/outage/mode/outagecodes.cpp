@@ -1,4 +1,4 @@
-#include "features/outage/signin/outagecodes.h"
+#include "features/outage/mode/outagecodes.h"
 
 #include "api/codec/describedjson.h"
 #include "base/try.h"

@@ -1,4 +1,4 @@
-#include "features/outage/signin/codeclaims.h"
+#include "features/outage/codeclaims.h"
 
 #include "api/codec/describedjson.h"
 #include "base/try.h"

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "features/identity/sessions/loginroutes.h"
+#include "features/outage/mode/outagecodes.h"
 #include "features/outage/peers/peerclient.h"
-#include "features/outage/signin/outagecodes.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
