@@ -107,7 +107,7 @@ qtTrId("outage.since");
 qtTrId("outage.alertingSince");
 //% "Dashboards, silences and signing in work. Changes to alert rules, notification settings and data sources do not."
 qtTrId("outage.alertingOnly");
-//% "Dashboards, alerts and silences work. Saving, signing in and history do not."
+//% "Dashboards, alerts and silences work. Saving, passwords and history do not."
 qtTrId("outage.readsAndSilences");
 //% "Dashboards work. Silences and other changes do not."
 qtTrId("outage.reads");

@@ -71,8 +71,9 @@ void DatabaseProbe::run()
             m_gate.answered(doubts);
             m_isCertificateRejected = false;
             m_onAnswered();
-            if (m_gate.writes.state() == WriteMonitor::State::ReadOnly) // turns to a host that has become writable
-                static_cast<void>(reviewHosts(m_options));
+            const WriteMonitor::State writes = m_gate.writes.state();
+            if (writes == WriteMonitor::State::ReadOnly || (writes == WriteMonitor::State::Stalled && m_options.hosts.size() > 1))
+                static_cast<void>(reviewHosts(m_options)); // turns to a host that has become writable
         } else {
             m_gate.silent(doubts);
             findCause();

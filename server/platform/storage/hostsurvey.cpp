@@ -81,6 +81,22 @@ void noteRivals(Succession &succession, const std::vector<SurveyedHost> &hosts, 
     }
 }
 
+/// A primary stays up but confirms no commit once its synchronous standby has been promoted. That standby lacks none of its changes.
+void replaceStalledPrimary(std::vector<SurveyedHost> &hosts)
+{
+    const auto primary = std::ranges::find(hosts, true, &SurveyedHost::isChosen);
+    if (primary == hosts.end() || primary->standing != Standing::Current)
+        return;
+    const auto successor = std::ranges::find_if(hosts, [&](const SurveyedHost &host) {
+        return host.standing == Standing::Successor && host.server.isWritable && host.server.clusterId == primary->server.clusterId &&
+               !hasNewerHeartbeats(*primary, host);
+    });
+    if (successor == hosts.end())
+        return;
+    primary->isChosen = successor->isHeldBack = false;
+    successor->isChosen = true;
+}
+
 /// A primary that turns connections away is alive, so no other server may take its place.
 bool mayBecomePrimary(const SurveyedHost &host, const std::vector<SurveyedHost> &hosts, const std::optional<ServerFacts> &inUse)
 {
@@ -138,6 +154,8 @@ std::vector<SurveyedHost> surveyHosts(const DatabaseOptions &options)
         host.isHeldBack = host.standing == Standing::Successor && succession.isHeldBack(host.server.host);
     }
     choosePrimary(hosts, succession.serverInUse());
+    if (options.gate && options.gate->writes.state() == WriteMonitor::State::Stalled && !options.allowsGalera)
+        replaceStalledPrimary(hosts);
     if (const auto chosen = std::ranges::find(hosts, true, &SurveyedHost::isChosen); chosen != hosts.end()) {
         succession.setPeers(chosen->members.peers);
         if (chosen->standing == Standing::Current && chosen->server.isWritable && !options.allowsGalera)

@@ -7,6 +7,7 @@ import concurrent.futures
 import contextlib
 import itertools
 import os
+import signal
 import socket
 import statistics
 import subprocess
@@ -154,9 +155,16 @@ def load(tmp_path_factory):
 
 @contextlib.contextmanager
 def fault(kind, server):
+    def route(verb):
+        for peer in {f"192.0.2.{i}" for i in (1, 2, 3)} - {server.address}:
+            ip(f"route {verb} blackhole {peer}", server.enter)
+
     link = server.root.name
     begin, end = {"kill": (server.kill, server.start), "freeze": (server.freeze, server.thaw),
-                  "cut": (lambda: ip(f"link set {link} nomaster"), lambda: ip(f"link set {link} master switch"))}[kind]
+                  "cut": (lambda: ip(f"link set {link} nomaster"), lambda: ip(f"link set {link} master switch")),
+                  "kill only Patroni": (lambda: os.kill(server.units["patroni"].pid, signal.SIGKILL), server.start),
+                  "cut only from the other servers": (lambda: route("add"), lambda: route("delete")),
+                  "switchover": (lambda: server.patronictl("switchover", "--force"), lambda: None)}[kind]
     begin()
     try:
         yield
@@ -164,19 +172,29 @@ def fault(kind, server):
         end()
 
 
+def fail_over(load, kind):
+    """Returns the seconds until the promotion, and from then until saves work."""
+    former = load.site.primary()
+    timeline, others = former.state()["timeline"], [server for server in load.site.servers if server is not former]
+    with fault(kind, former):
+        promotion = wait_until(lambda: any(server.is_primary() for server in others), 60, "a promotion", 0.2)
+        recovery = load.saves_work_after(time.monotonic())
+        assert [server.state()["timeline"] for server in others if server.is_primary()] == [timeline + 1]
+    print(f"{kind}: promoted after {promotion:.1f} s, saves work {recovery:.1f} s later; {load.check()}", flush=True)
+    return promotion, recovery
+
+
 def test_the_primary_is_killed_frozen_and_cut_off(load):
-    promotions, recoveries = [], []
-    for kind in itertools.islice(itertools.cycle(("kill", "freeze", "cut")), FAULTS):
-        former = load.site.primary()
-        timeline, others = former.state()["timeline"], [server for server in load.site.servers if server is not former]
-        with fault(kind, former):
-            promotions.append(wait_until(lambda others=others: any(server.is_primary() for server in others), 60, "a promotion", 0.2))
-            recoveries.append(load.saves_work_after(time.monotonic()))
-            assert [server.state()["timeline"] for server in others if server.is_primary()] == [timeline + 1]
-        print(f"{kind}: promoted after {promotions[-1]:.1f} s, saves work {recoveries[-1]:.1f} s later; {load.check()}", flush=True)
+    kinds = itertools.islice(itertools.cycle(("kill", "freeze", "cut")), FAULTS)
+    promotions, recoveries = zip(*(fail_over(load, kind) for kind in kinds), strict=True)
     print(f"Median and longest: promotion {statistics.median(promotions):.1f} and {max(promotions):.1f} s, "
           f"saves {statistics.median(recoveries):.1f} and {max(recoveries):.1f} s later")
     assert max(recoveries) <= SAVES_WORK_WITHIN
+
+
+@pytest.mark.parametrize("kind", ["switchover", "cut only from the other servers", "kill only Patroni"])
+def test_the_nodes_leave_a_primary_that_they_still_reach(load, kind):
+    assert fail_over(load, kind)[1] <= SAVES_WORK_WITHIN
 
 
 @pytest.mark.parametrize("kind", ["kill", "freeze", "cut"])

@@ -6,6 +6,7 @@ from failovers import FailoverCluster, address, forget_everything, readiness, tr
 from outagecluster import outage_of, wait_for_copies
 from ports import wait_until
 from proxies.faultproxy import FaultProxy
+from standbys import promote
 
 
 def wait_for_advice_to_stop(node, server):
@@ -85,3 +86,19 @@ def test_peers_tell_a_node_that_reaches_only_the_former_primary(database_server)
         assert site.last_write(former) == untouched
         moving.target_port = successor.port
         site.save(first, "back", successor)
+
+
+@pytest.mark.only_on("postgres")
+def test_the_nodes_leave_a_primary_whose_synchronous_standby_was_promoted():
+    with FailoverCluster("postgres").start() as site:
+        former, successor = site.servers
+        former.sql("ALTER SYSTEM SET synchronous_standby_names = '*'")
+        former.sql("SELECT pg_reload_conf()")
+        site.save(site.nodes[0], "synchronous")
+
+        promote(successor)
+
+        for node in site.nodes:
+            site.save(node, node.name, successor)
+        assert "synchronous" in site.dashboards(successor)
+        wait_for_advice_to_stop(site.nodes[0], former)

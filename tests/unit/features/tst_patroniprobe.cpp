@@ -29,7 +29,7 @@ std::string mergedObjects(const QByteArrayList &objects)
     return QJsonDocument::fromVariant(all).toJson().toStdString();
 }
 
-/// @p changes replaces fields of the primary, the synchronous standby, the other standby and the settings. "down" fails a member.
+/// @p changes replaces fields of the primary, the synchronous standby, the other standby and the settings. "down" fails that response.
 SurvivalFacts factsWithPatroni(const QByteArrayList &changes)
 {
     test::FakeUpstream server;
@@ -40,7 +40,7 @@ SurvivalFacts factsWithPatroni(const QByteArrayList &changes)
         const std::string state = mergedObjects({patroniCommon, patroniStates[static_cast<std::size_t>(i)], changes.value(i)});
         server.answer(path + "/patroni", changes.value(i) == "down" ? "Bad Gateway" : state, 200,
                       "Date: Thu, 01 Jan 1970 00:16:40 GMT\r\n");
-        server.answer(path + "/config", mergedObjects({patroniConfig, changes.value(3)}));
+        server.answer(path + "/config", changes.value(3) == "down" ? "" : mergedObjects({patroniConfig, changes.value(3)}));
     }
     DatabaseOptions database;
     database.succession = std::make_shared<Succession>(QString(), QStringList(), nullptr);
@@ -74,6 +74,7 @@ private Q_SLOTS:
             true);
         row("paused", {R"({"pause": true})"}, u"bad: Patroni is paused"_s, false);
         row("etcd has no majority", {R"({"failsafe_mode_is_active": true})"}, u"bad: Patroni on 127.0.0.1 does not reach etcd"_s, false);
+        row("etcd is down", {{}, {}, {}, "down"}, u"bad: Patroni on 127.0.0.1 does not reach etcd"_s, false);
         row("the successor has lost etcd", {{}, R"({"dcs_last_seen": 900})"}, none, true);
         row("the successor's Patroni is down", {{}, "down"}, none, false);
         row("the successor is excluded", {{}, excluded}, none, false);

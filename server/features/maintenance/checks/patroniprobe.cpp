@@ -28,11 +28,12 @@ bool isSwitchedOn(const JsonValue &value)
 struct PatroniMember
 {
     QString host;
-    JsonDocument state, config; // from /patroni and /config
+    JsonDocument state; // from /patroni
+    Result<JsonDocument> config; // from /config, which needs etcd
     qint64 time = 0; // of the response, in seconds by the member's clock
 
     [[nodiscard]] JsonValue operator[](std::string_view field) const { return state.root()[field]; }
-    [[nodiscard]] JsonValue setting(std::string_view name) const { return config.root()[name]; }
+    [[nodiscard]] JsonValue setting(std::string_view name) const { return config ? config->root()[name] : JsonValue(); }
     [[nodiscard]] bool isRunningAs(std::string_view role) const
     {
         return (*this)["state"].string() == "running" && (*this)["role"].string() == role;
@@ -45,7 +46,8 @@ struct PatroniMember
     }
     [[nodiscard]] bool reachesEtcd() const
     {
-        return !(*this)["failsafe_mode_is_active"].boolean() && time - (*this)["dcs_last_seen"].integer() <= setting("ttl").integer(30);
+        return config && !(*this)["failsafe_mode_is_active"].boolean() &&
+               time - (*this)["dcs_last_seen"].integer() <= setting("ttl").integer(30);
     }
     [[nodiscard]] bool mayLead() const
     {
@@ -60,14 +62,14 @@ Result<PatroniMember> patroniMemberOf(const QString &url, PendingResponse &pendi
     pendingState.waitForFinished();
     pendingConfig.waitForFinished();
     const EgressResponse response = TRY(takeResultOf(pendingState));
-    const EgressResponse configResponse = TRY(takeResultOf(pendingConfig));
-    const auto state = JsonDocument::parse(response.body), config = JsonDocument::parse(configResponse.body);
-    if (!state || !config || !state->root()["patroni"].isObject())
-        return fail(ErrorCode::BadGateway, userText("checks.notPatroni", u"The response (status %1) is not Patroni's state"_s,
-                                                    std::max(response.status, configResponse.status)));
+    const auto state = JsonDocument::parse(response.body);
+    if (!state || !state->root()["patroni"].isObject())
+        return fail(ErrorCode::BadGateway,
+                    userText("checks.notPatroni", u"The response (status %1) is not Patroni's state"_s, response.status));
+    const auto config = takeResultOf(pendingConfig).and_then([](const EgressResponse &each) { return JsonDocument::parse(each.body); });
     const auto date = std::ranges::find(response.headers, "date", [](const auto &header) { return std::string_view(header.first); });
     const QString time = date == response.headers.end() ? QString() : QString::fromStdString(date->second).replace("GMT"_L1, "+0000"_L1);
-    return PatroniMember{QUrl(url).host(), *state, *config,
+    return PatroniMember{QUrl(url).host(), *state, config,
                          time.isEmpty() ? QDateTime::currentSecsSinceEpoch()
                                         : QDateTime::fromString(time, Qt::RFC2822Date).toSecsSinceEpoch()};
 }
