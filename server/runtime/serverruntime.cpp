@@ -466,7 +466,7 @@ void ServerRuntime::Private::prepareOutageMode(OutageHost host)
                          : DatabaseStatus{databaseAccess()};
     };
     host.sendHeartbeat = [this] { cluster->wake(); };
-    outage().begin(std::move(host));
+    outage().begin(std::move(host), options.database.succession);
 }
 
 void ServerRuntime::Private::startWorkers()

@@ -4,7 +4,7 @@ mdash_add_library(mdash_outage
             copy/restorewatch.cpp copy/tablesync.cpp copy/wholecluster.cpp copy/workingcopy.cpp
             journal/databasealert.cpp journal/deliveryentry.cpp journal/journalimport.cpp journal/journallingauditor.cpp
             journal/journalrows.cpp journal/outageentries.cpp journal/outagejournal.cpp journal/silenceauthors.cpp
-            peers/outagedecision.cpp peers/peercipher.cpp peers/peerclient.cpp peers/peers.cpp peers/statusboard.cpp
+            peers/hostfindings.cpp peers/outagedecision.cpp peers/peercipher.cpp peers/peerclient.cpp peers/peers.cpp peers/statusboard.cpp
             mode/databasewatch.cpp mode/journalcursor.cpp mode/journalfeed.cpp mode/journalkeeper.cpp mode/outagecoordinator.cpp
             mode/outageincident.cpp mode/outagemode.cpp mode/readauthorisation.cpp
             mode/admission.cpp mode/copyrole.cpp mode/outageround.cpp mode/storeddeliveries.cpp

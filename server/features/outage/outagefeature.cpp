@@ -39,8 +39,9 @@ OutageNode::~OutageNode()
     end();
 }
 
-void OutageNode::begin(OutageHost host)
+void OutageNode::begin(OutageHost host, std::shared_ptr<const Succession> succession)
 {
+    m_board->setSuccession(std::move(succession));
     if (m_node.outage.isEnabled)
         m_service = std::make_unique<OutageService>(m_node, std::move(host), *m_board, m_evaluation, workers());
 }

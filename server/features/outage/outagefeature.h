@@ -30,7 +30,7 @@ public:
     ~OutageNode() override;
 
     /// Call before the node connects to its database.
-    void begin(OutageHost host);
+    void begin(OutageHost host, std::shared_ptr<const Succession> succession);
     /// Call when the node has become ready.
     void wake();
     /// Call before the network stops.

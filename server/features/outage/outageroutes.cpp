@@ -3,6 +3,7 @@
 #include "features/outage/outageservice.h"
 #include "features/outage/peers/peerclient.h"
 #include "model/failurereason.h"
+#include "platform/http/copybackend.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -10,23 +11,31 @@ namespace mdash {
 
 void OutageWorker::declare(Router &router)
 {
-    router.add({Method::Get, "/api/cluster/outage", Access::to("cluster:read"), 0, handler(this, &OutageWorker::readiness)}, OnCopy::Never);
+    router.add({Method::Get, "/api/cluster/outage", Access::to("cluster:read"), 0, handler(this, &OutageWorker::readiness),
+                WithoutDatabase::Remembers});
     const auto status = [this](const Request &, const Principal &) -> Reply {
         return Response::json(jsonOf(OutageStatus{m_outage.m_board->report()}));
     };
     router.add({Method::Get, "/api/outage", Access::signedIn(), 0, status, WithoutDatabase::Remembers});
 }
 
-Reply OutageWorker::readiness(const Request &request, const Principal &)
+Reply OutageWorker::readiness(const Request &request, const Principal &caller)
 {
+    const NodeBase &self = m_outage.m_node;
+    OutageReadiness report{self.outage.isEnabled || self.outage.isOnCopy()};
+    const std::vector<NodeOutageReadiness> findings = m_outage.m_board->findings({self.nodeId, self.name()});
+    if (caller.staleFor && request.query("allow") != u"outage"_s) // it would take the missing ages for missing copies
+        return tl::unexpected(notPossibleInOutage());
+    if (caller.staleFor)
+        return Response::json(jsonOf(OutageReadiness{report.enabled, findings}));
     const ClusterFacts facts = TRY(readClusterFacts(m_work.database, {}));
-    OutageReadiness report{m_outage.m_node.outage.isEnabled};
     ClusterRequest check{.kind = ClusterRequest::Kind::PeerConnectivity};
     for (const ListedNode &node : facts.nodes) {
         if (!node.isRunning)
             continue;
-        report.nodes.push_back({node.id, node.name});
-        const bool isSelf = node.id == m_outage.m_node.nodeId && m_outage.m_service;
+        const auto found = std::ranges::find(findings, node.id, &NodeOutageReadiness::id);
+        report.nodes.push_back(found == findings.end() ? NodeOutageReadiness{node.id, node.name} : *found);
+        const bool isSelf = node.id == self.nodeId && m_outage.m_service;
         if (const qint64 copiedAt = (isSelf ? m_outage.m_service->heartbeat() : node.outage.value_or(OutageHeartbeat())).copiedAt)
             report.nodes.back().copyAgeSeconds = std::max<qint64>(0, facts.time - copiedAt) / 1'000;
         if (node.outage)

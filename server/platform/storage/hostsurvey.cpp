@@ -24,7 +24,9 @@ tl::expected<SurveyedHost, ConnectFailure> readHost(const DatabaseOptions &optio
     const HostConnection opened = TRY(openHost(options, name, host));
     const auto held = sockets.hold(socketOf(opened.connection));
     const ServerFacts server = TRY(readServerFacts(opened, options, host));
-    return SurveyedHost{.server = server, .members = readStoredMembers(opened.connection, options)};
+    return SurveyedHost{.server = server,
+                        .members = readStoredMembers(opened.connection, options),
+                        .position = server.isWritable ? QString() : readStandbyPosition(opened.connection, options)};
 }
 
 /// Asks the peers that only this host names at once, so that their silence does not add to that of another host.
@@ -143,6 +145,7 @@ std::vector<SurveyedHost> surveyHosts(const DatabaseOptions &options)
         if (chosen->standing == Standing::Current && chosen->server.isWritable && !options.allowsGalera)
             noteRivals(succession, hosts, *chosen);
     }
+    succession.setSurvey(std::make_shared<const std::vector<SurveyedHost>>(hosts));
     return hosts;
 }
 

@@ -10,6 +10,7 @@ struct SurveyedHost
     ServerFacts server;
     std::optional<ConnectFailure> failure{}; // of the connection; nothing else is known then
     StoredMembers members{};
+    QString position{}; // see readStandbyPosition()
     Standing standing = Standing::Unknown;
     bool isHeldBack = false; // see Succession::isHeldBack()
     bool isChosen = false; // as the primary, which may be read-only

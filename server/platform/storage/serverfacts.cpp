@@ -67,6 +67,16 @@ StoredMembers readStoredMembers(QSqlDatabase connection, const DatabaseOptions &
     return members;
 }
 
+QString readStandbyPosition(QSqlDatabase connection, const DatabaseOptions &options)
+{
+    const auto rows = ask(connection, options.kind,
+                          options.kind == DatabaseKind::Mysql // each product skips the other's comment
+                              ? u"SELECT /*!80000 @@GLOBAL.gtid_executed */ /*M! @@GLOBAL.gtid_slave_pos */"_s
+                              : u"SELECT CAST(GREATEST(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS TEXT)"
+                                " WHERE pg_is_in_recovery()"_s);
+    return rows && !rows->empty() ? rows->front().value(0).simplified() : QString();
+}
+
 /// On PostgreSQL it waits for no standby, so that reads work meanwhile. A standby that has a later commit has this one too.
 tl::expected<void, ConnectFailure> storeEntry(QSqlDatabase connection, const DatabaseOptions &options, const ServerFacts &server,
                                               const SuccessionEntry &entry)

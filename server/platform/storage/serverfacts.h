@@ -19,6 +19,8 @@ struct StoredMembers
                                                                         const QString &host);
 /// Empty if they cannot be read.
 [[nodiscard]] StoredMembers readStoredMembers(QSqlDatabase connection, const DatabaseOptions &options);
+/// What a standby has received on PostgreSQL, as a WAL location, or has applied on MySQL and MariaDB, as GTIDs. Empty if unknown.
+[[nodiscard]] QString readStandbyPosition(QSqlDatabase connection, const DatabaseOptions &options);
 /// Does nothing if another process has changed the entry since @p server was read.
 [[nodiscard]] tl::expected<void, ConnectFailure> storeEntry(QSqlDatabase connection, const DatabaseOptions &options,
                                                             const ServerFacts &server, const SuccessionEntry &entry);

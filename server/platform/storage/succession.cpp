@@ -12,6 +12,7 @@
 namespace mdash {
 
 constexpr std::chrono::seconds confirmationTime{10}, longestRestart{20};
+constexpr std::chrono::seconds surveyLifetime{45}; // a node with one host that works asks it only every 30 s
 
 Succession::Succession(QString file, QStringList addresses, AskPeers askPeers)
     : m_file(std::move(file)), m_addresses(std::move(addresses)), m_askPeers(std::move(askPeers)), m_rivalsWaitUntil(longestRestart)
@@ -160,6 +161,19 @@ std::vector<Succession::PeerEntry> Succession::ask(const Peers &peers, bool also
     if (peers.isEmpty() && !alsoLoadBalancer)
         return {};
     return m_askPeers(peers, alsoLoadBalancer, origin.section(u'/', 0, 0), entries());
+}
+
+Succession::Survey Succession::recentSurvey() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_surveyValidUntil.hasExpired() ? nullptr : m_survey;
+}
+
+void Succession::setSurvey(Survey survey)
+{
+    const std::lock_guard lock(m_mutex);
+    m_survey = std::move(survey);
+    m_surveyValidUntil.setRemainingTime(surveyLifetime);
 }
 
 std::optional<ServerFacts> Succession::serverInUse() const

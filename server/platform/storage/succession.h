@@ -12,6 +12,7 @@
 namespace mdash {
 
 enum class SqlFailure;
+struct SurveyedHost;
 
 /// What a process knows of the order in which database servers were the primary, and which server it uses. See "Never go back" in
 /// README.md. Thread-safe. Shared by all connections of the process.
@@ -59,6 +60,13 @@ public:
     [[nodiscard]] std::vector<PeerEntry> ask(const Peers &peers, bool alsoLoadBalancer, const QString &origin) const;
     std::atomic<bool> isBehindPeer{false}; // by that peer's word, which is only a reason to ask
 
+    // The hosts:
+
+    using Survey = std::shared_ptr<const std::vector<SurveyedHost>>;
+    /// The last result of surveyHosts(), or null if that is too old to be trusted.
+    [[nodiscard]] Survey recentSurvey() const;
+    void setSurvey(Survey survey);
+
     // The server in use:
 
     /// Counts the changes of that server. A connection that is older than the last one must not be used.
@@ -95,7 +103,8 @@ private:
     bool m_isLoaded = false;
     Peers m_peers;
     std::optional<ServerFacts> m_inUse;
-    QDeadlineTimer m_confirmedUntil{0}, m_rivalsWaitUntil;
+    Survey m_survey;
+    QDeadlineTimer m_confirmedUntil{0}, m_rivalsWaitUntil, m_surveyValidUntil{0};
 };
 
 } // namespace mdash

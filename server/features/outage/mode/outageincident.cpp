@@ -99,6 +99,7 @@ void OutageIncident::pollPeers(const StatusBoard::Callers &alsoKnown, bool isLea
     const Millis beganAt = m_context.boot.now();
     m_peers.poll(m_round.status);
     m_seen.poll = {m_round.status, beganAt, m_context.boot.now(), m_peers.statuses(), m_peers.reachesLoadBalancer()};
+    m_parts.board.setPeers(m_node.header ? m_node.header->cluster.nodes : std::vector<ListedNode>(), m_peers.statuses());
     m_seen.hasJustUsedCopy = !m_node.hasJoined && (isLeavingCluster || hasJustUsedWorkingCopy(m_context));
     for (const PeerStatus &peer : m_seen.poll->peers) {
         if (m_node.database.isLost())

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/codec/described.h"
+#include "api/outage.h"
 #include "features/operations/crashes/crashexchange.h"
 
 namespace mdash {
@@ -39,6 +39,8 @@ struct PeerStatus
     qint64 databaseTime = 0; // 0 unless it has measured that clock
     QString shards{}; // those whose results it passes on, as a hexadecimal bit mask; empty if it does not share the evaluation
     std::vector<CrashRecord> crashes{}; // only in responses
+    std::optional<std::vector<HostFinding>> hosts{}; // likewise
+    std::optional<OutageReport> outage{}; // likewise
     bool isOverdue = false; // not sent: it did not respond to the last poll, so this is an earlier response
 };
 template<>
@@ -64,6 +66,8 @@ inline constexpr auto members<PeerStatus> = MemberList{sparse("clusterId", &Peer
                                                        sparse("sources", &PeerStatus::sources),
                                                        sparse("databaseTime", &PeerStatus::databaseTime),
                                                        sparse("shards", &PeerStatus::shards),
-                                                       sparse("crashes", &PeerStatus::crashes)};
+                                                       sparse("crashes", &PeerStatus::crashes),
+                                                       sparse("hosts", &PeerStatus::hosts),
+                                                       sparse("outage", &PeerStatus::outage)};
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/outage/peers/statusboard.h"
 
 #include "api/codec/describedjson.h"
+#include "features/outage/peers/hostfindings.h"
 #include "platform/cluster/outagetimers.h"
 #include "platform/http/uri.h"
 #include "platform/work/knowncrashes.h"
@@ -36,6 +37,42 @@ std::shared_ptr<OutageJournal> StatusBoard::journal() const
     return m_journal;
 }
 
+void StatusBoard::setSuccession(std::shared_ptr<const Succession> succession)
+{
+    const std::lock_guard lock(m_mutex);
+    m_succession = std::move(succession);
+}
+
+void StatusBoard::setPeers(const std::vector<ListedNode> &listed, const std::vector<PeerStatus> &polled)
+{
+    const std::lock_guard lock(m_mutex);
+    m_peers.clear();
+    m_polledAt = m_boot.now();
+    for (const ListedNode &node : listed) {
+        if (node.isRunning)
+            m_peers[node.id] = {node.id, node.name};
+    }
+    for (const PeerStatus &peer : polled) {
+        if (!peer.isOverdue)
+            m_peers[peer.id] = {.id = peer.id, .name = peer.name, .hosts = peer.hosts, .outage = peer.outage};
+    }
+}
+
+std::vector<NodeOutageReadiness> StatusBoard::findings(NodeOutageReadiness self) const
+{
+    const std::lock_guard lock(m_mutex);
+    self.hosts = m_succession ? hostFindingsOf(*m_succession, m_status.clusterId) : std::nullopt;
+    self.outage = m_report;
+    std::vector nodes{self};
+    const bool isRecent = m_boot.now() - m_polledAt < timers::peerMemory;
+    for (const auto &[id, peer] : m_peers) {
+        if (id != self.id)
+            nodes.push_back(isRecent ? peer : NodeOutageReadiness{id, peer.name});
+    }
+    std::ranges::sort(nodes, {}, &NodeOutageReadiness::name);
+    return nodes;
+}
+
 StatusBoard::Callers StatusBoard::takeCallers()
 {
     const std::lock_guard lock(m_mutex);
@@ -49,6 +86,8 @@ PeerStatus StatusBoard::statusFor(const std::optional<PeerStatus> &caller)
         m_callers.insert_or_assign(caller->id, *caller);
     PeerStatus status = m_status;
     status.crashes = crashesForPeers(KnownCrashes::ofProcess());
+    status.hosts = m_succession ? hostFindingsOf(*m_succession, m_status.clusterId) : std::nullopt;
+    status.outage = m_report;
     if (m_boot.now() - m_publishedAt > timers::stuckRound) {
         status.isCandidate = status.isSender = status.isFinishing = false;
         status.copiedAt = 0;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/outage.h"
+#include "features/outage/copy/clusterfacts.h"
 #include "features/outage/journal/outagejournal.h"
 #include "features/outage/peers/peercipher.h"
 #include "features/outage/peers/peerstatus.h"
@@ -30,6 +30,12 @@ public:
     [[nodiscard]] std::optional<OutageReport> report() const;
     [[nodiscard]] std::shared_ptr<OutageJournal> journal() const;
 
+    void setSuccession(std::shared_ptr<const Succession> succession);
+    /// @p listed are the nodes of the local copy, and @p polled the result of a poll.
+    void setPeers(const std::vector<ListedNode> &listed, const std::vector<PeerStatus> &polled);
+    /// What this node, which is @p self, and its peers find. That of a peer is unknown unless it has just responded to a poll.
+    [[nodiscard]] std::vector<NodeOutageReadiness> findings(NodeOutageReadiness self) const;
+
     /// Nodes of earlier releases do not name the @p caller.
     [[nodiscard]] PeerStatus statusFor(const std::optional<PeerStatus> &caller);
     /// A ReadinessExtension.
@@ -47,6 +53,9 @@ private:
     Millis m_publishedAt{0};
     std::optional<OutageReport> m_report;
     std::shared_ptr<OutageJournal> m_journal;
+    std::shared_ptr<const Succession> m_succession; // null on SQLite
+    std::map<QString, NodeOutageReadiness> m_peers; // by id
+    Millis m_polledAt{0};
 };
 
 } // namespace mdash
