@@ -171,6 +171,7 @@ Result<std::vector<NotificationEntry>> NotificationHistory::list(OrgId orgId, co
     };
     fetch(!filter.rule.isEmpty(), u"o.nkey IN (SELECT nkey FROM alert_message_rule WHERE org_id = ? AND rule_uid = ?)"_s,
           {orgId, filter.rule});
+    fetch(filter.isOnCopy, u"(o.finished_at IS NULL OR o.nkey IN (SELECT nkey FROM alert_attempt))"_s, {});
     fetch(!filter.group.isEmpty(), u"o.group_id = ?"_s, {filter.group});
     fetch(!filter.integration.isEmpty(), u"o.integration_uid = ?"_s, {filter.integration});
     fetch(!filter.state.isEmpty() && derived.isEmpty(), u"o.state = ?"_s, {filter.state});

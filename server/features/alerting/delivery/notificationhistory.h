@@ -26,6 +26,7 @@ public:
         bool showsReasons = false; // include why connections failed; for server administrators only
         QString receiver{}; // the current name of a contact point
         QStringList words{}; // each must occur in the title, a rule, the contact point, the integration, the node or the error
+        bool isOnCopy = false; // omits those that ended before the journals begin, of which the local copy has only a few
     };
 
     explicit NotificationHistory(Database &database) : m_database(database) {}

@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/delivery/notificationexplanation.h"
+#include "platform/http/copybackend.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -36,9 +37,8 @@ void NotificationHistoryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("alert.rules:read"), writes = Access::to("alert.notifications:write");
     const Effect changes = Effect::command("notification", "nkey");
-    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)}, OnCopy::Never);
-    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)},
-               OnCopy::Never);
+    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)});
+    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)});
     router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes,
                 changes.worded(userText("auditAction.resolvedNotificationManually", u"{actor} resolved a notification manually"_s)), 1_KiB,
                 handler(this, &NotificationHistoryRoutes::resolve)});
@@ -89,6 +89,9 @@ Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Re
 Result<Response> NotificationHistoryRoutes::list(const Request &request, const Principal &caller)
 {
     auto filter = TRY(filterOf(request));
+    filter.isOnCopy = caller.staleFor.has_value();
+    if (filter.isOnCopy && request.query("allow") != u"outage"_s) // the caller would take the list for complete
+        return tl::unexpected(notPossibleInOutage());
     auto visible = TRY(m_visibleRules(caller, {}));
     const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", defaultPage), 1, maxPageSize));
     filter.showsReasons = caller.isServerAdmin;
@@ -106,7 +109,9 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
         }
         page.next.reset();
         for (const NotificationEntry &entry : found) {
-            if (isReadableNotification(rules[entry.idempotencyKey], visible))
+            // The copy lacks the rules of notifications from before the outage, so it cannot tell who may read them.
+            const bool lacksRules = filter.isOnCopy && visible.uids && rules[entry.idempotencyKey].uids.isEmpty();
+            if (!lacksRules && isReadableNotification(rules[entry.idempotencyKey], visible))
                 page.notifications.push_back(entry);
             filter.beforeTime = fromEpochMillis(entry.decidedAt);
             filter.beforeKey = entry.idempotencyKey;
@@ -123,14 +128,17 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
 
 Result<NotificationHistory::Found> NotificationHistoryRoutes::found(const Request &request, const Principal &caller, QStringList *rules)
 {
-    const auto missing = fail(ErrorCode::NotFound, userText("notifications.notFound", u"notification not found"_s));
+    const auto missing = caller.staleFor ? tl::unexpected(notPossibleInOutage())
+                                         : fail(ErrorCode::NotFound, userText("notifications.notFound", u"notification not found"_s));
     auto message = TRY(m_history.find(caller.orgId, request.param("nkey"), caller.isServerAdmin));
     if (!message)
         return missing;
     const auto named = TRY(m_history.rulesOf({message->entry}));
     const auto visible = TRY(m_visibleRules(caller, ruleUidsOf(named)));
     const NotificationHistory::Rules listed = named.empty() ? NotificationHistory::Rules() : named.begin()->second;
-    if (!isReadableNotification(listed, visible))
+    // The copy has neither the rules nor the attempts of an earlier notification, but the journal has the last attempts.
+    const bool isIncomplete = caller.staleFor && listed.uids.isEmpty() && (visible.uids || message->entry.attempts == 0);
+    if (isIncomplete || !isReadableNotification(listed, visible))
         return missing;
     if (rules)
         *rules = listed.uids;
@@ -152,7 +160,8 @@ Result<Response> NotificationHistoryRoutes::read(const Request &request, const P
                                 .payload = {message.payload},
                                 .alerts = alertsInPayload(message.payload),
                                 .retryRejection = rejection};
-    TRY(m_addWaits(caller, details));
+    if (!caller.staleFor) // the copy has no history
+        TRY(m_addWaits(caller, details));
     return Response::json(jsonOf(details));
 }
 

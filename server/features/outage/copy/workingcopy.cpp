@@ -17,11 +17,15 @@ Result<void> adaptToOneNode(Database &copy, const CopyHeader &header, TimePoint 
 {
     TRY(copy.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ?"_s, {header.cluster.clusterId, header.cluster.keyCheck}));
     TRY(copy.execute(u"UPDATE cluster_event_seq SET last_id = ?"_s, {header.cluster.lastEvent}));
+    const QString addNode = u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state,"
+                            " started_at, heartbeat_at, clock_offset, last_event, fingerprints, detail)"
+                            " VALUES (?, ?, '', ?, '', 0, '', 'gone', 0, 0, 0, 0, '{}', '{}')"_s;
     // The journal tells attempts apart by their owner, so this incarnation must differ from all others of the node.
-    TRY(copy.execute(u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at,"
-                     " heartbeat_at, clock_offset, last_event, fingerprints, detail) VALUES (?, ?, '', '', '', 0, '', 'gone', 0, 0, 0, 0,"
-                     " '{}', '{}')"_s,
-                     {header.nodeId, epochMillisOf(now)}));
+    TRY(copy.execute(addNode, {header.nodeId, epochMillisOf(now), u""_s}));
+    for (const ListedNode &peer : header.cluster.nodes) { // so that the list of notifications can name their sender
+        if (peer.id != header.nodeId)
+            TRY(copy.execute(addNode, {peer.id, 0, peer.name}));
+    }
     // Posted alerts expire again once a post has shown that their sender reaches outage mode.
     TRY(copy.execute(u"UPDATE alert_received SET look_at = ?"_s, {epochMillisOf(TimePoint::max())}));
     return {};
