@@ -117,6 +117,7 @@ void ClusterStatusFeed::followConnection()
         pollAddresses();
     if (state.databaseFault.isEmpty()) {
         m_outagePoll.stop();
+        m_findings.clear();
         fetchOutageSender();
     } else if (!m_outagePoll.isActive()) {
         m_watch.forgetResponses();
@@ -166,12 +167,37 @@ void ClusterStatusFeed::fetchOutageSender()
     });
 }
 
+void ClusterStatusFeed::fetchFindings()
+{
+    if (std::exchange(m_isFetchingFindings, true))
+        return;
+    const ApiCall call{.path = u"/api/cluster/outage?allow=outage"_s, .deadline = 5s};
+    m_client.fetch<OutageReadiness>(call, this, [this](const Result<OutageReadiness> &report) {
+        m_isFetchingFindings = false;
+        if (m_databaseFault.isEmpty())
+            return;
+        m_findings = report.value_or(OutageReadiness()).nodes;
+        if (report && m_respondedAt == 0) {
+            m_reported = ClusterReport();
+            for (const NodeOutageReadiness &node : m_findings) {
+                m_reported->nodes.emplace_back().id = node.id;
+                m_reported->nodes.back().name = node.name;
+            }
+        }
+        update(true);
+    });
+}
+
 void ClusterStatusFeed::checkDatabase()
 {
     fetchOutageSender();
     const bool worksElsewhere =
         std::ranges::any_of(m_watch.probes(), [](const NodeProbeResult &each) { return each.readiness && each.readiness->isReady; });
     m_databaseFault = worksElsewhere ? QString() : m_client.state().databaseFault;
+    if (worksElsewhere)
+        m_findings.clear();
+    else
+        fetchFindings();
     if (!worksElsewhere && !m_error)
         m_error = Error{ErrorCode::Unavailable, m_databaseFault, u"database.unavailable"_s, {}};
     if (m_client.state().phase == ConnectionState::Phase::SignInNeeded)
@@ -186,8 +212,12 @@ ClusterReport ClusterStatusFeed::corrected(const ClusterReport &reported) const
     ClusterReport report = correctedReport(reported, m_watch.probes(), isCurrent(), m_databaseFault);
     if (isDisconnected())
         applyProbes(report.nodes, m_watch.probes());
-    for (MemberReport &node : report.nodes)
+    for (MemberReport &node : report.nodes) {
         node.self = node.self && m_isOnline && !isThroughBalancer();
+        const auto found = std::ranges::find(m_findings, node.id, &NodeOutageReadiness::id);
+        if (node.state == "unknown"_L1 && found != m_findings.end() && (found->hosts || found->outage)) // only its peers reach it
+            node.state = unreadyStateOf(found->outage);
+    }
     if (hasLostAllNodes()) {
         report.health = u"down"_s;
         report.message = {{}, tr("No node is responding."), {}};

@@ -21,7 +21,8 @@ public:
     /// Call this when refreshing is paused or a response is overdue. The next response clears the mark.
     void markOutdated();
 
-    /// Empty before the first response. See correctedReport() for the additional states. Through a load balancer, no node is `self`.
+    /// Empty before the first response. See correctedReport() for the additional states. Through a load balancer, no node is `self`. If the
+    /// console was opened during an outage, it has only the nodes' names and states.
     [[nodiscard]] const std::optional<ClusterReport> &cluster() const { return m_cluster; }
     /// Whether cluster() is up to date.
     [[nodiscard]] bool isCurrent() const;
@@ -31,6 +32,8 @@ public:
     [[nodiscard]] const QString &databaseFault() const { return m_databaseFault; }
     /// Set if the nodes are in outage mode: together with databaseFault(), unless only alerting is affected.
     [[nodiscard]] std::optional<OutageReport> outage() const;
+    /// What the nodes find at the database hosts. Empty without a databaseFault(), or if the last request has failed.
+    [[nodiscard]] const std::vector<NodeOutageReadiness> &findings() const { return m_findings; }
     [[nodiscard]] const BalancerStatus &balancer() const { return m_balancer.status(); }
     [[nodiscard]] bool isThroughBalancer() const { return m_isOnline && m_client.state().isBalancer; }
     /// Whether the nodes have stopped responding, both directly and through the load balancer.
@@ -53,6 +56,7 @@ private:
     [[nodiscard]] ClusterReport corrected(const ClusterReport &reported) const;
     void checkDatabase();
     void fetchOutageSender();
+    void fetchFindings();
     void update(bool isForced = false);
 
     ClusterClient &m_client;
@@ -63,9 +67,10 @@ private:
     std::optional<Error> m_error;
     QString m_databaseFault;
     QString m_outageSender; // according to the client's node
+    std::vector<NodeOutageReadiness> m_findings;
     qint64 m_respondedAt = 0;
     QTimer m_outagePoll; // runs while the client's node reports a failing database
-    bool m_isFetching = false, m_isFetchingSender = false, m_isOutdated = false, m_isOnline = false;
+    bool m_isFetching = false, m_isFetchingSender = false, m_isFetchingFindings = false, m_isOutdated = false, m_isOnline = false;
 };
 
 } // namespace mdash::console

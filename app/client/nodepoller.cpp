@@ -11,7 +11,7 @@ void correctNode(MemberReport &node, const NodeProbeResult &probe, bool isCurren
 {
     const bool lacksDatabase = probe.readiness && !probe.readiness->databaseFault.isEmpty();
     if (lacksDatabase || (isOutage && probe.readiness && !probe.readiness->isReady)) {
-        node.state = u"unready"_s;
+        node.state = unreadyStateOf(probe.readiness->outage);
         node.waitsFor = probe.readiness->reason;
     } else if (!isCurrent) {
         node.state = u"unknown"_s;
@@ -21,6 +21,11 @@ void correctNode(MemberReport &node, const NodeProbeResult &probe, bool isCurren
 }
 
 } // namespace
+
+QString unreadyStateOf(const std::optional<OutageReport> &outage)
+{
+    return outage && outage->reads ? u"outage"_s : u"unready"_s;
+}
 
 ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &probes, bool isCurrent, const QString &databaseFault)
 {
@@ -49,7 +54,7 @@ void applyProbes(std::vector<MemberReport> &nodes, const NodeProbeResults &probe
     for (MemberReport &node : nodes) {
         const NodeProbeResult probe = probes.value(node.id);
         if (probe.readiness) {
-            node.state = probe.readiness->isReady ? u"responding"_s : u"unready"_s;
+            node.state = probe.readiness->isReady ? u"responding"_s : unreadyStateOf(probe.readiness->outage);
             node.waitsFor = probe.readiness->reason;
         } else if (probe.silentSince > 0) {
             node.state = u"unreachable"_s;

@@ -17,8 +17,12 @@ struct NodeProbeResult
 };
 using NodeProbeResults = QHash<QString, NodeProbeResult>; // by node id
 
+/// The state of a node that responds, but is not ready: `outage` if it serves dashboards in outage mode, and otherwise `unready`.
+[[nodiscard]] QString unreadyStateOf(const std::optional<OutageReport> &outage);
+
 /// Returns @p report, corrected by the console's own probes. Adds the node states `silent` (stopped responding, with no heartbeat since),
-/// `unready` and `unknown`, and the health `unknown`. No node is ready unless @p isCurrent. @p databaseFault is a message, or empty.
+/// `unready`, `outage` and `unknown`, and the health `unknown`. No node is ready unless @p isCurrent. @p databaseFault is a message, or
+/// empty.
 [[nodiscard]] ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &probes, bool isCurrent,
                                             const QString &databaseFault);
 

@@ -151,7 +151,7 @@ std::vector<Row> evaluatorRows(const ClusterReport &cluster, const std::optional
         const AlertEvaluator evaluator = share == shares.nodes.end() ? AlertEvaluator{} : *share;
         const NodeDeliveryStatus totals = sender == senders.end() ? NodeDeliveryStatus{} : *sender;
         const qint64 age = cluster.now - node.heartbeatAt;
-        const bool hasHeartbeat = node.state != "unknown"_L1 && node.state != "unready"_L1;
+        const bool hasHeartbeat = node.state != "unknown"_L1 && node.state != "unready"_L1 && node.state != "outage"_L1;
         const Cell offset{AlertingTexts::tr("%1 ms").arg(signedText(node.clockOffsetMs)), node.clockOffsetMs}, unknown{u"–"_s, -1};
         rows.push_back({node.id,
                         {{node.name, {}},

@@ -58,6 +58,8 @@ Cell stateCell(const MemberReport &node, qint64 now)
         return {ClusterRows::tr("Down for %1").arg(durationText(now - node.heartbeatAt)), 3, State::Down};
     if (node.state == "unready"_L1)
         return {ClusterRows::tr("Not ready"), 3, State::Down, node.waitsFor.value_or(QString())};
+    if (node.state == "outage"_L1)
+        return {ClusterRows::tr("Serves dashboards"), 2, State::Warning, node.waitsFor.value_or(QString())};
     if (node.state == "silent"_L1)
         return {ClusterRows::tr("Not responding"), 3, State::Warning,
                 ClusterRows::tr("The node stopped responding to this console, and has sent no heartbeat since.")};

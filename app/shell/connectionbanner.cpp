@@ -1,5 +1,6 @@
 #include "shell/connectionbanner.h"
 
+#include "models/hostdiagnosis.h"
 #include "models/texts.h"
 #include "widgets/banner.h"
 
@@ -159,8 +160,10 @@ void ConnectionBanner::showBalancerFault()
 void ConnectionBanner::showDatabaseFault()
 {
     QStringList unready, unknown, messages;
-    for (const MemberReport &node : m_statusFeed.cluster().value_or(ClusterReport()).nodes)
-        (node.state == "unready"_L1 ? unready : unknown).append(node.name);
+    for (const MemberReport &node : m_statusFeed.cluster().value_or(ClusterReport()).nodes) {
+        if (node.state != "outage"_L1)
+            (node.state == "unready"_L1 ? unready : unknown).append(node.name);
+    }
     const auto outage = m_statusFeed.outage();
     if (outage)
         messages.append(outageModeMessage(*outage));
@@ -170,7 +173,8 @@ void ConnectionBanner::showDatabaseFault()
         messages.append(tr("Status unknown: %1.").arg(unknown.join(u", "_s)));
     if (!outage)
         messages.append(tr("The nodes resume automatically when the database is back."));
-    m_banner->showMessage(State::Down, m_statusFeed.databaseFault(), messages.join(u' '));
+    const QString missingPrimary = diagnoseHosts(m_statusFeed.findings()).missingPrimary;
+    m_banner->showMessage(State::Down, missingPrimary.isEmpty() ? m_statusFeed.databaseFault() : missingPrimary, messages.join(u' '));
 }
 
 } // namespace mdash::console

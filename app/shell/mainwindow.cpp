@@ -330,7 +330,8 @@ void MainWindow::showStatus()
     Page *shown = m_tabs->current();
     const bool isOutage = m_wasOnline && (m_client.state().phase != Phase::Online || !m_statusFeed.databaseFault().isEmpty());
     if (shown) {
-        shown->setOutage(isOutage);
+        const bool servesReads = m_client.state().phase == Phase::Online && m_client.state().outage.value_or(OutageReport()).reads;
+        shown->setOutage(isOutage, servesReads);
         if (m_clock.isOutdated(shown->respondedAt() + shown->refreshPauseMs()))
             shown->markStale();
         if (shown->progress() == Page::Progress::Failed)

@@ -28,6 +28,8 @@ void StatusLine::showConnection(const ConnectionState &state)
     const QString name = state.isBalancer ? tr("Load balancer %1").arg(state.nodeName) : state.nodeName;
     if (state.phase != ConnectionState::Phase::Online)
         m_node->showMessage(State::Degraded, tr("Not connected"));
+    else if (state.outage && state.outage->reads && !state.databaseFault.isEmpty())
+        m_node->showMessage(State::Warning, tr("%1, in outage mode").arg(name));
     else if (!state.problem.isEmpty() || !state.databaseFault.isEmpty())
         m_node->showMessage(State::Down, (state.isBalancer ? tr("No ready node behind %1") : tr("%1 is not ready")).arg(state.nodeName));
     else

@@ -51,7 +51,8 @@ void showFailure(QWidget &widget, const Error &error)
 {
     const std::optional<Freshness> before = ownFreshness(widget);
     const bool wasLoaded = before == Freshness::Fresh || before == Freshness::Stale;
-    setFreshness(widget, error.code == ErrorCode::Forbidden ? Freshness::Forbidden : wasLoaded ? Freshness::Stale : Freshness::Failed);
+    const Freshness empty = error.messageId == u"database.unavailable" ? Freshness::NoDatabase : Freshness::Failed;
+    setFreshness(widget, error.code == ErrorCode::Forbidden ? Freshness::Forbidden : wasLoaded ? Freshness::Stale : empty);
 }
 
 State shownState(const QWidget &widget, State state)
@@ -66,6 +67,7 @@ QString absenceText(Freshness freshness)
     case Freshness::Loading: return QCoreApplication::translate("Freshness", "Loading…");
     case Freshness::Stale: return QCoreApplication::translate("Freshness", "The current data is not available.");
     case Freshness::Failed: return QCoreApplication::translate("Freshness", "The data could not be loaded.");
+    case Freshness::NoDatabase: return QCoreApplication::translate("Freshness", "This cannot be shown until the database is back.");
     case Freshness::Forbidden: return QCoreApplication::translate("Freshness", "You do not have permission to see this.");
     }
     return {};

@@ -13,6 +13,7 @@ enum class Freshness {
     Loading, // the first response has not arrived
     Stale, // an earlier response is still shown
     Failed, // there is nothing to show
+    NoDatabase, // as Failed, for this reason
     Forbidden,
 };
 

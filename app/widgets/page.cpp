@@ -117,12 +117,12 @@ void Page::markStale()
     showAge();
 }
 
-void Page::setOutage(bool isOutage)
+void Page::setOutage(bool isOutage, bool servesReads)
 {
     m_isOutage = isOutage;
-    if (isOutage && freshnessOf(*this) == Freshness::Loading)
+    if (isOutage && !servesReads && freshnessOf(*this) == Freshness::Loading)
         setFreshness(*this, Freshness::Failed);
-    if (isOutage)
+    if (isOutage && !servesReads)
         markStale();
     showError();
 }

@@ -83,8 +83,9 @@ public:
     [[nodiscard]] virtual qint64 refreshPauseMs() const { return 0; }
     /// Marks the data as stale and shows its age until the next response. Call it again to update the age.
     virtual void markStale();
-    /// While the window reports an outage, the page does not show its own error as well.
-    void setOutage(bool isOutage);
+    /// While the window reports an outage, the page does not show its own error as well. It counts as outdated at once, unless
+    /// the node @p servesReads in outage mode.
+    void setOutage(bool isOutage, bool servesReads);
 
 Q_SIGNALS:
     void progressChanged();

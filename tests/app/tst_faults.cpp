@@ -170,13 +170,14 @@ private Q_SLOTS:
         QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"notifications: 1 (Tenant)."_s},
                                                              .texts = {{u"overview"_s, u"Undelivered notifications: 1."_s}},
                                                              .precedesWindow = true};
-        QTest::newRow("database-down") << Fault{.window = {u"The database is unreachable."_s, allUnready, u"Database unavailable"_s},
-                                                .pages = Shown::Outage,
-                                                .texts = unready,
-                                                .badges = unknown,
-                                                .withinMs = 8'000,
-                                                .profile = withoutPlainHttp,
-                                                .map = u"Load balancer: Up"_s};
+        QTest::newRow("database-down") << Fault{
+            .window = {u"The primary database server 127.0.0.1:"_s, allUnready, u"Database unavailable"_s},
+            .pages = Shown::Outage,
+            .texts = unready,
+            .badges = unknown,
+            .withinMs = 8'000,
+            .profile = withoutPlainHttp,
+            .map = u"Load balancer: Up"_s};
         QTest::newRow("database-read-only") << Fault{
             .window = {u"The database is read-only."_s, allUnready, u"No ready node behind 127.0.0.1:"_s},
             .pages = Shown::Outage,
@@ -317,6 +318,7 @@ private Q_SLOTS:
         QVERIFY(request(u"long-outage"_s));
         for (const QString &text : {u"has been unavailable since "_s, u"silences work."_s, u" sends the notifications."_s})
             QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window).contains(text), qPrintable(visibleText(window)), 2 * timeoutMs);
+        WAIT_TO_SEE(window, u"|Down, was the primary|node-1, node-2, node-3|"_s);
         saveScreenshots(window, u"outage-during"_s);
         window.go(u"dashboards"_s);
         WAIT_TO_SEE(*window.page(u"dashboards"_s), u"Ops|"_s);

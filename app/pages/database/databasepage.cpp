@@ -7,6 +7,7 @@
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
+#include "widgets/databasehostscard.h"
 #include "widgets/factlist.h"
 #include "widgets/rowsview.h"
 
@@ -89,6 +90,7 @@ DatabasePage::DatabasePage(ClusterClient &client, const ClusterStatusFeed &statu
     current->body().addWidget(m_facts);
     m_bar->setAccessibleName(tr("Migration progress"));
     m_bar->hide();
+    body().addWidget(new DatabaseHostsCard(statusFeed, this));
     body().addWidget(current);
     auto *migration = new QVBoxLayout(new QWidget(this));
     migration->setContentsMargins(0, 8, 0, 0);
@@ -105,6 +107,17 @@ DatabasePage::DatabasePage(ClusterClient &client, const ClusterStatusFeed &statu
     m_tabs->addTab(scrollable(m_safety), tr("Standbys and backups"));
     m_tabs->addTab(migration->parentWidget(), tr("Migration"));
     body().addWidget(m_tabs, 1);
+    auto *notice = hintLabel(tr("The size, checks, backups and migration cannot be shown until the database is back."), this);
+    notice->setAlignment(Qt::AlignTop);
+    body().addWidget(notice, 1);
+    const auto showAvailableParts = [this, &statusFeed, current, notice] {
+        const bool isAvailable = statusFeed.databaseFault().isEmpty() || progress() == Progress::Ready;
+        current->setVisible(isAvailable);
+        m_tabs->setVisible(isAvailable);
+        notice->setVisible(!isAvailable);
+    };
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, showAvailableParts);
+    showAvailableParts();
     addPageAction(m_safety->backupAction());
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &DatabasePage::refresh);

@@ -2,7 +2,7 @@
 
 #include "api/nodereports.h"
 #include "client/nodeerror.h"
-#include "client/readiness.h"
+#include "client/nodepoller.h"
 #include "languages/servertexts.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
@@ -81,7 +81,8 @@ void AllNodesTab::showReadiness(const QString &nodeId, const NodeOutcome &outcom
         return;
     }
     MemberReport text;
-    text.state = readiness->state == "ready"_L1 && !isReady ? u"unready"_s : readiness->state;
+    text.state =
+        readiness->state == "ready"_L1 && !isReady ? unreadyStateOf(readinessIn(outcome).value_or(Readiness()).outage) : readiness->state;
     put(u"state"_s, stateCell(text, 0));
     put(u"database"_s, readiness->database == "ok"_L1 ? messageCell(tr("Connected"), State::Ok) : messageCell(tr("Failing"), State::Down));
     put(u"waits"_s, messageCell(serverText(readiness->waitingFor)));

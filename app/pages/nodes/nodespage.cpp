@@ -41,7 +41,8 @@ Badge nodesBadge(const ClusterReport &cluster)
         return {{}, State::Unknown};
     if (cluster.health == "ok"_L1 || ready == std::ssize(cluster.nodes))
         return {};
-    const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
+    const qsizetype resting =
+        countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s) + countInState(cluster, u"outage"_s);
     return {QString::number(std::ssize(cluster.nodes) - ready),
             ready + resting == std::ssize(cluster.nodes) ? State::Degraded : State::Down, u"state:!"_s};
 }

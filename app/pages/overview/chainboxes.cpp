@@ -3,6 +3,7 @@
 #include "client/clusterstatusfeed.h"
 #include "languages/servertexts.h"
 #include "models/clusterrows.h"
+#include "models/hostdiagnosis.h"
 
 #include <QCoreApplication>
 
@@ -60,12 +61,16 @@ ChainBox nodeBoxOf(const ClusterStatusFeed &statusFeed, const MemberReport &node
     return box;
 }
 
-/// Without the server's parts, one box stands for the whole database. In an outage, no host is usable as the primary.
+/// In an outage, the hosts are as the nodes find them. If no host is known, one box stands for the whole database.
 void addDatabaseBoxes(std::vector<ChainBox> &boxes, const ClusterStatusFeed &statusFeed, const ChainReport &chain, bool isCurrent)
 {
     const Cell seen = databaseCell(statusFeed);
     const DatabaseReport &database = statusFeed.cluster()->database;
     const std::size_t first = boxes.size();
+    for (const HostDiagnosis diagnosis = diagnoseHosts(statusFeed.findings()); const auto &[address, state] : diagnosis.hosts)
+        boxes.push_back({u"database:"_s + address, PartKind::Database, address, state});
+    if (boxes.size() > first)
+        return;
     for (const ChainPart &part : chain.parts) {
         if (part.kind == PartKind::Database)
             boxes.push_back(boxOfPart(part, isCurrent));
@@ -73,12 +78,11 @@ void addDatabaseBoxes(std::vector<ChainBox> &boxes, const ClusterStatusFeed &sta
     if (boxes.size() == first)
         boxes.push_back({u"database:"_s, PartKind::Database});
     for (ChainBox &box : std::span(boxes).subspan(first)) {
-        if (box.title.isEmpty() || (!isCurrent && seen.state != State::Ok))
+        const bool isOnlyHost = boxes.size() == first + 1;
+        if (box.title.isEmpty() || (isOnlyHost && !isCurrent && seen.state != State::Ok))
             box.state = seen;
-        if (boxes.size() > first + 1 && !isCurrent && seen.state == State::Down)
-            box.state.text = ChainTexts::tr("No usable primary.");
         if (box.title.isEmpty())
-            box.title = databaseProductText(database.kind, database.version);
+            box.title = database.kind.isEmpty() ? chainKindText(PartKind::Database) : databaseProductText(database.kind, database.version);
     }
 }
 

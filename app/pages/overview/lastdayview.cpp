@@ -65,6 +65,7 @@ void LastDayView::refresh(qint64 lastEventId)
     m_next.setRemainingTime(std::chrono::seconds(30));
     m_client.fetch<ClusterTimeline>({.path = u"/api/cluster/timeline"_s}, this, [this](const Result<ClusterTimeline> &timeline) {
         showOutcome(*m_chart, timeline);
+        m_chart->setVisible(timeline || m_rows.rowCount() > 0);
         m_note->setVisible(!timeline);
         if (timeline)
             return showTimeline(*timeline);

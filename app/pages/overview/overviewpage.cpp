@@ -10,6 +10,7 @@
 #include "pages/overview/linkbutton.h"
 #include "pages/overview/printablereport.h"
 #include "widgets/banner.h"
+#include "widgets/databasehostscard.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/nodecharts.h"
@@ -75,6 +76,7 @@ QWidget *OverviewPage::createContent()
     column->setContentsMargins({});
     column->setSpacing(10);
     m_availability->addDetail(m_lastDay->table());
+    column->addWidget(new DatabaseHostsCard(m_statusFeed, this));
     column->addWidget(m_availability);
     column->addWidget(m_warningsView);
     column->addWidget(m_crashesLink);

@@ -1,5 +1,5 @@
 foreach(name IN ITEMS tst_traynotifier tst_audittrail tst_clusterclient tst_dashboardtext tst_filteredrows tst_keyedmodel tst_clustermonitor tst_nodemetrics tst_writerequests
-        tst_profilestore tst_writeguard)
+        tst_profilestore tst_writeguard tst_hostdiagnosis)
     mdash_add_test(${name} LINKS mdash_console_models)
 endforeach()
 mdash_add_test(tst_dashboardediting LINKS mdash_console_page_dashboards)

@@ -126,8 +126,13 @@ QWidget *HaPage::createTest()
 void HaPage::refresh()
 {
     m_statusFeed.refresh();
-    fetchDeliveryStatus(m_client, this, DeliveryScope::WithHistory, [this](const Result<DeliveryStatus> &totals) {
+    const bool isOutageMode = m_client.state().outage.has_value(); // which has the list, but may lack the totals
+    if (isOutageMode)
+        m_history->refresh();
+    fetchDeliveryStatus(m_client, this, DeliveryScope::WithHistory, [this, isOutageMode](const Result<DeliveryStatus> &totals) {
         showTotals(totals);
+        if (isOutageMode)
+            return;
         if (totals || totals.error().code == ErrorCode::NotFound) // older nodes lack the totals but have the list
             m_history->refresh();
         else

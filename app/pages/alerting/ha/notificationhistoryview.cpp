@@ -143,18 +143,22 @@ void NotificationHistoryView::refresh()
 {
     if (!m_search->query())
         return showSearchProblem(m_search->query().error().detail);
-    m_client.fetch<NotificationList>({.path = u"/api/alerting/notifications"_s + query()}, this,
-                                     [this, requested = query()](const Result<NotificationList> &page) {
-                                         if (requested != query() || !m_search->query())
-                                             return;
-                                         if (!page && page.error().code == ErrorCode::InvalidInput)
-                                             return showSearchProblem(page.error().detail);
-                                         showOutcome(*m_view, page);
-                                         if (page)
-                                             showPage(*page);
-                                         else
-                                             Q_EMIT failed(page.error());
-                                     });
+    QString path = u"/api/alerting/notifications"_s + query();
+    if (m_client.state().outage)
+        path += query().isEmpty() ? "?allow=outage"_L1 : "&allow=outage"_L1;
+    m_client.send({.path = path}, this, [this, requested = query()](const Result<ApiResponse> &response) {
+        if (requested != query() || !m_search->query())
+            return;
+        const auto page =
+            response.and_then([](const ApiResponse &each) { return readResponse<NotificationList>(each.body.toStdString()); });
+        if (!page && page.error().code == ErrorCode::InvalidInput)
+            return showSearchProblem(page.error().detail);
+        showOutcome(*m_view, page);
+        if (page)
+            showPage(*page, response->staleSeconds.has_value());
+        else
+            Q_EMIT failed(page.error());
+    });
 }
 
 void NotificationHistoryView::showSearchProblem(const QString &problem)
@@ -164,10 +168,17 @@ void NotificationHistoryView::showSearchProblem(const QString &problem)
     Q_EMIT loaded();
 }
 
-void NotificationHistoryView::showPage(const NotificationList &page)
+void NotificationHistoryView::showPage(const NotificationList &page, bool isFromCopy)
 {
     if (m_search->hasWords() && page.query.isEmpty())
         m_searchProblem->showMessage(State::Warning, {}, tr("This node runs an older version that ignores the search words."));
+    else if (isFromCopy)
+        m_searchProblem->showMessage(
+            State::Info, {},
+            tr("This list comes from the nodes' journals, which begin shortly before the outage. Earlier notifications and the totals need the database."));
+    else if (m_client.state().outage)
+        m_searchProblem->showMessage(State::Warning, {},
+                                     tr("This list lacks the notifications of outage mode until the database has stored them."));
     else
         m_searchProblem->clear();
     m_rows.setRows(notificationRows(page.notifications));

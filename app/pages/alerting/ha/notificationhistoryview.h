@@ -47,7 +47,7 @@ private:
     void turnTo(const QStringList &cursors);
     void setReceiver(const QString &receiver);
     void showSearchProblem(const QString &problem);
-    void showPage(const NotificationList &page);
+    void showPage(const NotificationList &page, bool isFromCopy);
 
     ClusterClient &m_client;
     KeyedModel m_rows;
