@@ -184,6 +184,11 @@ void ClusterStatusFeed::fetchFindings()
                 m_reported->nodes.back().name = node.name;
             }
         }
+        // Without outage mode, a node lists only itself.
+        for (const MemberReport &node : m_reported.value_or(ClusterReport()).nodes) {
+            if (report && node.state != "gone"_L1 && std::ranges::count(m_findings, node.id, &NodeOutageReadiness::id) == 0)
+                m_findings.push_back({node.id, node.name});
+        }
         update(true);
     });
 }

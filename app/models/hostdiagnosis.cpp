@@ -184,6 +184,9 @@ HostDiagnosis diagnoseHosts(const std::vector<NodeOutageReadiness> &nodes)
         if (!node.hosts)
             unknown.append(node.name);
     }
+    if (!unknown.isEmpty() && !diagnosis.missingPrimary.isEmpty())
+        diagnosis.advice +=
+            u' ' + HostTexts::tr("Nodes that report nothing may still reach the primary, so make sure that it has stopped.");
     addHostRows(diagnosis, findings, furthest, unknown);
     return diagnosis;
 }

@@ -173,7 +173,9 @@ private Q_SLOTS:
         QTest::newRow("database-down") << Fault{
             .window = {u"The primary database server 127.0.0.1:"_s, allUnready, u"Database unavailable"_s},
             .pages = Shown::Outage,
-            .texts = unready,
+            .texts = {{u"overview"_s, u"node-3|Not ready|"_s},
+                      {u"nodes"_s, u"node-1|Not ready|"_s},
+                      {u"database"_s, u"All servers|Unknown|node-"_s}},
             .badges = unknown,
             .withinMs = 8'000,
             .profile = withoutPlainHttp,

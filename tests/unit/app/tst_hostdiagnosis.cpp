@@ -85,6 +85,7 @@ private Q_SLOTS:
 
         QCOMPARE(linesOf(diagnosis), (QStringList{u"db1|Down, was the primary|a"_s, u"All servers|Unknown|b"_s}));
         QCOMPARE(diagnosis.missingPrimary, u"The primary database server db1 is down."_s);
+        QVERIFY(diagnosis.advice.endsWith(u"make sure that it has stopped."_s));
     }
 };
 
