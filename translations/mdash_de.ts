@@ -12644,8 +12644,8 @@
         <translation>Die Datenbank ist seit %1 nicht verfügbar.</translation>
     </message>
     <message id="outage.readsAndSilences">
-        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
-        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Anmelden und der Verlauf nicht.</translation>
+        <source>Dashboards, alerts and silences work. Saving, passwords and history do not.</source>
+        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Passwörter und der Verlauf nicht.</translation>
     </message>
     <message id="outage.reads">
         <source>Dashboards work. Silences and other changes do not.</source>
@@ -16627,10 +16627,6 @@
         <source>The nodes reach it.</source>
         <translation>Die Knoten erreichen ihn.</translation>
     </message>
-    <message>
-        <source>No usable primary.</source>
-        <translation>Kein nutzbarer Primärserver.</translation>
-    </message>
 </context>
 <context>
     <name>ClusterRows</name>
@@ -16797,6 +16793,10 @@
     <message>
         <source>%1 is not safe to stop. %2</source>
         <translation>%1 kann nicht gefahrlos gestoppt werden. %2</translation>
+    </message>
+    <message>
+        <source>Serves dashboards</source>
+        <translation>Liefert Dashboards</translation>
     </message>
 </context>
 <context>
@@ -17681,6 +17681,149 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>You do not have permission to see this.</source>
         <translation>Sie haben keine Berechtigung, dies zu sehen.</translation>
+    </message>
+    <message>
+        <source>This cannot be shown until the database is back.</source>
+        <translation>Dies lässt sich erst anzeigen, wenn die Datenbank wieder verfügbar ist.</translation>
+    </message>
+</context>
+<context>
+    <name>HostDiagnosis</name>
+    <message>
+        <source>Superseded</source>
+        <translation>Ersetzt</translation>
+    </message>
+    <message>
+        <source>Primary</source>
+        <translation>Primärserver</translation>
+    </message>
+    <message>
+        <source>Writable, but not used</source>
+        <translation>Beschreibbar, aber nicht genutzt</translation>
+    </message>
+    <message>
+        <source>Read-only primary</source>
+        <translation>Schreibgeschützter Primärserver</translation>
+    </message>
+    <message>
+        <source>Standby of a former primary</source>
+        <translation>Standby eines früheren Primärservers</translation>
+    </message>
+    <message>
+        <source>Standby</source>
+        <translation>Standby</translation>
+    </message>
+    <message>
+        <source>Without this cluster&apos;s data</source>
+        <translation>Ohne die Daten dieses Clusters</translation>
+    </message>
+    <message>
+        <source>Refuses the connection</source>
+        <translation>Lehnt die Verbindung ab</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk and the nodes&apos; connections to it.</source>
+        <translation>Der Primärserver %1 antwortet; stufen Sie daher keinen Standby-Server hoch. Prüfen Sie sein Protokoll, seine Platte und die Verbindungen der Knoten zu ihm.</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes, so do not promote another server. The nodes turn to it unless the primary comes back.</source>
+        <translation>%1 nimmt Schreibzugriffe an; stufen Sie daher keinen weiteren Server hoch. Die Knoten wechseln dorthin, sofern der Primärserver nicht zurückkehrt.</translation>
+    </message>
+    <message>
+        <source>The primary %1 accepts no writes. Make it writable again, or finish the switchover.</source>
+        <translation>Der Primärserver %1 nimmt keine Schreibzugriffe an. Machen Sie ihn wieder beschreibbar, oder schließen Sie die Umschaltung ab.</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, but the nodes cannot use it. Correct the cause that the table shows.</source>
+        <translation>Der Primärserver %1 antwortet, aber die Knoten können ihn nicht nutzen. Beheben Sie die Ursache, die die Tabelle nennt.</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, %1 is furthest ahead. If nothing promotes a standby by itself, promote that one or start the primary again.</source>
+        <translation>Von den antwortenden Standby-Servern ist %1 am weitesten. Falls nichts von selbst einen Standby-Server hochstuft, stufen Sie diesen hoch, oder starten Sie den Primärserver wieder.</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, these are equally far ahead: %1. If nothing promotes a standby by itself, promote one of them or start the primary again.</source>
+        <translation>Von den antwortenden Standby-Servern sind diese gleich weit: %1. Falls nichts von selbst einen Standby-Server hochstuft, stufen Sie einen davon hoch, oder starten Sie den Primärserver wieder.</translation>
+    </message>
+    <message>
+        <source>The standbys&apos; positions cannot be compared here. If nothing promotes a standby by itself, compare them on the servers and promote the one that is furthest ahead, or start the primary again.</source>
+        <translation>Die Positionen der Standby-Server lassen sich hier nicht vergleichen. Falls nichts von selbst einen Standby-Server hochstuft, vergleichen Sie sie auf den Servern und stufen Sie den hoch, der am weitesten ist, oder starten Sie den Primärserver wieder.</translation>
+    </message>
+    <message>
+        <source>%1 responds, but lacks the latest changes. Start the primary again. If that is gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
+        <translation>%1 antwortet, aber ihm fehlen die letzten Änderungen. Starten Sie den Primärserver wieder. Ist dieser endgültig verloren, geben Sie die Änderungen auf: Führen Sie auf einem Knoten „metrics-dashboard-server admin accept-database-server %1“ aus.</translation>
+    </message>
+    <message>
+        <source>No current standby responds at [database] host. Start the primary again, or make its address lead to a promoted standby.</source>
+        <translation>Unter [database] host antwortet kein aktueller Standby-Server. Starten Sie den Primärserver wieder, oder lassen Sie seine Adresse zu einem hochgestuften Standby-Server führen.</translation>
+    </message>
+    <message>
+        <source>Its position is unknown.</source>
+        <translation>Seine Position ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Its position is %1.</source>
+        <translation>Seine Position ist %1.</translation>
+    </message>
+    <message>
+        <source>Its newest heartbeat is from %1.</source>
+        <translation>Sein neuester Heartbeat ist von %1.</translation>
+    </message>
+    <message>
+        <source>Standby, furthest ahead</source>
+        <translation>Standby, am weitesten</translation>
+    </message>
+    <message>
+        <source>Down, was the primary</source>
+        <translation>Ausgefallen, war Primärserver</translation>
+    </message>
+    <message>
+        <source>The nodes disagree</source>
+        <translation>Die Knoten sind uneins</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>Alle Server</translation>
+    </message>
+    <message>
+        <source>A node reports nothing if it does not respond, or runs an older version.</source>
+        <translation>Ein Knoten meldet nichts, wenn er nicht antwortet oder eine ältere Version hat.</translation>
+    </message>
+    <message>
+        <source>The database has no primary.</source>
+        <translation>Die Datenbank hat keinen Primärserver.</translation>
+    </message>
+    <message>
+        <source>The primary database server %1 is down.</source>
+        <translation>Der Primärserver der Datenbank, %1, ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Nodes that report nothing may still reach the primary, so make sure that it has stopped.</source>
+        <translation>Knoten, die nichts melden, erreichen den Primärserver vielleicht noch; vergewissern Sie sich daher, dass er angehalten ist.</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>According to</source>
+        <translation>Laut</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
 </context>
 <context>
@@ -27796,11 +27939,6 @@ Browser: %3</translation>
         <translation>Keine Antwort mehr von %1.</translation>
     </message>
     <message>
-        <source>Check the database&apos;s free disk space and its standbys. Until it accepts writes, running nodes may be shown as down.</source>
-        <comment>cluster.databaseUnwritableAdvice</comment>
-        <translation>Prüfen Sie den freien Speicherplatz der Datenbank und ihre Standby-Server. Bis sie wieder Schreibzugriffe annimmt, können laufende Knoten als ausgefallen erscheinen.</translation>
-    </message>
-    <message>
         <source>The evaluation of alert rules is overdue by up to %1 s.</source>
         <comment>cluster.evaluationOverdue</comment>
         <translation>Die Auswertung der Alarmregeln ist um bis zu %1 s überfällig.</translation>
@@ -29739,11 +29877,6 @@ Browser: %3</translation>
         <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
         <comment>checks.noSpareStandby</comment>
         <translation>Kein synchroner Standby-Server ist in Reserve, daher stoppt der Ausfall eines einzigen alle Schreibvorgänge.</translation>
-    </message>
-    <message>
-        <source>Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere.</source>
-        <comment>checks.noSpareStandbyAdvice</comment>
-        <translation>Fügen Sie einen weiteren synchronen Standby-Server hinzu. Wenn ein Werkzeug wie Patroni das Warten dann beendet, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
     </message>
     <message>
         <source>The nodes connect through a pooler, whose own limits they cannot see.</source>
@@ -32775,6 +32908,91 @@ Browser: %3</translation>
         <comment>database.rivalFarBehind</comment>
         <translation>er wurde beschreibbar gemacht, während der Cluster weiter auf %1 schrieb, und ihm fehlen diese Änderungen. Um sie aufzugeben, führen Sie &quot;metrics-dashboard-server admin accept-database-server %2&quot; aus</translation>
     </message>
+    <message>
+        <source>Passwords do not work while the database is unavailable. Run &quot;metrics-dashboard-server admin sign-in-code&quot; on a node. Enter that one-time code in the console, or open %1/login?code=CODE in a browser.</source>
+        <comment>auth.onlyCodeInOutage</comment>
+        <translation>Passwörter funktionieren nicht, solange die Datenbank nicht verfügbar ist. Führen Sie „metrics-dashboard-server admin sign-in-code“ auf einem Knoten aus. Geben Sie diesen Einmalcode in der Konsole ein, oder öffnen Sie %1/login?code=CODE in einem Browser.</translation>
+    </message>
+    <message>
+        <source>Nothing is known that would promote a standby, so the database stays down.</source>
+        <comment>chain.notPromoted</comment>
+        <translation>Es ist nichts bekannt, das einen Standby hochstufen würde, daher bleibt die Datenbank ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Nothing is known that would promote a standby. The nodes do not.</source>
+        <comment>checks.noFailoverTool</comment>
+        <translation>Es ist nichts bekannt, das einen Standby hochstufen würde. Die Knoten tun das nicht.</translation>
+    </message>
+    <message>
+        <source>With Patroni, set [database] patroni_urls. If another tool or your provider promotes a standby, mark the check as handled elsewhere.</source>
+        <comment>checks.noFailoverToolAdvice</comment>
+        <translation>Setzen Sie mit Patroni [database] patroni_urls. Wenn ein anderes Werkzeug oder Ihr Anbieter einen Standby hochstuft, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>Fügen Sie einen Standby hinzu, oder reparieren Sie einen. Wenn Patroni diesen ersetzen würde, siehe die Prüfung failover. Markieren Sie diese Prüfung bei einem anderen solchen Werkzeug als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Patroni has no standby that it would promote.</source>
+        <comment>checks.noSuccessor</comment>
+        <translation>Patroni hat keinen Standby, den es hochstufen würde.</translation>
+    </message>
+    <message>
+        <source>The response (status %1) is not Patroni&apos;s state</source>
+        <comment>checks.notPatroni</comment>
+        <translation>Die Antwort (Status %1) ist nicht der Zustand von Patroni</translation>
+    </message>
+    <message>
+        <source>This Patroni manages another database</source>
+        <comment>checks.otherPatroni</comment>
+        <translation>Dieses Patroni verwaltet eine andere Datenbank</translation>
+    </message>
+    <message>
+        <source>Check the services patroni and etcd on each database server, and run patronictl list.</source>
+        <comment>checks.patroniAdvice</comment>
+        <translation>Prüfen Sie die Dienste patroni und etcd auf jedem Datenbankserver, und führen Sie patronictl list aus.</translation>
+    </message>
+    <message>
+        <source>Patroni is paused, so it would not promote a standby.</source>
+        <comment>checks.patroniPaused</comment>
+        <translation>Patroni ist pausiert und würde daher keinen Standby hochstufen.</translation>
+    </message>
+    <message>
+        <source>Run patronictl resume.</source>
+        <comment>checks.patroniPausedAdvice</comment>
+        <translation>Führen Sie patronictl resume aus.</translation>
+    </message>
+    <message>
+        <source>No Patroni member says that it runs the primary.</source>
+        <comment>checks.patroniUnseen</comment>
+        <translation>Kein Patroni-Mitglied meldet, dass es den Primärserver betreibt.</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 does not reach etcd, which a failover needs.</source>
+        <comment>checks.patroniWithoutEtcd</comment>
+        <translation>Patroni auf %1 erreicht etcd nicht, das für ein Failover nötig ist.</translation>
+    </message>
+    <message>
+        <source>If the primary %1 fails, Patroni promotes %2.</source>
+        <comment>checks.successor</comment>
+        <translation>Wenn der Primärserver %1 ausfällt, stuft Patroni %2 hoch.</translation>
+    </message>
+    <message>
+        <source>Automatic failover</source>
+        <comment>checks.title.failover</comment>
+        <translation>Automatisches Failover</translation>
+    </message>
+    <message>
+        <source>Check whether the database is read-only, and its free disk space and its standbys. Meanwhile, running nodes may be shown as down.</source>
+        <comment>cluster.databaseUnwritableAdvice</comment>
+        <translation>Prüfen Sie, ob die Datenbank schreibgeschützt ist, sowie ihren freien Speicherplatz und ihre Standbys. Solange können laufende Knoten als ausgefallen erscheinen.</translation>
+    </message>
+    <message>
+        <source>The node that made this code does not respond, or no longer serves users. Create a code on another node.</source>
+        <comment>outage.codeIssuerAway</comment>
+        <translation>Der Knoten, der diesen Code erstellt hat, antwortet nicht oder bedient keine Benutzer mehr. Erstellen Sie einen Code auf einem anderen Knoten.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35253,6 +35471,10 @@ Browser: %3</translation>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
     </message>
+    <message>
+        <source>Data sources, contact points and predictions are unknown until the database is back.</source>
+        <translation>Datenquellen, Kontaktpunkte und Vorhersagen sind unbekannt, bis die Datenbank wieder verfügbar ist.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Banner</name>
@@ -35999,10 +36221,6 @@ Browser: %3</translation>
         <translation>Dieser Knoten liefert keine Dashboards, bis sie wieder verfügbar ist.</translation>
     </message>
     <message>
-        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
-        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Anmelden und der Verlauf nicht.</translation>
-    </message>
-    <message>
         <source>Dashboards work. Silences and other changes do not.</source>
         <translation>Dashboards funktionieren. Stummschaltungen und andere Änderungen nicht.</translation>
     </message>
@@ -36065,6 +36283,10 @@ Browser: %3</translation>
     <message>
         <source>Outage mode.</source>
         <translation>Notbetrieb.</translation>
+    </message>
+    <message>
+        <source>Dashboards, alerts and silences work. Saving, passwords and history do not.</source>
+        <translation>Dashboards, Alarme und Stummschaltungen funktionieren. Speichern, Passwörter und der Verlauf nicht.</translation>
     </message>
 </context>
 <context>
@@ -36691,6 +36913,17 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::DatabaseHostsCard</name>
+    <message>
+        <source>Database servers</source>
+        <translation>Datenbankserver</translation>
+    </message>
+    <message>
+        <source>The state of the servers is unknown, because the connected node does not report it now. To see what a node finds at each server, run &quot;metrics-dashboard-server check-cluster&quot; there.</source>
+        <translation>Der Zustand der Server ist unbekannt, weil der verbundene Knoten ihn gerade nicht meldet. Um zu sehen, was ein Knoten bei jedem Server vorfindet, führen Sie dort „metrics-dashboard-server check-cluster“ aus.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DatabasePage</name>
     <message>
         <source>Preparing both databases.</source>
@@ -36847,6 +37080,10 @@ Browser: %3</translation>
     <message>
         <source>Migration</source>
         <translation>Migration</translation>
+    </message>
+    <message>
+        <source>The size, checks, backups and migration cannot be shown until the database is back.</source>
+        <translation>Größe, Prüfungen, Sicherungen und Migration lassen sich erst anzeigen, wenn die Datenbank wieder verfügbar ist.</translation>
     </message>
 </context>
 <context>
@@ -38893,6 +39130,14 @@ Browser: %3</translation>
     <message>
         <source>This node runs an older version that ignores the search words.</source>
         <translation>Auf diesem Knoten läuft eine ältere Version, die die Suchwörter ignoriert.</translation>
+    </message>
+    <message>
+        <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
+        <translation>Diese Liste stammt aus den Journalen der Knoten, die kurz vor dem Ausfall beginnen. Frühere Benachrichtigungen und die Summen benötigen die Datenbank.</translation>
+    </message>
+    <message>
+        <source>This list lacks the notifications of outage mode until the database has stored them.</source>
+        <translation>In dieser Liste fehlen die Benachrichtigungen des Notbetriebs, bis die Datenbank sie gespeichert hat.</translation>
     </message>
 </context>
 <context>
@@ -41326,6 +41571,10 @@ Browser: %3</translation>
     <message>
         <source>No ready node behind %1</source>
         <translation>Kein bereiter Knoten hinter %1</translation>
+    </message>
+    <message>
+        <source>%1, in outage mode</source>
+        <translation>%1, im Notbetrieb</translation>
     </message>
 </context>
 <context>

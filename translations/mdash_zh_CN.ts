@@ -12583,8 +12583,8 @@
         <translation>数据库自 %1 起不可用。</translation>
     </message>
     <message id="outage.readsAndSilences">
-        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
-        <translation>仪表板、告警和静默可用。保存、登录和历史记录不可用。</translation>
+        <source>Dashboards, alerts and silences work. Saving, passwords and history do not.</source>
+        <translation>仪表板、告警和静默可用。保存、密码登录和历史记录不可用。</translation>
     </message>
     <message id="outage.reads">
         <source>Dashboards work. Silences and other changes do not.</source>
@@ -16562,10 +16562,6 @@
         <source>The nodes reach it.</source>
         <translation>节点可以访问它。</translation>
     </message>
-    <message>
-        <source>No usable primary.</source>
-        <translation>没有可用的主库。</translation>
-    </message>
 </context>
 <context>
     <name>ClusterRows</name>
@@ -16732,6 +16728,10 @@
     <message>
         <source>%1 is not safe to stop. %2</source>
         <translation>现在停止 %1 并不安全。%2</translation>
+    </message>
+    <message>
+        <source>Serves dashboards</source>
+        <translation>正在提供仪表板</translation>
     </message>
 </context>
 <context>
@@ -17616,6 +17616,149 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>You do not have permission to see this.</source>
         <translation>您没有查看此内容的权限。</translation>
+    </message>
+    <message>
+        <source>This cannot be shown until the database is back.</source>
+        <translation>数据库恢复之前无法显示此内容。</translation>
+    </message>
+</context>
+<context>
+    <name>HostDiagnosis</name>
+    <message>
+        <source>Superseded</source>
+        <translation>已被取代</translation>
+    </message>
+    <message>
+        <source>Primary</source>
+        <translation>主库</translation>
+    </message>
+    <message>
+        <source>Writable, but not used</source>
+        <translation>可写，但未使用</translation>
+    </message>
+    <message>
+        <source>Read-only primary</source>
+        <translation>只读的主库</translation>
+    </message>
+    <message>
+        <source>Standby of a former primary</source>
+        <translation>原主库的备用服务器</translation>
+    </message>
+    <message>
+        <source>Standby</source>
+        <translation>备用服务器</translation>
+    </message>
+    <message>
+        <source>Without this cluster&apos;s data</source>
+        <translation>没有此集群的数据</translation>
+    </message>
+    <message>
+        <source>Refuses the connection</source>
+        <translation>拒绝连接</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk and the nodes&apos; connections to it.</source>
+        <translation>主库 %1 有响应，因此请勿提升备用服务器。请检查其日志、磁盘以及各节点与它的连接。</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes, so do not promote another server. The nodes turn to it unless the primary comes back.</source>
+        <translation>%1 接受写入，因此请勿再提升其他服务器。除非主库恢复，否则节点会改用它。</translation>
+    </message>
+    <message>
+        <source>The primary %1 accepts no writes. Make it writable again, or finish the switchover.</source>
+        <translation>主库 %1 不接受写入。请使其恢复可写，或完成切换。</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, but the nodes cannot use it. Correct the cause that the table shows.</source>
+        <translation>主库 %1 有响应，但节点无法使用它。请排除表中所示的原因。</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, %1 is furthest ahead. If nothing promotes a standby by itself, promote that one or start the primary again.</source>
+        <translation>在有响应的备用服务器中，%1 的进度最新。如果没有机制自动提升备用服务器，请提升该服务器，或重新启动主库。</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, these are equally far ahead: %1. If nothing promotes a standby by itself, promote one of them or start the primary again.</source>
+        <translation>在有响应的备用服务器中，以下服务器并列最新：%1。如果没有机制自动提升备用服务器，请提升其中之一，或重新启动主库。</translation>
+    </message>
+    <message>
+        <source>The standbys&apos; positions cannot be compared here. If nothing promotes a standby by itself, compare them on the servers and promote the one that is furthest ahead, or start the primary again.</source>
+        <translation>无法在此比较各备用服务器的位置。如果没有机制自动提升备用服务器，请在服务器上比较并提升进度最新的一台，或重新启动主库。</translation>
+    </message>
+    <message>
+        <source>%1 responds, but lacks the latest changes. Start the primary again. If that is gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
+        <translation>%1 有响应，但缺少最新的更改。请重新启动主库。如果主库已永久丢失，请放弃这些更改：在一个节点上运行“metrics-dashboard-server admin accept-database-server %1”。</translation>
+    </message>
+    <message>
+        <source>No current standby responds at [database] host. Start the primary again, or make its address lead to a promoted standby.</source>
+        <translation>[database] host 中没有数据为最新的备用服务器响应。请重新启动主库，或让其地址指向已提升的备用服务器。</translation>
+    </message>
+    <message>
+        <source>Its position is unknown.</source>
+        <translation>其位置未知。</translation>
+    </message>
+    <message>
+        <source>Its position is %1.</source>
+        <translation>其位置为 %1。</translation>
+    </message>
+    <message>
+        <source>Its newest heartbeat is from %1.</source>
+        <translation>其最新心跳的时间为 %1。</translation>
+    </message>
+    <message>
+        <source>Standby, furthest ahead</source>
+        <translation>备用服务器，进度最新</translation>
+    </message>
+    <message>
+        <source>Down, was the primary</source>
+        <translation>宕机，原为主库</translation>
+    </message>
+    <message>
+        <source>The nodes disagree</source>
+        <translation>各节点结果不一致</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>所有服务器</translation>
+    </message>
+    <message>
+        <source>A node reports nothing if it does not respond, or runs an older version.</source>
+        <translation>节点无响应或运行较旧版本时，不会报告任何结果。</translation>
+    </message>
+    <message>
+        <source>The database has no primary.</source>
+        <translation>数据库没有主库。</translation>
+    </message>
+    <message>
+        <source>The primary database server %1 is down.</source>
+        <translation>数据库主库 %1 已宕机。</translation>
+    </message>
+    <message>
+        <source>Nodes that report nothing may still reach the primary, so make sure that it has stopped.</source>
+        <translation>未报告结果的节点可能仍能连接主库，因此请确认主库已停止。</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>According to</source>
+        <translation>报告节点</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -27731,11 +27874,6 @@ IP 地址：%2
         <translation>%1 已停止响应。</translation>
     </message>
     <message>
-        <source>Check the database&apos;s free disk space and its standbys. Until it accepts writes, running nodes may be shown as down.</source>
-        <comment>cluster.databaseUnwritableAdvice</comment>
-        <translation>请检查数据库的可用磁盘空间及其备用服务器。在数据库恢复写入之前，运行中的节点可能显示为已宕机。</translation>
-    </message>
-    <message>
         <source>The evaluation of alert rules is overdue by up to %1 s.</source>
         <comment>cluster.evaluationOverdue</comment>
         <translation>告警规则的评估最多已逾期 %1 秒。</translation>
@@ -29674,11 +29812,6 @@ IP 地址：%2
         <source>No synchronous standby is spare, so the failure of one stops all writes.</source>
         <comment>checks.noSpareStandby</comment>
         <translation>没有多余的同步备用服务器，任何一台故障都会使所有写入停止。</translation>
-    </message>
-    <message>
-        <source>Add another synchronous standby. If a tool such as Patroni then stops the waiting, mark the check as handled elsewhere.</source>
-        <comment>checks.noSpareStandbyAdvice</comment>
-        <translation>请再添加一台同步备用服务器。如果 Patroni 等工具届时会停止等待，请将此检查标记为已在别处处理。</translation>
     </message>
     <message>
         <source>The nodes connect through a pooler, whose own limits they cannot see.</source>
@@ -32710,6 +32843,91 @@ IP 地址：%2
         <comment>database.rivalFarBehind</comment>
         <translation>它被设为可写时集群仍在向 %1 写入，因此缺少这些更改。如要放弃这些更改，请运行 &quot;metrics-dashboard-server admin accept-database-server %2&quot;</translation>
     </message>
+    <message>
+        <source>Passwords do not work while the database is unavailable. Run &quot;metrics-dashboard-server admin sign-in-code&quot; on a node. Enter that one-time code in the console, or open %1/login?code=CODE in a browser.</source>
+        <comment>auth.onlyCodeInOutage</comment>
+        <translation>数据库不可用期间无法使用密码。请在一个节点上运行“metrics-dashboard-server admin sign-in-code”，然后在控制台中输入该一次性登录码，或在浏览器中打开 %1/login?code=CODE。</translation>
+    </message>
+    <message>
+        <source>Nothing is known that would promote a standby, so the database stays down.</source>
+        <comment>chain.notPromoted</comment>
+        <translation>未发现任何会提升备用服务器的工具，因此数据库将保持不可用。</translation>
+    </message>
+    <message>
+        <source>Nothing is known that would promote a standby. The nodes do not.</source>
+        <comment>checks.noFailoverTool</comment>
+        <translation>未发现任何会提升备用服务器的工具。节点不会执行提升。</translation>
+    </message>
+    <message>
+        <source>With Patroni, set [database] patroni_urls. If another tool or your provider promotes a standby, mark the check as handled elsewhere.</source>
+        <comment>checks.noFailoverToolAdvice</comment>
+        <translation>如果使用 Patroni，请设置 [database] patroni_urls。如果由其他工具或您的服务商提升备用服务器，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>请添加或修复一台备用服务器。如果 Patroni 会替换当前这台，请查看 failover 检查。如果使用其他此类工具，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Patroni has no standby that it would promote.</source>
+        <comment>checks.noSuccessor</comment>
+        <translation>Patroni 没有可提升的备用服务器。</translation>
+    </message>
+    <message>
+        <source>The response (status %1) is not Patroni&apos;s state</source>
+        <comment>checks.notPatroni</comment>
+        <translation>响应（状态 %1）不是 Patroni 的状态</translation>
+    </message>
+    <message>
+        <source>This Patroni manages another database</source>
+        <comment>checks.otherPatroni</comment>
+        <translation>此 Patroni 管理的是另一个数据库</translation>
+    </message>
+    <message>
+        <source>Check the services patroni and etcd on each database server, and run patronictl list.</source>
+        <comment>checks.patroniAdvice</comment>
+        <translation>请检查每台数据库服务器上的 patroni 和 etcd 服务，并运行 patronictl list。</translation>
+    </message>
+    <message>
+        <source>Patroni is paused, so it would not promote a standby.</source>
+        <comment>checks.patroniPaused</comment>
+        <translation>Patroni 已暂停，因此不会提升备用服务器。</translation>
+    </message>
+    <message>
+        <source>Run patronictl resume.</source>
+        <comment>checks.patroniPausedAdvice</comment>
+        <translation>请运行 patronictl resume。</translation>
+    </message>
+    <message>
+        <source>No Patroni member says that it runs the primary.</source>
+        <comment>checks.patroniUnseen</comment>
+        <translation>没有任何 Patroni 成员表示自己在运行主服务器。</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 does not reach etcd, which a failover needs.</source>
+        <comment>checks.patroniWithoutEtcd</comment>
+        <translation>%1 上的 Patroni 无法访问 etcd，而故障转移需要它。</translation>
+    </message>
+    <message>
+        <source>If the primary %1 fails, Patroni promotes %2.</source>
+        <comment>checks.successor</comment>
+        <translation>如果主服务器 %1 发生故障，Patroni 会提升 %2。</translation>
+    </message>
+    <message>
+        <source>Automatic failover</source>
+        <comment>checks.title.failover</comment>
+        <translation>自动故障转移</translation>
+    </message>
+    <message>
+        <source>Check whether the database is read-only, and its free disk space and its standbys. Meanwhile, running nodes may be shown as down.</source>
+        <comment>cluster.databaseUnwritableAdvice</comment>
+        <translation>请检查数据库是否为只读，以及其可用磁盘空间和备用服务器。在此期间，运行中的节点可能显示为宕机。</translation>
+    </message>
+    <message>
+        <source>The node that made this code does not respond, or no longer serves users. Create a code on another node.</source>
+        <comment>outage.codeIssuerAway</comment>
+        <translation>创建此登录码的节点没有响应，或已不再为用户提供服务。请在另一个节点上创建登录码。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35188,6 +35406,10 @@ IP 地址：%2
         <source>Loading…</source>
         <translation>正在加载…</translation>
     </message>
+    <message>
+        <source>Data sources, contact points and predictions are unknown until the database is back.</source>
+        <translation>数据库恢复之前，数据源、联络点和预测均为未知。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Banner</name>
@@ -35934,10 +36156,6 @@ IP 地址：%2
         <translation>在其恢复之前，此节点不提供仪表板。</translation>
     </message>
     <message>
-        <source>Dashboards, alerts and silences work. Saving, signing in and history do not.</source>
-        <translation>仪表板、告警和静默可用。保存、登录和历史记录不可用。</translation>
-    </message>
-    <message>
         <source>Dashboards work. Silences and other changes do not.</source>
         <translation>仪表板可用。静默和其他更改不可用。</translation>
     </message>
@@ -36000,6 +36218,10 @@ IP 地址：%2
     <message>
         <source>Outage mode.</source>
         <translation>应急模式。</translation>
+    </message>
+    <message>
+        <source>Dashboards, alerts and silences work. Saving, passwords and history do not.</source>
+        <translation>仪表板、告警和静默可用。保存、密码登录和历史记录不可用。</translation>
     </message>
 </context>
 <context>
@@ -36626,6 +36848,17 @@ IP 地址：%2
     </message>
 </context>
 <context>
+    <name>mdash::console::DatabaseHostsCard</name>
+    <message>
+        <source>Database servers</source>
+        <translation>数据库服务器</translation>
+    </message>
+    <message>
+        <source>The state of the servers is unknown, because the connected node does not report it now. To see what a node finds at each server, run &quot;metrics-dashboard-server check-cluster&quot; there.</source>
+        <translation>服务器状态未知，因为所连接的节点目前没有报告。要查看某个节点在各服务器上的检测结果，请在该节点上运行“metrics-dashboard-server check-cluster”。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DatabasePage</name>
     <message>
         <source>Preparing both databases.</source>
@@ -36782,6 +37015,10 @@ IP 地址：%2
     <message>
         <source>Migration</source>
         <translation>迁移</translation>
+    </message>
+    <message>
+        <source>The size, checks, backups and migration cannot be shown until the database is back.</source>
+        <translation>数据库恢复之前无法显示大小、检查、备份和迁移。</translation>
     </message>
 </context>
 <context>
@@ -38828,6 +39065,14 @@ IP 地址：%2
     <message>
         <source>This node runs an older version that ignores the search words.</source>
         <translation>此节点运行的旧版本会忽略搜索词。</translation>
+    </message>
+    <message>
+        <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
+        <translation>此列表来自各节点的应急日志，这些日志从故障前不久开始。更早的通知和总数需要数据库。</translation>
+    </message>
+    <message>
+        <source>This list lacks the notifications of outage mode until the database has stored them.</source>
+        <translation>在数据库存储应急模式的通知之前，此列表不包含这些通知。</translation>
     </message>
 </context>
 <context>
@@ -41261,6 +41506,10 @@ IP 地址：%2
     <message>
         <source>No ready node behind %1</source>
         <translation>%1 后没有就绪的节点</translation>
+    </message>
+    <message>
+        <source>%1, in outage mode</source>
+        <translation>%1，处于应急模式</translation>
     </message>
 </context>
 <context>
