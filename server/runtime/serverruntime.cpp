@@ -290,7 +290,8 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
                             {[this] { return std::max<qint64>(0, bus->position()); },
                              [this](const NodeLook &look) {
                                  node.health.onDatabaseAnswered();
-                                 gate->heard();
+                                 if (gate->writes.state() != WriteMonitor::State::ReadOnly) // only the probe ends that state
+                                     gate->heard();
                                  bus->tell(look.newestEvent);
                                  features->onPoll(look);
                              },

@@ -262,3 +262,14 @@ def test_a_primary_that_became_read_only_serves_reads_and_says_why_it_saves_noth
         set_read_only(database_server, "off")
     restarted.wait_ready()
     wait_until(lambda: try_to_save(node, "saved").ok, 5, "writable again")
+
+
+def test_every_node_notices_the_end_of_each_read_only_period(make_cluster, database_server):
+    nodes = make_cluster(3, balancer=None, settings={"database.outage_mode": "false"}).nodes
+    for _ in range(4):
+        set_read_only(database_server, "on")
+        try:
+            wait_until(lambda: all(readiness(node).get("reason") == "database-read-only" for node in nodes), 15, "all nodes notice", 0.2)
+        finally:
+            set_read_only(database_server, "off")
+        wait_until(lambda: all(node.status_of("/readyz") == 200 for node in nodes), 15, "all nodes are ready again", 0.2)
