@@ -39,7 +39,7 @@ def main() -> int:
     arguments = parse_arguments(__doc__)
     api = Api(arguments.node, {"code": arguments.code})
     api.ask("POST", "/api/dashboards/db", {"dashboard": DASHBOARD, "folderUid": FOLDER, "overwrite": True})
-    print("Saving and viewing a dashboard every second. An alert changes every minute, and the primary dies just before it does.", flush=True)
+    print("Saving and viewing a dashboard every second. An alert changes every minute, and the primary dies just before.", flush=True)
     writer, saved = Writer(arguments, api.token, lead=0), list[str]()
     primary = ""
 

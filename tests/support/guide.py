@@ -95,7 +95,7 @@ class Site(contextlib.ExitStack):
 
 
 class PatroniSite(Site):
-    """`networks` maps each database server's address to the command that runs a program on its network. By default, they are on loopback."""
+    """`networks` maps each database server's address to the command that runs a program on its network. The default is loopback."""
 
     def __init__(self, root: pathlib.Path, networks: dict[str, tuple[str, ...]] | None = None) -> None:
         port = free_port()  # the ports of Patroni and etcd are fixed, so this one also reserves the addresses

@@ -33,8 +33,9 @@ class PatroniServer(Machine):
             shutil.chown(root / directory, ACCOUNT or os.getuid())
         self.services["patroni"] = lambda verb: {"kill": self.kill, "stop": self.units["patroni"].stop, "start": self.start}[verb]()
         # The scripts that it runs must not see this machine's own PostgreSQL, or its systemd.
-        self.profile += ('sh() { command sh -c "pg_lsclusters() { cat clusters 2>/dev/null || true; }; pg_ctlcluster() { echo \\"\\$@\\"; };'
-                         ' systemctl() { echo \\"\\$@\\" >> ../systemctl; }; . ./$1" "$1"; }\n')
+        stand_ins = ('pg_lsclusters() { cat clusters 2>/dev/null || true; }; pg_ctlcluster() { echo "$@"; };'
+                     ' systemctl() { echo "$@" >> ../systemctl; }; . "./$0"')
+        self.profile += f'sh() {{ command sh -c {shlex.quote(stand_ins)} "$1"; }}\n'
 
     def receive(self, directory: pathlib.Path) -> pathlib.Path:
         copy = shutil.copytree(directory, self.home / directory.name, dirs_exist_ok=True)

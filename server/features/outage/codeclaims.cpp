@@ -8,7 +8,6 @@
 #include "features/outage/mode/outagesettings.h"
 #include "platform/crypto/random.h"
 #include "platform/feature/nodebase.h"
-#include "platform/http/directroutes.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;

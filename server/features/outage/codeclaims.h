@@ -4,10 +4,9 @@
 #include "features/outage/mode/outagecodes.h"
 #include "features/outage/peers/peerclient.h"
 #include "platform/feature/workerbase.h"
+#include "platform/http/directroutes.h"
 
 namespace mdash {
-
-struct DirectAnswer;
 
 /// Lets any node use up a code of OutageCodes, by asking the node that has made it. Thread-safe.
 class CodeClaims

@@ -46,7 +46,7 @@ def test_the_nodes_report_the_hosts_and_the_notifications_without_a_primary(data
 
         [sender] = (node.name for node in site.nodes if outage_of(node)["sends"])
         for node in site.nodes:
-            wait_until(lambda: [each["state"] for each in notifications(node, admin)] == ["sent"], 30, f"{node.name} lists it", 0.3)
+            wait_until(lambda node=node: [each["state"] for each in notifications(node, admin)] == ["sent"], 30, node.name, 0.3)
             [sent] = notifications(node, admin)
             assert ([rule["title"] for rule in sent["rules"]], sent["node"]) == (["during"], sender)
             details = ask(node, admin, "GET", f"{NOTIFICATIONS}/{sent['nkey']}").json()

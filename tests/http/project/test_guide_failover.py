@@ -93,7 +93,8 @@ def test_a_repetition_keeps_the_ca_and_the_passwords_and_only_root_reads_them(un
 
     first.run(unstarted.init)
 
-    assert {file.name for file, content in files_in(first.home / address).items() if content != before[file]} == {"server.pem", "server.key"}
+    changed = {file.name for file, content in files_in(first.home / address).items() if content != before[file]}
+    assert changed == {"server.pem", "server.key"}
     assert {file.stat().st_mode & 0o777 for file in (*before, first.settings / "patroni-ca.key")} == {0o600}
     (first.settings / "patroni-ca.key").unlink()
     assert "--replace makes a new CA" in first.run(f"! {unstarted.init.strip()} 2>&1\n")
