@@ -293,6 +293,7 @@ QT_TRANSLATE_NOOP3("Server", "Renew the database server's certificate. Once it h
 QT_TRANSLATE_NOOP3("Server", "No organisation has a failed or overdue notification.", "checks.delivered"),
 QT_TRANSLATE_NOOP3("Server", "The load balancer still sent requests to %1 after it was drained.", "checks.drainIgnored"),
 QT_TRANSLATE_NOOP3("Server", "Make it check /readyz?allow=outage instead of /api/health, and notice a failure within [server] drain_delay.", "checks.drainIgnoredAdvice"),
+QT_TRANSLATE_NOOP3("Server", "etcd does not work on %1, so it would lack a majority without the primary's machine, and nothing would be promoted.", "checks.etcdWithoutSpare"),
 QT_TRANSLATE_NOOP3("Server", "Load balancer", "checks.group.balancer"),
 QT_TRANSLATE_NOOP3("Server", "Loss of the database", "checks.group.database"),
 QT_TRANSLATE_NOOP3("Server", "Delivery", "checks.group.delivery"),

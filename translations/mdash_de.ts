@@ -17730,10 +17730,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk and the nodes&apos; connections to it.</source>
-        <translation>Der Primärserver %1 antwortet; stufen Sie daher keinen Standby-Server hoch. Prüfen Sie sein Protokoll, seine Platte und die Verbindungen der Knoten zu ihm.</translation>
-    </message>
-    <message>
         <source>%1 accepts writes, so do not promote another server. The nodes turn to it unless the primary comes back.</source>
         <translation>%1 nimmt Schreibzugriffe an; stufen Sie daher keinen weiteren Server hoch. Die Knoten wechseln dorthin, sofern der Primärserver nicht zurückkehrt.</translation>
     </message>
@@ -17824,6 +17820,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Details</source>
         <translation>Details</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk, its synchronous standby and the nodes&apos; connections to it.</source>
+        <translation>Der Primärserver %1 antwortet, stufen Sie daher keinen Standby hoch. Prüfen Sie sein Log, seine Festplatte, seinen synchronen Standby und die Verbindungen der Knoten zu ihm.</translation>
+    </message>
+    <message>
+        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. &quot;patronictl list&quot; shows whether Patroni is paused.</source>
+        <translation>Patroni stuft binnen einer halben Minute einen Standby hoch, sofern dabei keine Änderungen verloren gehen können. Stufen Sie keinen von Hand hoch. Geschieht das nicht, starten Sie die ausgefallenen Server und auf jedem die Dienste etcd und patroni. „patronictl list“ zeigt, ob Patroni pausiert ist.</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.</source>
+        <translation>Von den Standbys, die antworten, ist %1 am weitesten, ihm können aber Änderungen fehlen, die Benutzer gespeichert haben. Starten Sie die ausgefallenen Server. Stufen Sie ihn nur hoch, wenn diese endgültig verloren sind.</translation>
     </message>
 </context>
 <context>
@@ -32993,6 +33001,11 @@ Browser: %3</translation>
         <comment>outage.codeIssuerAway</comment>
         <translation>Der Knoten, der diesen Code erstellt hat, antwortet nicht oder bedient keine Benutzer mehr. Erstellen Sie einen Code auf einem anderen Knoten.</translation>
     </message>
+    <message>
+        <source>etcd does not work on %1, so it would lack a majority without the primary&apos;s machine, and nothing would be promoted.</source>
+        <comment>checks.etcdWithoutSpare</comment>
+        <translation>etcd funktioniert auf %1 nicht. Ohne den Rechner des Primärservers fehlte ihm daher die Mehrheit, und nichts würde hochgestuft.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35780,6 +35793,10 @@ Browser: %3</translation>
     <message>
         <source>The load balancer %1 got no response from a node (status %2).</source>
         <translation>Der Load Balancer %1 hat von keinem Knoten eine Antwort erhalten (Status %2).</translation>
+    </message>
+    <message>
+        <source>Passwords need the database. Once the nodes are in outage mode, sign in with a one-time code from &quot;metrics-dashboard-server admin sign-in-code&quot;.</source>
+        <translation>Passwörter benötigen die Datenbank. Sobald die Knoten im Notbetrieb sind, melden Sie sich mit einem Einmalcode von „metrics-dashboard-server admin sign-in-code“ an.</translation>
     </message>
 </context>
 <context>

@@ -17665,10 +17665,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <translation>未知</translation>
     </message>
     <message>
-        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk and the nodes&apos; connections to it.</source>
-        <translation>主库 %1 有响应，因此请勿提升备用服务器。请检查其日志、磁盘以及各节点与它的连接。</translation>
-    </message>
-    <message>
         <source>%1 accepts writes, so do not promote another server. The nodes turn to it unless the primary comes back.</source>
         <translation>%1 接受写入，因此请勿再提升其他服务器。除非主库恢复，否则节点会改用它。</translation>
     </message>
@@ -17759,6 +17755,18 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>The primary %1 responds, so do not promote a standby. Check its log, its disk, its synchronous standby and the nodes&apos; connections to it.</source>
+        <translation>主服务器 %1 有响应，因此不要提升备用服务器。请检查它的日志、磁盘、同步备用服务器以及节点到它的连接。</translation>
+    </message>
+    <message>
+        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. &quot;patronictl list&quot; shows whether Patroni is paused.</source>
+        <translation>Patroni 会在半分钟内提升一台备用服务器，除非这样可能丢失更改。请勿手动提升。如果它没有提升，请启动已宕机的服务器，并在每台服务器上启动 etcd 和 patroni 服务。“patronictl list”会显示 Patroni 是否已暂停。</translation>
+    </message>
+    <message>
+        <source>Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.</source>
+        <translation>在有响应的备用服务器中，%1 进度最靠前，但它可能缺少用户已保存的更改。请启动已宕机的服务器。仅当它们无法恢复时才提升它。</translation>
     </message>
 </context>
 <context>
@@ -32928,6 +32936,11 @@ IP 地址：%2
         <comment>outage.codeIssuerAway</comment>
         <translation>创建此登录码的节点没有响应，或已不再为用户提供服务。请在另一个节点上创建登录码。</translation>
     </message>
+    <message>
+        <source>etcd does not work on %1, so it would lack a majority without the primary&apos;s machine, and nothing would be promoted.</source>
+        <comment>checks.etcdWithoutSpare</comment>
+        <translation>etcd 在 %1 上无法工作，因此一旦失去主服务器所在的机器，它将缺少多数，也就不会提升任何服务器。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -35715,6 +35728,10 @@ IP 地址：%2
     <message>
         <source>The load balancer %1 got no response from a node (status %2).</source>
         <translation>负载均衡器 %1 未收到节点的响应（状态 %2）。</translation>
+    </message>
+    <message>
+        <source>Passwords need the database. Once the nodes are in outage mode, sign in with a one-time code from &quot;metrics-dashboard-server admin sign-in-code&quot;.</source>
+        <translation>密码登录需要数据库。节点进入应急模式后，请使用“metrics-dashboard-server admin sign-in-code”生成的一次性代码登录。</translation>
     </message>
 </context>
 <context>

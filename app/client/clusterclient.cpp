@@ -215,6 +215,12 @@ void ClusterClient::onFound(const NodeFinder::Found &found)
                     : m_addresses.isBalancer(state.node)
                         ? tr("The load balancer %1 has no node that is ready.").arg(shortAddress(state.node))
                         : tr("%1 is not ready, and no other node is available.").arg(state.nodeName);
+    if (m_authorization.isEmpty() && !found.databaseFault.isEmpty()) {
+        const bool isKnown = m_state.phase == Phase::SignInNeeded && !m_state.databaseFault.isEmpty(); // keeps the result of an attempt
+        const QString hint = tr("Passwords need the database. Once the nodes are in outage mode, sign in with a one-time code from"
+                                " \"metrics-dashboard-server admin sign-in-code\".");
+        state.problem = isKnown ? m_state.problem : found.databaseFault + u' ' + hint;
+    }
     const QString before = m_state.nodeName;
     set(state);
     if (m_authorization.isEmpty())
@@ -231,8 +237,8 @@ void ClusterClient::startSession()
 {
     ConnectionState state = m_state;
     if (m_credentials.secret.isEmpty()) { // not entered yet, or discarded after a single use
-        state.phase = Phase::SignInNeeded;
-        if (!state.user.isEmpty()) // otherwise it says why the node is not ready
+        const bool isExplained = std::exchange(state.phase, Phase::SignInNeeded) == Phase::SignInNeeded && !state.problem.isEmpty();
+        if (!state.user.isEmpty() && !isExplained) // otherwise it says why the node is not ready
             state.problem = tr("The session has ended. Sign in again; your input is kept.");
         set(state);
         return failWaiting({ErrorCode::Unauthenticated, tr("Sign in first."), {}, {}}, false);

@@ -91,9 +91,9 @@ QString addressWithRole(const SharedFindings &hosts, QLatin1StringView role, boo
 QString adviceAgainstPromotion(const SharedFindings &hosts)
 {
     if (const QString host = addressWithRole(hosts, "primary"_L1); !host.isEmpty())
-        return HostTexts::tr(
-                   "The primary %1 responds, so do not promote a standby. Check its log, its disk and the nodes' connections to it.")
-            .arg(host);
+        return HostTexts::
+            tr("The primary %1 responds, so do not promote a standby. Check its log, its disk, its synchronous standby and the nodes' connections to it.")
+                .arg(host);
     if (const QString host = addressWithRole(hosts, "writable"_L1); !host.isEmpty())
         return HostTexts::tr("%1 accepts writes, so do not promote another server. The nodes turn to it unless the primary comes back.")
             .arg(host);
@@ -104,8 +104,28 @@ QString adviceAgainstPromotion(const SharedFindings &hosts)
     return {};
 }
 
-QString adviceWithoutPrimary(const SharedFindings &hosts, const QStringList &furthest)
+/// Whether a standby that cannot be asked may have been further, or the data of @p standby ends well before the outage.
+bool mayLackChanges(const QString &standby, const SharedFindings &hosts, const std::vector<NodeOutageReadiness> &nodes)
 {
+    constexpr qint64 heartbeatGap = 10'000; // nodes write one every 5 s
+    const qint64 heartbeatAt = std::ranges::find(hosts, standby, &HostFinding::address)->heartbeatAt;
+    const auto isUnseen = [](const HostFinding &host) {
+        return !host.wasPrimary && (host.role == "down"_L1 || host.role == "refusing"_L1);
+    };
+    const auto wroteLater = [&](const auto &node) { return node.outage && node.outage->since > heartbeatAt + heartbeatGap; };
+    return std::ranges::any_of(hosts, isUnseen) || std::ranges::any_of(nodes, wroteLater);
+}
+
+QString adviceWithoutPrimary(const SharedFindings &hosts, const QStringList &furthest, const std::vector<NodeOutageReadiness> &nodes)
+{
+    const bool hasOnlySuperseded = addressWithRole(hosts, "standby"_L1).isEmpty() && !addressWithRole(hosts, "superseded"_L1).isEmpty();
+    if (std::ranges::any_of(nodes, &NodeOutageReadiness::usesPatroni) && !hasOnlySuperseded)
+        return HostTexts::tr(
+            "Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. \"patronictl list\" shows whether Patroni is paused.");
+    if (!furthest.isEmpty() && mayLackChanges(furthest.first(), hosts, nodes))
+        return HostTexts::
+            tr("Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.")
+                .arg(furthest.first());
     if (furthest.size() == 1)
         return HostTexts::
             tr("Of the standbys that respond, %1 is furthest ahead. If nothing promotes a standby by itself, promote that one or start the primary again.")
@@ -178,7 +198,7 @@ HostDiagnosis diagnoseHosts(const std::vector<NodeOutageReadiness> &nodes)
         diagnosis.missingPrimary = lost.isEmpty() ? HostTexts::tr("The database has no primary.")
                                                   : HostTexts::tr("The primary database server %1 is down.").arg(lost);
         furthest = furthestStandbysOf(hosts);
-        diagnosis.advice = adviceWithoutPrimary(hosts, furthest);
+        diagnosis.advice = adviceWithoutPrimary(hosts, furthest, nodes);
     }
     for (const NodeOutageReadiness &node : nodes) {
         if (!node.hosts)

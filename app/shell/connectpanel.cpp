@@ -44,6 +44,7 @@ ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidge
     arrange();
 
     connect(m_kind, &QComboBox::currentIndexChanged, this, &ConnectPanel::showKind);
+    connect(m_kind, &QComboBox::currentIndexChanged, m_secret, &QLineEdit::clear);
     connect(m_submit, &QPushButton::clicked, this, &ConnectPanel::submit);
     connect(m_useBrowser, &QPushButton::clicked, this, &ConnectPanel::startBrowserSignIn);
     for (QLineEdit *field : {m_user, m_secret})
@@ -147,8 +148,9 @@ void ConnectPanel::submit()
         return signInWithBrowser();
     if (m_secret->text().isEmpty())
         return m_secret->setFocus();
-    Q_EMIT entered({static_cast<Credentials::Kind>(m_kind->currentData().toInt()), m_user->text().trimmed(),
-                    Secret(m_secret->text().toUtf8()), !m_keep->isHidden() && m_keep->isChecked()});
+    const auto kind = static_cast<Credentials::Kind>(m_kind->currentData().toInt());
+    const QString secret = kind == Credentials::Kind::Password ? m_secret->text() : m_secret->text().trimmed();
+    Q_EMIT entered({kind, m_user->text().trimmed(), Secret(secret.toUtf8()), !m_keep->isHidden() && m_keep->isChecked()});
 }
 
 void ConnectPanel::follow()

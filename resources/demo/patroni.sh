@@ -13,7 +13,7 @@ write_patroni_files() {
     echo "postgres://metrics_dashboard:$(setting password)@$hosts" | (cd "$DATA/database" &&
         "$program" cluster init --patroni --config node.ini --database - --url "$URL/" --nodes "127.0.0.1:$(node_port 1)" >init.log 2>&1) ||
         die "cluster init failed, see $DATA/database/init.log."
-    sed -n -E '/^(host|ssl_mode|ca_cert_path|patroni_urls) = /p' "$DATA/database/node.ini" >"$DATA/database/settings"
+    sed -n -E '/^(host|ssl_mode|ca_cert_path|patroni_urls|etcd_urls) = /p' "$DATA/database/node.ini" >"$DATA/database/settings"
     sed -i -e "/^host = /{r $DATA/database/settings" -e 'd}' "$DATA/cluster.ini"
     for member in $MEMBERS; do
         # Whoever runs this is the superuser of the socket, which is in a private directory.

@@ -107,7 +107,7 @@ Result<ClusterFiles> ClusterFiles::of(const ClusterSetupRequest &request, const 
     if (hasCa)
         lines << u"ca_cert_path = <folder>/%1"_s.arg(databaseCa);
     if (request.usesPatroni)
-        lines << u"patroni_urls = "_s + patroniUrlsOf(database);
+        lines << patroniSettingsOf(database);
     if (request.allowsBackupApi)
         lines << u"backup_api_enabled = true"_s;
     lines << u"\n[security]\nsecret_key = $__file{<folder>/%1}\nadmin_password = $__file{<folder>/%2}\n"_s.arg(secretKey, adminPassword);

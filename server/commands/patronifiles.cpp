@@ -99,9 +99,11 @@ Result<QMap<QString, QByteArray>> patroniFilesOf(const DatabaseAddress &database
     return files;
 }
 
-QString patroniUrlsOf(const DatabaseAddress &database)
+QStringList patroniSettingsOf(const DatabaseAddress &database)
 {
-    return listOfHosts(patroniHostsOf(database), u"https://<host>:8008"_s);
+    const std::vector<PatroniHost> hosts = patroniHostsOf(database);
+    return {u"patroni_urls = "_s + listOfHosts(hosts, u"https://<host>:8008"_s),
+            u"etcd_urls = "_s + listOfHosts(hosts, u"http://<host>:2381"_s)};
 }
 
 } // namespace mdash

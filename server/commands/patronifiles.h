@@ -9,7 +9,7 @@ namespace mdash {
 /// Patroni's passwords are derived from the key of @p authority, so they stay the same as long as it does.
 [[nodiscard]] Result<QMap<QString, QByteArray>> patroniFilesOf(const DatabaseAddress &database, const KeyAndCertificate &authority);
 
-/// The value of `[database] patroni_urls` that fits those files.
-[[nodiscard]] QString patroniUrlsOf(const DatabaseAddress &database);
+/// The lines of `[database]` that fit those files.
+[[nodiscard]] QStringList patroniSettingsOf(const DatabaseAddress &database);
 
 } // namespace mdash

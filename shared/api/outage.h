@@ -72,6 +72,7 @@ struct NodeOutageReadiness
     // Other nodes report these only while the database fails. Absent if the node did not respond, or is too old.
     std::optional<std::vector<HostFinding>> hosts{};
     std::optional<OutageReport> outage{};
+    bool usesPatroni = false; // only of the node that responds
 };
 template<>
 inline constexpr auto members<NodeOutageReadiness> = MemberList{member("id", &NodeOutageReadiness::id),
@@ -79,7 +80,8 @@ inline constexpr auto members<NodeOutageReadiness> = MemberList{member("id", &No
                                                                 sparse("copyAgeSeconds", &NodeOutageReadiness::copyAgeSeconds),
                                                                 sparse("peers", &NodeOutageReadiness::peers),
                                                                 sparse("hosts", &NodeOutageReadiness::hosts),
-                                                                sparse("outage", &NodeOutageReadiness::outage)};
+                                                                sparse("outage", &NodeOutageReadiness::outage),
+                                                                sparse("patroni", &NodeOutageReadiness::usesPatroni)};
 
 struct OutageReadiness
 {

@@ -334,8 +334,9 @@ private Q_SLOTS:
         QVERIFY(request(u"make-code"_s));
         QFile code(qEnvironmentVariable("MDASH_DEEDS") + u"/code"_s);
         QVERIFY(code.open(QIODevice::ReadOnly));
+        QTest::keyClicks(&part<QLineEdit>(lateWindow, u"secret"_s), u"a password"_s);
         part<QComboBox>(lateWindow, u"kind"_s).setCurrentText(u"One-time code"_s);
-        QTest::keyClicks(&part<QLineEdit>(lateWindow, u"secret"_s), QString::fromLatin1(code.readAll()) + u'\r');
+        QTest::keyClicks(&part<QLineEdit>(lateWindow, u"secret"_s), QString::fromLatin1(code.readAll()) + u" \r"_s);
         WAIT_TO_SEE(lateWindow, u" sends the notifications."_s);
         saveScreenshots(lateWindow, u"outage-signed-in"_s);
         lateWindow.go(u"dashboards"_s);

@@ -23,7 +23,8 @@ Reply OutageWorker::readiness(const Request &request, const Principal &caller)
 {
     const NodeBase &self = m_outage.m_node;
     OutageReadiness report{self.outage.isEnabled || self.outage.isOnCopy()};
-    const std::vector<NodeOutageReadiness> findings = m_outage.m_board->findings({self.nodeId, self.name()});
+    const std::vector<NodeOutageReadiness> findings = m_outage.m_board->findings(
+        {.id = self.nodeId, .name = self.name(), .usesPatroni = !self.settings->list(u"database"_s, u"patroni_urls"_s).isEmpty()});
     if (caller.staleFor && request.query("allow") != u"outage"_s) // it would take the missing ages for missing copies
         return tl::unexpected(notPossibleInOutage());
     if (caller.staleFor)

@@ -18,7 +18,7 @@ const COMMON_WORDS = ['datasource', 'grafana']
 
 /** Files in which a word means something else. */
 const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
-  ["the node's database", ['postgres', 'mysql', 'mariadb'], /(clusterfiles|clusterrows|dbmigrationrequest|nodeoptions)\.cpp/],
+  ["the node's database", ['postgres', 'mysql', 'mariadb'], /(cluster(files|rows|setup)|migrationrequest|nodeoptions|patronifiles)\.cpp/],
   ['a language or a schema', ['graphite', 'mysql'], /sourcetypereader\.cpp|queries\/(sourcetypes|languages\/sql)\.ts/],
   ['a language', ['graphite'], /(settings\/annotations|editor\/(queryfields|steps)|queries\/languages)\.ts/],
   ['a file or payload format', ['prometheus', 'alertmanager'], /(importfiles|webhook|alertmanager(receivers|format|api))\.cpp/],

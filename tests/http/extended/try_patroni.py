@@ -204,7 +204,8 @@ def test_the_other_standby_replaces_the_synchronous_one(load, kind):
     [other] = set(load.site.servers) - {primary, standby}
     with fault(kind, standby):
         waited = load.saves_work_after(time.monotonic())
-        load.site.wait_for_checks(rf"bad +standbys(?s:.*)Patroni promotes {other.address}(?s:.*)bad +synchronous-commits")
+        failover = "etcd does not work" if kind == "cut" else f"Patroni promotes {other.address}"
+        load.site.wait_for_checks(rf"bad +standbys(?s:.*){failover}(?s:.*)bad +synchronous-commits")
     print(f"{kind}: saves waited {waited:.1f} s; {load.check()}")
     assert load.site.primary() is primary
 

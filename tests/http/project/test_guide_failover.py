@@ -70,10 +70,19 @@ def test_a_paused_patroni_would_promote_nothing(site):
     site.wait_for_checks("All checks are good")
 
 
+def test_a_failover_needs_a_majority_of_etcd_without_the_primary(site):
+    standby = next(server for server in site.servers if not server.is_primary())
+    standby.units["etcd"].kill()
+    site.wait_for_checks(f"bad +failover: etcd does not work on {standby.address}")
+    standby.start("etcd")
+    site.wait_for_checks("All checks are good")
+
+
 def test_the_last_step_kills_the_primary_and_ends_with_three_healthy_servers_within_thirty_commands(site):
     api, former = admin_api(site.nodes[1], site.password), site.primary()
     kill, start = site.page.take("7. Kill the primary")
     assert api("POST", "folders", json={"uid": "before", "title": "Before"}).ok
+    assert [node.get("patroni") for node in api("GET", "cluster/outage").json()["nodes"]].count(True) == 1
 
     site.run(former, kill)
     wait_until(lambda: api("POST", "folders", json={"title": "After"}).ok, 60, "saves work again", 1)

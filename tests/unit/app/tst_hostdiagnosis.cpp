@@ -52,6 +52,8 @@ private Q_SLOTS:
         add("superseded", {deadPrimary, standby, hostAt(u"db3"_s, {{u"a"_s, 9}}, u"superseded"_s)}, u"db2 is furthest ahead"_s);
         add("only superseded", {deadPrimary, hostAt(u"db3"_s, {}, u"superseded"_s)}, u"admin accept-database-server db3"_s);
         add("held back", {deadPrimary, standby, hostAt(u"db3"_s, {}, u"writable"_s)}, u"db3 accepts writes, so do not promote"_s);
+        add("another standby is down", {deadPrimary, standby, hostAt(u"db3"_s, {}, u"down"_s)},
+            u"db2 is furthest ahead, but it may lack"_s);
         add("a single host", {deadPrimary}, u"Start the primary again, or make its address lead to a promoted standby."_s);
         add("a wrong password", {{u"db1"_s, u"refusing"_s, true}, standby}, u"db1 responds, but the nodes cannot use it"_s);
         add("a read-only primary", {{u"db1"_s, u"read-only"_s, true}, standby}, u"db1 accepts no writes"_s);
@@ -65,6 +67,28 @@ private Q_SLOTS:
         const QString given = diagnoseHosts({nodeFinding(u"a"_s, hosts)}).advice;
 
         QVERIFY2(given.contains(advice), qPrintable(given));
+    }
+
+    void diagnoseHosts_warnsOfAStandbyWhoseDataEndsBeforeTheOutage()
+    {
+        NodeOutageReadiness node =
+            nodeFinding(u"a"_s, Hosts{deadPrimary, {.address = u"db2"_s, .role = u"standby"_s, .heartbeatAt = 50'000}});
+        node.outage = OutageReport{.since = 55'000};
+        QVERIFY(diagnoseHosts({node}).advice.contains(u"promote that one"));
+
+        node.outage->since = 66'000;
+        QVERIFY(diagnoseHosts({node}).advice.contains(u"may lack changes"));
+    }
+
+    void diagnoseHosts_withPatroni_namesTheFurthestStandbyButAdvisesNoPromotion()
+    {
+        NodeOutageReadiness node = nodeFinding(u"a"_s, Hosts{deadPrimary, hostAt(u"db2"_s, {{u"a"_s, 5}})});
+        node.usesPatroni = true;
+
+        const HostDiagnosis diagnosis = diagnoseHosts({node});
+
+        QVERIFY(diagnosis.advice.contains(u"Do not promote one by hand") && diagnosis.advice.contains(u"etcd"));
+        QVERIFY(linesOf(diagnosis).contains(u"db2|Standby, furthest ahead|a"_s));
     }
 
     void diagnoseHosts_whenOneNodeReachesThePrimary_showsBothFindingsAndAdvisesNoPromotion()

@@ -46,7 +46,7 @@ SurvivalFacts factsWithPatroni(const QByteArrayList &changes)
     database.succession = std::make_shared<Succession>(QString(), QStringList(), nullptr);
     database.succession->use({.isWritable = true, .identity = u"77:16400:00000002"_s});
     Egress egress({});
-    return {.nodes = {{.network = NetworkReport{.databaseHosts = 3, .patroni = probePatroni(egress, urls, database)}}},
+    return {.nodes = {{.network = NetworkReport{.databaseHosts = 3, .patroni = probePatroni(egress, {urls}, database)}}},
             .replication = Replication{.isSynchronous = true, .needsEveryStandby = true}};
 }
 

@@ -169,6 +169,14 @@ CheckVerdict judgeFailover(const SurvivalFacts &facts)
         return {CheckState::Bad,
                 userText("checks.patroniWithoutEtcd", u"Patroni on %1 does not reach etcd, which a failover needs."_s, patroni->primary),
                 advice};
+    if (!patroni->missingEtcd.isEmpty())
+        return {
+            CheckState::Bad,
+            userText(
+                "checks.etcdWithoutSpare",
+                u"etcd does not work on %1, so it would lack a majority without the primary's machine, and nothing would be promoted."_s,
+                patroni->missingEtcd.join(u", "_s)),
+            advice};
     if (patroni->successors.isEmpty())
         return {CheckState::Bad, withFailure(userText("checks.noSuccessor", u"Patroni has no standby that it would promote."_s)), advice};
     return {CheckState::Good, userText("checks.successor", u"If the primary %1 fails, Patroni promotes %2."_s, patroni->primary,

@@ -2,7 +2,6 @@
 
 #include "api/codec/describedjson.h"
 #include "features/maintenance/checks/certificatefacts.h"
-#include "features/maintenance/checks/patroniprobe.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/certificateexpiry.h"
@@ -23,7 +22,7 @@ constexpr qsizetype surveyRequestsPerNode = 3, mostSurveyRequests = 24;
 
 } // namespace
 
-NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, QStringList patroniUrls,
+NetworkProbe::NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, PatroniUrls patroniUrls,
                            std::function<void()> onChanged)
     : m_cipher(secretKey), m_nodeId(std::move(nodeId)), m_publicUrl(std::move(publicUrl)), m_database(std::move(database)),
       m_patroniUrls(std::move(patroniUrls)), m_onChanged(std::move(onChanged)), m_thread(probeInterval, [this] { run(); })
@@ -138,7 +137,7 @@ void NetworkProbe::probePublicUrl(const std::vector<CheckedNode> &nodes, Network
 void NetworkProbe::probeHosts(const QString &clusterId, NetworkReport &report)
 {
     report.hosts = probeDatabaseHosts(m_database, clusterId, report.hosts);
-    if (!m_patroniUrls.isEmpty())
+    if (!m_patroniUrls.members.isEmpty())
         report.patroni = probePatroni(m_egress, m_patroniUrls, m_database);
     report.verifiesDatabase = verifiesServerCertificate(m_database);
     const bool hasPrimary = std::ranges::count(report.hosts, DatabaseHost::Role::Primary, &DatabaseHost::role) > 0;

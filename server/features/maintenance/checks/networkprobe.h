@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/maintenance/checks/patroniprobe.h"
 #include "features/maintenance/checks/survivalstore.h"
 #include "features/outage/peers/peercipher.h"
 #include "platform/cluster/repeatingthread.h"
@@ -19,7 +20,7 @@ public:
     static constexpr std::string_view challengeHeader = "x-md-identify", identityField = "identity";
 
     /// @p publicUrl may be empty. @p onChanged is called on the probe's thread.
-    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, QStringList patroniUrls,
+    NetworkProbe(const Secret &secretKey, QString nodeId, QString publicUrl, DatabaseOptions database, PatroniUrls patroniUrls,
                  std::function<void()> onChanged);
     ~NetworkProbe() { *m_isStopping = true; }
 
@@ -60,7 +61,7 @@ private:
     const PeerCipher m_cipher;
     const QString m_nodeId, m_publicUrl;
     const DatabaseOptions m_database;
-    const QStringList m_patroniUrls;
+    const PatroniUrls m_patroniUrls;
     const std::function<void()> m_onChanged;
     const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false);
     Egress m_egress{{}};

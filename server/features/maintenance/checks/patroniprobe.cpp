@@ -92,7 +92,7 @@ bool hasSpareStandby(const std::vector<PatroniMember> &members, const PatroniMem
 
 } // namespace
 
-PatroniReport probePatroni(Egress &egress, const QStringList &urls, const DatabaseOptions &database)
+PatroniReport probePatroni(Egress &egress, const PatroniUrls &urls, const DatabaseOptions &database)
 {
     const auto authority = database.caCertPath.isEmpty() ? std::string() : readTextFile(database.caCertPath, 4).value_or(std::string());
     const auto ask = [&](const QString &url, QLatin1StringView path) {
@@ -104,13 +104,16 @@ PatroniReport probePatroni(Egress &egress, const QStringList &urls, const Databa
                             .proxy = OutboundProxy()});
     };
     std::vector<std::array<PendingResponse, 2>> pending;
-    for (const QString &url : urls)
+    for (const QString &url : urls.members)
         pending.push_back({ask(url, "patroni"_L1), ask(url, "config"_L1)});
+    std::vector<std::pair<QString, PendingResponse>> etcdHealth;
+    for (const QString &url : urls.etcd)
+        etcdHealth.emplace_back(QUrl(url).host(), ask(url, "health"_L1));
     const QString systemId = database.succession->serverInUse().value_or(ServerFacts()).identity.section(u':', 0, 0);
     PatroniReport report;
     std::vector<PatroniMember> members;
     for (std::size_t i = 0; i < pending.size(); ++i) {
-        const QString &url = urls[static_cast<qsizetype>(i)];
+        const QString &url = urls.members[static_cast<qsizetype>(i)];
         const auto member = patroniMemberOf(url, pending[i][0], pending[i][1]);
         if (!member)
             report.failure = withLabel(QUrl(url).host(), withFailureReason(member.error(), true).detail);
@@ -119,6 +122,13 @@ PatroniReport probePatroni(Egress &egress, const QStringList &urls, const Databa
         else
             members.push_back(*member);
     }
+    QStringList workingEtcd, missingEtcd;
+    for (auto &[host, health] : etcdHealth) {
+        health.waitForFinished();
+        const auto response = takeResultOf(health);
+        (response && response->status == 200 ? workingEtcd : missingEtcd).append(host);
+    }
+    const auto hasMajority = [&](qsizetype working) { return urls.etcd.isEmpty() || 2 * working > urls.etcd.size(); };
     report.isPaused = std::ranges::any_of(members, [](const PatroniMember &member) { return member["pause"].boolean(); });
     const auto primary = std::ranges::max_element(
         members, {}, [](const PatroniMember &member) { return std::pair(member.isPrimary(), member["timeline"].integer()); });
@@ -128,12 +138,15 @@ PatroniReport probePatroni(Egress &egress, const QStringList &urls, const Databa
     report.lacksEtcd = !primary->reachesEtcd();
     if (report.isPaused || report.lacksEtcd)
         return report;
+    if (!hasMajority(workingEtcd.size() - workingEtcd.count(report.primary)))
+        report.missingEtcd = missingEtcd;
     for (const PatroniMember &member : members) {
-        if (wouldReplace(member, *primary))
+        if (report.missingEtcd.isEmpty() && wouldReplace(member, *primary))
             report.successors.append(member.host);
     }
+    const bool isStrict = isSwitchedOn(primary->setting("synchronous_mode_strict"));
     report.replacesStandby =
-        primary->hasSynchronousMode() && (!isSwitchedOn(primary->setting("synchronous_mode_strict")) || hasSpareStandby(members, *primary));
+        primary->hasSynchronousMode() && hasMajority(workingEtcd.size() - 1) && (!isStrict || hasSpareStandby(members, *primary));
     return report;
 }
 

@@ -6,7 +6,13 @@
 
 namespace mdash {
 
-/// Asks the Patroni members at @p urls, without credentials, what they would do if the primary of @p database failed. Blocks for up to 2 s.
-[[nodiscard]] PatroniReport probePatroni(Egress &egress, const QStringList &urls, const DatabaseOptions &database);
+struct PatroniUrls
+{
+    QStringList members{}, etcd{};
+};
+
+/// Asks the Patroni members and their etcd, without credentials, what they would do if the primary of @p database failed. Blocks for up to
+/// 2 s.
+[[nodiscard]] PatroniReport probePatroni(Egress &egress, const PatroniUrls &urls, const DatabaseOptions &database);
 
 } // namespace mdash

@@ -29,13 +29,14 @@ bool SurvivalMonitor::isAlone() const
 
 void SurvivalMonitor::start(const QString &publicUrl, const std::function<void()> &sendHeartbeat)
 {
+    const PatroniUrls patroni{m_node.settings->list(u"database"_s, u"patroni_urls"_s),
+                              m_node.settings->list(u"database"_s, u"etcd_urls"_s)};
     {
         const std::lock_guard lock(m_mutex);
         m_publicUrl = publicUrl;
         m_sendHeartbeat = sendHeartbeat;
         if (!isAlone() || !publicUrl.isEmpty())
-            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database,
-                                                     m_node.settings->list(u"database"_s, u"patroni_urls"_s), sendHeartbeat);
+            m_probe = std::make_unique<NetworkProbe>(m_node.secretKey, m_node.nodeId, publicUrl, m_node.database, patroni, sendHeartbeat);
     }
     publish();
 }

@@ -52,7 +52,9 @@ Result<Secret> OutageCodes::create(const QString &login, const QString &operator
     const User user = TRY(userForSignInCode(*copy, login));
     const Secret code(codePrefixOf(header.value_or(CopyHeader()).nodeId) + randomAlphanumeric(SignInCodesStore::codeLength).c_str());
     QFile file(pathOf(code));
-    if (!file.open(QIODevice::WriteOnly) || file.write(jsonOf(CodeGrant{user.id.value, operatorName}).c_str()) < 0 || !file.flush())
+    const QFile::Permissions readable = QFile::ReadOwner | QFile::ReadGroup | QFile::ReadOther; // root may run the command
+    if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(readable) ||
+        file.write(jsonOf(CodeGrant{user.id.value, operatorName}).c_str()) < 0 || !file.flush())
         return fail(ErrorCode::Unavailable, u"%1 cannot be created: %2"_s.arg(file.fileName(), file.errorString()));
     return code;
 }
