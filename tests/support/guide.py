@@ -13,7 +13,7 @@ import requests
 
 from cluster import roomy_folder
 from manual import Machine, Page
-from patroni import PatroniServer
+from patroniserver import PatroniServer
 from ports import free_port, wait_until
 from processes import Process
 from proxies.balancers import HaProxy
