@@ -1,4 +1,5 @@
 // mdash-simulator: runs clusters through seeded faults. See README.md.
+#include "features/outage/mode/roundinvariants.h"
 #include "simulator/faults.h"
 #include "simulator/oracle.h"
 #include "simulator/simulatednode.h"
@@ -24,6 +25,8 @@ void keepLogLine(QtMsgType type, const QMessageLogContext &, const QString &text
         QTextStream(stderr) << (runningWorld ? runningWorld->outcome.trace.join(u'\n') : QString()) << '\n' << text << '\n';
     else if (runningWorld && text.contains("no such column"_L1))
         runningWorld->violate(u"reduceUnusedTables() has removed too much: "_s + text);
+    else if (runningWorld && text.startsWith(brokenInvariantMark))
+        runningWorld->violate(text);
     else if (runningWorld && type != QtDebugMsg && type != QtInfoMsg)
         runningWorld->log(u"    "_s + text.left(240));
 }

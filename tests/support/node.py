@@ -118,4 +118,6 @@ class Node:
     def remove(self):
         if self.process:
             self.kill()
+        log = self.process.text() if self.process else ""
         shutil.rmtree(self.folder, ignore_errors=True)
+        assert not [line for line in log.splitlines() if "has broken an invariant" in line]

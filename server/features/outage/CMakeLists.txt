@@ -8,6 +8,7 @@ mdash_add_library(mdash_outage
             mode/databasewatch.cpp mode/journalcursor.cpp mode/journalfeed.cpp mode/journalkeeper.cpp mode/outagecoordinator.cpp
             mode/outageincident.cpp mode/outagemode.cpp mode/readauthorisation.cpp
             mode/admission.cpp mode/copyrole.cpp mode/outageround.cpp mode/storeddeliveries.cpp
+            mode/outagephase.cpp mode/ownstatus.cpp mode/phasefindings.cpp mode/roundinvariants.cpp
             mode/outagecodes.cpp codeclaims.cpp
             outagefeature.cpp outageroutes.cpp outageservice.cpp
     LINKS mdash_routes)

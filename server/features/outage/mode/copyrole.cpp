@@ -6,11 +6,6 @@ namespace mdash {
 
 namespace {
 
-bool allowsSending(NotifyMode mode)
-{
-    return mode == NotifyMode::Sender || mode == NotifyMode::Isolated;
-}
-
 PeerStatus withCandidacy(PeerStatus status, const NodeObservations &node, const CopyObservations &copy, bool maySend)
 {
     constexpr qint64 lastResort = 1'000'000;
@@ -24,12 +19,11 @@ PeerStatus withCandidacy(PeerStatus status, const NodeObservations &node, const 
     return status;
 }
 
-CopyAccess accessOf(const NodeObservations &node, const IncidentObservations &seen, const PeerStatus &self, bool isConfirmed)
+CopyAccess accessOf(const NodeObservations &node, const CopyStep &step, const CopyAccess &left, const PeerStatus &self, bool isConfirmed)
 {
-    const CopyObservations &copy = *seen.copy;
-    const CopyAccess &left = seen.leftToDatabase;
+    const CopyObservations &copy = step.copy;
     const bool isRecent = fromEpochMillis(self.databaseSeenAt) - copy.copiedAt <= timers::maxCopyLag;
-    const bool canFollowPeers = copy.canStore || seen.poll->peers.empty(); // their sign-outs and silences
+    const bool canFollowPeers = copy.canStore || step.poll.peers.empty(); // their sign-outs and silences
     const bool admitsUsers =
         canFollowPeers && isConfirmed && copy.hasBeenCurrent && isRecent && copy.age < node.settings.readLimit && !copy.areReadsEnded;
     const bool hasAlerts = copy.hasBeenCurrent && copy.canStore && !left.postedAlerts;
@@ -37,25 +31,31 @@ CopyAccess accessOf(const NodeObservations &node, const IncidentObservations &se
     const auto takesPosts = [](const PeerStatus &peer) { return peer.hasDatabase && !peer.isBlocked; };
     return {.reads = admitsUsers && node.settings.servesStale && !left.reads,
             .silences = admitsUsers && copy.canStore && !left.silences,
-            .postedAlerts = hasAlerts && knowsRevocations && !seen.poll->any(takesPosts),
+            .postedAlerts = hasAlerts && knowsRevocations && !step.poll.any(takesPosts),
             .alertStates = hasAlerts && node.database.isServing(),
             .signIns = admitsUsers && node.settings.servesStale && copy.canStore && !left.silences,
-            .confirmedUntil = seen.poll->beganAt + timers::stuckRound};
+            .confirmedUntil = step.poll.beganAt + timers::stuckRound};
 }
 
 } // namespace
 
-OutageRound decideCopyRole(const NodeObservations &node, const IncidentObservations &seen, OutageRound round, bool maySend)
+bool allowsSending(NotifyMode mode)
 {
-    const CopyObservations &copy = *seen.copy;
+    return mode == NotifyMode::Sender || mode == NotifyMode::Isolated;
+}
+
+void decideCopyRole(OutageRound &round, const NodeObservations &node, const IncidentObservations &seen, const CopyStep &step)
+{
+    const CopyObservations &copy = step.copy;
     const CopyRole before = round.incident.copy.value_or(CopyRole());
-    PeerStatus &status = round.status = withCandidacy(round.status, node, copy, maySend);
-    PeerStatus announced = withCandidacy(seen.poll->announced, node, copy, maySend);
+    round.status = withCandidacy(round.status, node, copy, step.maySend);
+    PeerStatus &status = round.status;
+    PeerStatus announced = withCandidacy(step.poll.announced, node, copy, step.maySend);
     announced.isSender &= status.isSender;
     const OutageDecision decision = decideOutage({.self = announced,
-                                                  .peers = seen.poll->peers,
+                                                  .peers = step.poll.peers,
                                                   .runningNodes = copy.runningNodes,
-                                                  .reachesLoadBalancer = seen.poll->reachesLoadBalancer,
+                                                  .reachesLoadBalancer = step.poll.reachesLoadBalancer,
                                                   .isSending = announced.isSender && seen.isCopyDelivering,
                                                   .isCurrent = copy.isCurrent});
     const bool stopsSending = allowsSending(before.notifyMode) && !allowsSending(decision.mode);
@@ -63,9 +63,9 @@ OutageRound decideCopyRole(const NodeObservations &node, const IncidentObservati
     status.isSender = decision.wantsToSend || (status.isSender && (seen.isCopyDelivering || stopsSending));
 
     const bool isConfirmed = decision.hasMajority || copy.isAuthorised;
-    const CopyAccess access = accessOf(node, seen, status, isConfirmed), &left = seen.leftToDatabase;
+    const CopyAccess &left = seen.leftToDatabase, access = accessOf(node, step, left, status, isConfirmed);
     round.incident.copy = {.notifyMode = decision.mode,
-                           .notifiesUntil = seen.poll->beganAt + timers::sendPermit,
+                           .notifiesUntil = step.poll.beganAt + timers::sendPermit,
                            .access = access,
                            .mayMissPostedAlerts = !decision.hasMajority || !access.postedAlerts,
                            .wasConfirmed = before.wasConfirmed || isConfirmed,
@@ -77,7 +77,6 @@ OutageRound decideCopyRole(const NodeObservations &node, const IncidentObservati
                                       .sender = copy.canStore || decision.sender != status.name ? decision.sender : QString(),
                                       .authorised = copy.isAuthorised,
                                       .alertingOnly = node.database.isServing() && left.silences}};
-    return round;
 }
 
 } // namespace mdash

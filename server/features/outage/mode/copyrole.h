@@ -4,8 +4,15 @@
 
 namespace mdash {
 
-/// The part of decideRound() for a node on its working copy: whether it sends, and whom it serves. Pure. @p seen must have the poll and the
-/// copy.
-[[nodiscard]] OutageRound decideCopyRole(const NodeObservations &node, const IncidentObservations &seen, OutageRound round, bool maySend);
+struct CopyStep
+{
+    const PeerPoll &poll;
+    const CopyObservations &copy;
+    bool maySend = false;
+};
+
+/// Decides whether a node on its working copy sends, and whom it serves.
+void decideCopyRole(OutageRound &round, const NodeObservations &node, const IncidentObservations &seen, const CopyStep &step);
+[[nodiscard]] bool allowsSending(NotifyMode mode);
 
 } // namespace mdash

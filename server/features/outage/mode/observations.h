@@ -3,7 +3,7 @@
 #include "features/outage/mode/databaseverdict.h"
 #include "features/outage/peers/statusboard.h"
 
-// All that decideRound() may know. A member of type optional is empty until its step of the round has run.
+// All that the decisions of a round may know.
 
 namespace mdash {
 
@@ -36,6 +36,8 @@ struct NodeObservations
         return header && header->cluster.clusterId == clusterId && header->isUsable(time, settings.pagingLimit);
     }
     [[nodiscard]] bool usesDatabase() const { return hasJoined && database.isServing(); }
+    [[nodiscard]] bool hasWorkingDatabase() const { return hasJoined && database.isWorking(); }
+    [[nodiscard]] bool lacksEvaluation() const { return !settings.hasAlerting || !settings.evaluates || state == NodeState::Draining; }
 };
 
 struct PeerPoll
@@ -68,6 +70,16 @@ struct CopyObservations
     QString shards{};
 };
 
+/// What the steps after the poll have found.
+struct JournalExchange
+{
+    enum class WriteBack { NotTried, Failed, Done };
+
+    bool hasPeerJournals = false;
+    std::optional<CopyObservations> copy{}; // only while the node is on its copy
+    WriteBack writeBack = WriteBack::NotTried;
+};
+
 /// Written by OutageIncident. Times are by the boot clock.
 struct IncidentObservations
 {
@@ -80,12 +92,6 @@ struct IncidentObservations
 
     // As of this decision:
     bool isOnCopy = false, isCopyDelivering = false;
-
-    // The steps of this round, in their order:
-    std::optional<PeerPoll> poll{};
-    std::optional<bool> hasPeerJournals{};
-    std::optional<CopyObservations> copy{}; // only while it is on its copy
-    std::optional<bool> isWrittenBack{}; // only if the decision has asked for that
 
     [[nodiscard]] bool areStatesCurrent(const DatabaseVerdict &database) const
     {

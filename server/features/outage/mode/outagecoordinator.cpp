@@ -1,5 +1,6 @@
 #include "features/outage/mode/outagecoordinator.h"
 
+#include "features/outage/mode/roundinvariants.h"
 #include "features/outage/mode/timemark.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -211,13 +212,20 @@ void OutageCoordinator::act()
         m_incident->steerCopy();
 }
 
-void OutageCoordinator::decide()
+void OutageCoordinator::decide(const std::function<OutageRound(const IncidentObservations &)> &decision)
 {
     do {
         observeNode();
-        m_round = decideRound(m_node, m_incident ? m_incident->observe() : IncidentObservations(), m_round);
+        m_round = decision(m_incident ? m_incident->observe() : IncidentObservations());
+        for (const QString &invariant : brokenInvariants(m_node, m_round)) // stopping the node would lose its notifications
+            qCritical().noquote() << brokenInvariantMark << invariant;
         act();
     } while (m_round.actions.decidesAgain);
+}
+
+void OutageCoordinator::decideWithoutPeers()
+{
+    decide([this](const IncidentObservations &seen) { return decideBeforePoll(m_node, seen, m_round); });
 }
 
 void OutageCoordinator::runIncident()
@@ -225,17 +233,21 @@ void OutageCoordinator::runIncident()
     if (!m_incident)
         m_incident = std::make_unique<OutageIncident>(
             OutageIncident::Parts{m_context, m_node, m_round, m_board, m_journals, m_clock, m_changedClusterAt});
+    const auto afterPoll = [this](const auto &seen) { return decideAfterPoll(m_node, seen, m_incident->poll(), m_round); };
+    const auto afterExchange = [this](const auto &seen) {
+        return decideAfterExchange(m_node, seen, m_incident->poll(), m_incident->exchange(), m_round);
+    };
     m_incident->readDatabase();
-    decide(); // publishes the status before the poll: see decideOutage()
+    decideWithoutPeers(); // publishes the status before the poll: see decideOutage()
     m_incident->pollPeers(m_callers, m_admission.isLeaving());
-    decide();
+    decide(afterPoll);
     m_incident->prepareCopy();
-    decide();
+    decide(afterPoll);
     m_incident->exchangeJournals();
     m_incident->updateCopy(m_admission.isLeaving());
-    decide();
+    decide(afterExchange);
     m_incident->finishRound();
-    decide();
+    decide(afterExchange);
     if (m_round.isIncident())
         return;
     m_returnedAt = epochMillisOf(m_clock.now());
@@ -251,10 +263,10 @@ void OutageCoordinator::run()
     if (!m_node.hasJoined && m_node.database.isServing())
         join();
     if (!m_incident)
-        decide(); // first the new status, so that no confirmation is missed
+        decideWithoutPeers(); // first the new status, so that no confirmation is missed
     m_node.hasConfirmed = m_board.takeConfirmation();
     if (!m_incident)
-        decide();
+        decideWithoutPeers();
     if (m_round.isIncident())
         runIncident();
     if (m_round.actions.notifyMode == NotifyMode::Normal)

@@ -7,8 +7,8 @@
 namespace mdash {
 
 /// Takes the node into outage mode and back. Its ordinary notifications are paused from its start, and whenever a peer may be in outage
-/// mode, until the database has all journals. It observes the node, and does what decideRound() says. It has no thread or clock of its
-/// own. Use from one thread, unless noted.
+/// mode, until the database has all journals. It observes the node, and does what the decisions in outageround.h say. It has no thread or
+/// clock of its own. Use from one thread, unless noted.
 class OutageCoordinator
 {
 public:
@@ -34,7 +34,9 @@ private:
     void observeNode();
     void observeDatabase();
     void join();
-    void decide();
+    /// Takes a decision and acts on it, as often as it asks for that.
+    void decide(const std::function<OutageRound(const IncidentObservations &)> &decision);
+    void decideWithoutPeers();
     [[nodiscard]] bool hasNewsForPeers() const;
     void act();
     void runIncident();

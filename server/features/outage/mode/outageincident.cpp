@@ -61,7 +61,7 @@ void OutageIncident::steerCopy()
 {
     if (m_round.actions.copy == RoundActions::Copy::Stop) {
         m_mode.reset();
-        m_seen.copy.reset();
+        m_exchange.copy.reset();
         WorkingCopy::remove(m_context.files);
     } else if (m_round.incident.copy) {
         m_mode->steer(*m_round.incident.copy);
@@ -70,14 +70,11 @@ void OutageIncident::steerCopy()
 
 void OutageIncident::readDatabase()
 {
-    m_seen.poll.reset();
-    m_seen.hasPeerJournals = m_seen.isWrittenBack = std::nullopt;
-    m_seen.copy.reset();
     const Millis now = m_context.boot.now();
     const bool isWorking = m_node.database.isWorking();
     if (!m_node.usesDatabase() || now - m_listedAt > 2 * overdueHeartbeat)
         m_seen.listed.clear();
-    if (!m_node.usesDatabase() || (!isWorking && m_round.phase >= OutagePhase::StoringStates))
+    if (!m_node.usesDatabase() || (!isWorking && isOnWayBack(m_round.phase)))
         m_reading.forget();
     const auto read = [now, asksForStates = isWorking && !m_seen.areStatesCurrent(m_node.database)](OutageWork &work) -> Result<Reading> {
         ClusterFacts facts = TRY(readClusterFacts(work.database, {}));
@@ -98,10 +95,10 @@ void OutageIncident::pollPeers(const StatusBoard::Callers &alsoKnown, bool isLea
     m_peers.add(m_seen.listed);
     const Millis beganAt = m_context.boot.now();
     m_peers.poll(m_round.status);
-    m_seen.poll = {m_round.status, beganAt, m_context.boot.now(), m_peers.statuses(), m_peers.reachesLoadBalancer()};
+    m_poll = {m_round.status, beganAt, m_context.boot.now(), m_peers.statuses(), m_peers.reachesLoadBalancer()};
     m_parts.board.setPeers(m_node.header ? m_node.header->cluster.nodes : std::vector<ListedNode>(), m_peers.statuses());
     m_seen.hasJustUsedCopy = !m_node.hasJoined && (isLeavingCluster || hasJustUsedWorkingCopy(m_context));
-    for (const PeerStatus &peer : m_seen.poll->peers) {
+    for (const PeerStatus &peer : m_poll.peers) {
         if (m_node.database.isLost())
             m_parts.clock.follow(peer, m_mode != nullptr);
     }
@@ -172,7 +169,7 @@ void OutageIncident::journalDatabaseChanges(TimePoint since)
 void OutageIncident::exchangeJournals()
 {
     const RoundActions &actions = m_round.actions;
-    const bool hasEntries = m_journals.exists(m_node.clusterId) || m_seen.poll->any([](const auto &peer) { return peer.journalEnd > 0; });
+    const bool hasEntries = m_journals.exists(m_node.clusterId) || m_poll.any([](const auto &peer) { return peer.journalEnd > 0; });
     const bool isOpen = (actions.keepsJournal || hasEntries) && m_journals.open(m_node.clusterId);
     const TimePoint since = fromEpochMillis(m_round.status.alertedAt) - beforeAllCopies;
     if (actions.journalsDeliveries)
@@ -182,7 +179,7 @@ void OutageIncident::exchangeJournals()
         if ((m_node.database.isServing() || m_node.database.isOnlySlow()) && m_node.hasJoined)
             journalDatabaseChanges(since);
     }
-    m_seen.hasPeerJournals = !isOpen || m_peers.fetchJournals(*m_journals.journal());
+    m_exchange = {.hasPeerJournals = !isOpen || m_peers.fetchJournals(*m_journals.journal())};
     if (m_node.usesDatabase())
         writeBackChanges();
     else
@@ -212,7 +209,7 @@ void OutageIncident::writeBackChanges()
 void OutageIncident::updateCopy(bool isLeavingCluster)
 {
     if (m_mode)
-        m_seen.copy = m_mode->update(m_node, m_seen, isLeavingCluster);
+        m_exchange.copy = m_mode->update(m_node, m_seen, m_poll, m_exchange.hasPeerJournals, isLeavingCluster);
 }
 
 void OutageIncident::finishRound()
@@ -220,7 +217,7 @@ void OutageIncident::finishRound()
     if (m_mode)
         m_mode->journalOwnWork(*m_round.incident.copy, m_round.status.isSender);
     if (m_round.actions.writesBack)
-        m_seen.isWrittenBack = m_journals.writeBackAlerting();
+        m_exchange.writeBack = m_journals.writeBackAlerting() ? JournalExchange::WriteBack::Done : JournalExchange::WriteBack::Failed;
 }
 
 } // namespace mdash

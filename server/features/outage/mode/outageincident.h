@@ -26,6 +26,8 @@ public:
     explicit OutageIncident(Parts parts);
 
     [[nodiscard]] const IncidentObservations &observe();
+    [[nodiscard]] const PeerPoll &poll() const { return m_poll; }
+    [[nodiscard]] const JournalExchange &exchange() const { return m_exchange; }
     /// Call after each decision.
     void steerCopy();
     [[nodiscard]] std::optional<bool> hasOpenAlert() const { return m_mode ? m_mode->hasOpenAlert() : std::nullopt; }
@@ -56,6 +58,8 @@ private:
     const OutageRound &m_round = m_parts.round;
     JournalKeeper &m_journals = m_parts.journals;
     IncidentObservations m_seen;
+    PeerPoll m_poll;
+    JournalExchange m_exchange;
     Peers m_peers;
     std::unique_ptr<OutageMode> m_mode;
     std::vector<JournalFeed> m_feeds; // of what the database accepts while the notifications come from copies

@@ -166,16 +166,17 @@ void OutageMode::describeCopy()
     }
 }
 
-CopyObservations OutageMode::update(const NodeObservations &node, const IncidentObservations &seen, bool isLeavingCluster)
+CopyObservations OutageMode::update(const NodeObservations &node, const IncidentObservations &seen, const PeerPoll &poll,
+                                    bool hasPeerJournals, bool isLeavingCluster)
 {
-    shareEvaluation(node, *seen.poll);
+    shareEvaluation(node, poll);
     const auto applied = m_cursor.advance(m_journal, m_server->workers(), 2 * timers::outageRound);
     m_seen.followsJournal = applied.has_value();
-    m_seen.isCurrent = *seen.hasPeerJournals && applied.value_or(false);
+    m_seen.isCurrent = hasPeerJournals && applied.value_or(false);
     m_seen.hasBeenCurrent |= m_seen.isCurrent;
     m_seen.canStore = applied && !m_context.files.isDiskFull();
     checkAlerting(seen.leftToDatabase.postedAlerts, isLeavingCluster);
-    if (node.database.isServing() || seen.poll->any(&PeerStatus::hasDatabase))
+    if (node.database.isServing() || poll.any(&PeerStatus::hasDatabase))
         m_authorisation.end();
     else
         m_authorisation.update(m_journal, m_server->workers());

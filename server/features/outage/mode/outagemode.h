@@ -18,7 +18,8 @@ public:
     Q_DISABLE_COPY_MOVE(OutageMode)
 
     /// Applies the journal, and shares the evaluation. For @p isLeavingCluster, see DatabaseAdmission.
-    [[nodiscard]] CopyObservations update(const NodeObservations &node, const IncidentObservations &seen, bool isLeavingCluster);
+    [[nodiscard]] CopyObservations update(const NodeObservations &node, const IncidentObservations &seen, const PeerPoll &poll,
+                                          bool hasPeerJournals, bool isLeavingCluster);
     void steer(const CopyRole &role);
     /// Adds its acknowledgements to the journal, and an event when it begins to send.
     void journalOwnWork(const CopyRole &role, bool isSender);

@@ -16,4 +16,22 @@ enum class OutagePhase {
     AwaitingPeers, // that cannot be reached, and are writing back their own journals
 };
 
+/// What a step of the round has found out about the node's way.
+enum class PhaseFinding {
+    Nothing,
+    NotJoined,
+    Healthy,
+    DatabaseFails,
+    StatesOutdated,
+    StatesStored,
+    SenderActive,
+    JournalDue,
+    WriteBackFailed,
+    PeersWritingBack,
+};
+
+[[nodiscard]] bool isOnWayBack(OutagePhase phase);
+/// The only place that chooses a phase. @p staysOnCopy says that the features on the working copy run, and are not being given up.
+[[nodiscard]] OutagePhase nextPhase(OutagePhase phase, PhaseFinding finding, bool staysOnCopy);
+
 } // namespace mdash

@@ -53,8 +53,16 @@ struct OutageRound
     [[nodiscard]] bool isIncident() const { return phase != OutagePhase::Starting && phase != OutagePhase::Normal; }
 };
 
-/// Pure, and the only writer of an OutageRound. Call it after each step of a round, then publish the status and carry out the actions. It
-/// decides as much as the steps so far allow.
-[[nodiscard]] OutageRound decideRound(const NodeObservations &node, const IncidentObservations &seen, const OutageRound &previous);
+// The decisions of a round, in their order. They are pure, and the only writers of an OutageRound. After each, publish the status and carry
+// out the actions. A decision may be repeated with newer observations. Only a node in an incident goes on after the first.
+
+/// Whether there is an incident, and whether the way back begins.
+[[nodiscard]] OutageRound decideBeforePoll(const NodeObservations &node, const IncidentObservations &seen, OutageRound round);
+/// Whether to pause the node's own notifications, and to start or refresh the working copy.
+[[nodiscard]] OutageRound decideAfterPoll(const NodeObservations &node, const IncidentObservations &seen, const PeerPoll &poll,
+                                          OutageRound round);
+/// Whether the working copy sends and serves, and whether the incident is over.
+[[nodiscard]] OutageRound decideAfterExchange(const NodeObservations &node, const IncidentObservations &seen, const PeerPoll &poll,
+                                              const JournalExchange &exchange, OutageRound round);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/outage/mode/outageround.h"
+#include "features/outage/mode/roundinvariants.h"
 
 #include <QTest>
 
@@ -21,7 +21,14 @@ struct DecidingNode
         beginRound();
     }
 
-    void decide() { round = decideRound(node, seen, round); }
+    /// Repeats the decision of the last step.
+    void decide()
+    {
+        round = exchange   ? decideAfterExchange(node, seen, *lastPoll, *exchange, round)
+                : lastPoll ? decideAfterPoll(node, seen, *lastPoll, round)
+                           : decideBeforePoll(node, seen, round);
+        QCOMPARE(brokenInvariants(node, round), QStringList());
+    }
 
     void pass(Millis time)
     {
@@ -35,16 +42,15 @@ struct DecidingNode
 
     void beginRound()
     {
-        seen.poll.reset();
-        seen.copy.reset();
-        seen.hasPeerJournals = seen.isWrittenBack = std::nullopt;
+        lastPoll.reset();
+        exchange.reset();
         node.hasConfirmed = false;
         decide();
     }
 
     void poll(std::vector<PeerStatus> peers = {})
     {
-        seen.poll = {round.status, node.database.now, node.database.now, std::move(peers)};
+        lastPoll = {round.status, node.database.now, node.database.now, std::move(peers)};
         decide();
     }
 
@@ -53,14 +59,14 @@ struct DecidingNode
     {
         beginRound();
         poll(std::move(peers));
-        seen.hasPeerJournals = true;
-        seen.copy = {.copiedAt = node.time,
-                     .completeUntil = node.time,
-                     .runningNodes = {node.nodeId},
-                     .followsJournal = true,
-                     .isCurrent = true,
-                     .hasBeenCurrent = true,
-                     .faults = 0};
+        exchange = {.hasPeerJournals = true};
+        exchange->copy = {.copiedAt = node.time,
+                          .completeUntil = node.time,
+                          .runningNodes = {node.nodeId},
+                          .followsJournal = true,
+                          .isCurrent = true,
+                          .hasBeenCurrent = true,
+                          .faults = 0};
         decide();
     }
 
@@ -93,6 +99,8 @@ struct DecidingNode
                           .header = std::make_shared<CopyHeader>(CopyHeader{{u"cluster"_s, {}, 0, 0, 0, {}}, {}, {}, false, {}}),
                           .state = NodeState::Ready};
     IncidentObservations seen;
+    std::optional<PeerPoll> lastPoll;
+    std::optional<JournalExchange> exchange;
     OutageRound round;
 };
 
@@ -199,15 +207,23 @@ private Q_SLOTS:
         QCOMPARE(one.round.phase, AwaitingSender);
         one.decide();
         QVERIFY(one.round.actions.writesBack);
-        one.seen.isWrittenBack = false;
+        one.exchange->writeBack = JournalExchange::WriteBack::Failed;
         one.decide();
         QCOMPARE(one.round.phase, WritingBack);
         QVERIFY(one.round.incident.isWritingBack && one.round.actions.notifyMode != NotifyMode::Normal);
-        one.seen.isWrittenBack = true;
+        one.exchange->writeBack = JournalExchange::WriteBack::Done;
         one.decide();
         QCOMPARE(one.round.phase, Normal);
         QCOMPARE(one.round.actions.copy, Copy::Stop);
         QVERIFY(!one.round.incident.isWritingBack && one.round.actions.notifyMode == NotifyMode::Normal);
+    }
+
+    void copyThatSendsUnannounced_breaksAnInvariant()
+    {
+        DecidingNode one;
+        one.becomeSender();
+        one.round.status.isSender = false;
+        QCOMPARE(brokenInvariants(one.node, one.round), QStringList{u"a copy sends only while the peers know it as the sender"_s});
     }
 
     void statesFromBeforeASecondFailure_areNotCurrent()
