@@ -18,6 +18,7 @@ include(MdashCompiler)
 include(MdashTargets)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)
+find_package(Boost 1.81 REQUIRED CONFIG)
 find_package(simdjson REQUIRED)
 find_package(tl-expected REQUIRED)
 

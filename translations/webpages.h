@@ -492,7 +492,7 @@ qtTrId("import.noSource");
 //~ one The data source “%1” does not exist. %n panel will show no data until you choose another.
 //~ other The data source “%1” does not exist. %n panels will show no data until you choose another.
 qtTrId("import.sourceLacks", n);
-//% "The file uses a legacy encoding such as Windows-1252. Save it as UTF-8."
+//% "The file is not valid UTF-8, and may use a code page such as Windows-1252. Save it as UTF-8."
 qtTrId("import.encoding");
 //% "Choose a value for %1 first."
 qtTrId("import.inputMissing");

@@ -1634,6 +1634,12 @@ qtTrId("query.contentType");
 qtTrId("query.rowsPath");
 //% "Delimiter"
 qtTrId("query.delimiter");
+//% "Encoding"
+qtTrId("query.encoding");
+//% "As the server says"
+qtTrId("query.declaredEncoding");
+//% "The file is not valid %1. Choose its encoding, and load it again."
+qtTrId("query.wrongEncoding");
 //% "Automatic"
 qtTrId("query.automatic");
 //% "State"

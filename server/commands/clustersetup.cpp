@@ -92,7 +92,7 @@ public:
     {}
 
     [[nodiscard]] QString iniPath() const { return m_ini.absoluteFilePath(); }
-    [[nodiscard]] QString presentIni() const { return QString::fromStdString(readTextFile(iniPath(), 4, ";#").value_or(std::string())); }
+    [[nodiscard]] QString presentIni() const { return QString::fromStdString(readCommentedFile(iniPath(), 4).value_or(std::string())); }
     [[nodiscard]] QString pathOf(QLatin1StringView name) const { return m_ini.absoluteDir().filePath(name); }
     [[nodiscard]] QByteArray existing(QLatin1StringView name) const { return contentOfFile(pathOf(name)).trimmed(); }
     [[nodiscard]] QByteArray configuredKey() const

@@ -1,10 +1,11 @@
 mdash_add_library(mdash_base HOT
-    SOURCES badrequest.cpp computation.cpp csvrow.cpp csvtext.cpp duration.cpp error.cpp goregex.cpp json.cpp jsonsplice.cpp jsonsyntax.cpp
+    SOURCES badrequest.cpp computation.cpp csvreader.cpp csvrow.cpp csvtext.cpp duration.cpp error.cpp goregex.cpp json.cpp
+            jsonsplice.cpp jsonsyntax.cpp
             memorybudget.cpp prometheusduration.cpp queryinterval.cpp regex.cpp regexbudget.cpp textfile.cpp timeformat.cpp
             gotime.cpp gotimelayout.cpp
             timerange.cpp timestamp.cpp timezone.cpp urlcredentials.cpp urlorigin.cpp usertext.cpp usertextjson.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
-    PRIVATE_LINKS pcre2-8 re2)
+    PRIVATE_LINKS Boost::headers pcre2-8 re2)
 mdash_precompile(mdash_base
     <QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>
     <QUrl> <QVariant> <algorithm> <chrono> <condition_variable> <deque> <functional> <map> <memory> <mutex> <optional> <ranges> <set> <span>

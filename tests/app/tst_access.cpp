@@ -91,11 +91,11 @@ struct OnPage
 };
 
 /// Parses a file that contains @p bytes. Returns `login/name/role/teams/disabled` for each user, or the error without the file name.
-QString readBack(const QByteArray &bytes)
+QString readBack(const QByteArray &bytes, const QString &encoding = {})
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"users.csv"_s);
-    const auto file = writeAtomically(path, bytes.toStdString()).and_then([&path] { return readUsersTable(path); });
+    const auto file = writeAtomically(path, bytes.toStdString()).and_then([&] { return readUsersTable(path, encoding); });
     if (!file)
         return QString(file.error().detail).remove(path);
     QStringList users;
@@ -126,7 +126,9 @@ private Q_SLOTS:
         const QString plain =
             u"login,name,role,teams,state\nana,\"López, Ana\",Admin,sre;db,active\nkim,\"Jürgen \"\"K\"\"\",Viewer,,disabled"_s;
         QCOMPARE(readBack(plain.toUtf8()), both);
-        QCOMPARE(readBack(plain.toLatin1().replace("\n", "\r")), both);
+        QCOMPARE(readBack(plain.toLatin1().replace("\n", "\r"), u"windows-1252"_s), both);
+        QCOMPARE(readBack("login,name\nli,\xC0\xEE\xC3\xF7", u"GB18030"_s), u"li/李明///"_s);
+        QVERIFY(readBack(plain.toLatin1()).startsWith(u": line 2: the text is not valid UTF-8"_s));
         QCOMPARE(readBack(QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(plain)), both);
         QCOMPARE(readBack("\xEF\xBB\xBFsep=;\r\nUsers\r\n;;\r\n Rolle ;User Name;FULL_NAME;Team;Active;Phone;\r\n"
                           "ADMIN; ana ;López, Ana;sre, db;yes;1;\r\n\r\n# gone\r\nbetrachter;kim;Jürgen \"K\";;FALSE\r\n"),
@@ -144,7 +146,7 @@ private Q_SLOTS:
         QCOMPARE(readBack("login,role\nana,Boss"), u": Line 2: Role: expected one of Viewer, Editor, Admin, None, found “Boss”."_s);
         QCOMPARE(readBack("login\nana\nAna"), u": Line 3: ana is already on line 2."_s);
         QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: Expected 2 columns, found 3."_s);
-        QCOMPARE(readBack("Staff\nlogin,name\nana,\"Ana\nkim,Kim"), u": Line 3: a quotation mark is never closed."_s);
+        QCOMPARE(readBack("Staff\nlogin,name\nana,\"Ana\nkim,Kim"), u": the CSV row in line 3 has a double quote that is never closed"_s);
         QCOMPARE(readBack("login,email\nana,a@example.org\nkim,A@example.org"), u": Line 3: a@example.org is already on line 2."_s);
         QCOMPARE(readBack("\n\n"), u": The file is empty."_s);
         QVERIFY(readBack(QByteArray(9 << 20, 'x')).contains(u"8 MiB"_s));
@@ -307,6 +309,16 @@ private Q_SLOTS:
         QVERIFY(writeAtomically(file, "Login;Teams\numa;nope\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Line 2: There is no team"_s);
+
+        QVERIFY(writeAtomically(file, "Login;Name\nsoren;S\xF8ren\n")); // as Excel saves it
+        on.users().importFrom(file);
+        WAIT_TO_SEE(on.page, u"line 2: the text is not valid UTF-8"_s);
+        for (QComboBox *choice : on.page.findChildren<QComboBox *>()) {
+            if (choice->accessibleName() == u"Encoding"_s)
+                choice->setCurrentIndex(choice->findData(u"windows-1252"_s));
+        }
+        WAIT_TO_SEE(on.page, u"Søren"_s);
+        saveScreenshots(on.window, u"access-encoding"_s);
 
         QVERIFY(writeAtomically(file, "Login;Name;Role;Teams;State;Phone\numa;=1+1;editor;SRE;disabled;1\nANA;Ana L.;;;;2\n"));
         on.users().importFrom(file);

@@ -5,7 +5,8 @@ set(parsers
     features/alerting/routing/matcherpattern.cpp features/alerting/routing/routingproblems.cpp
     features/operations/live/linemetrics.cpp platform/yaml/references.cpp platform/yaml/yamlvalue.cpp
     features/datasources/queries/expressions/mathparser.cpp features/datasources/queries/testdata/csvframe.cpp
-    features/datasources/queries/testdata/csvtable.cpp features/datasources/queries/influx/influxqlreadonly.cpp
+    features/datasources/queries/cellformats.cpp features/datasources/queries/modelreader.cpp features/datasources/queries/queryzone.cpp
+    features/datasources/queries/influx/influxqlreadonly.cpp
     features/datasources/queries/influx/fluxreadonly.cpp features/datasources/queries/influx/fluxscanner.cpp
     features/datasources/queries/responselimits.cpp features/datasources/queries/querymodel.cpp features/datasources/queries/sql/sqlmacros.cpp
     features/datasources/queries/sql/sqlrows.cpp features/datasources/queries/sql/sqlstatements.cpp
@@ -18,5 +19,5 @@ file(GLOB jmespath CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/server/features/signi
 add_executable(mdash-fuzz targets.cpp ${parsers} ${templates} ${jmespath})
 set_target_properties(mdash-fuzz PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(mdash-fuzz REUSE_FROM mdash_base)
-target_link_libraries(mdash-fuzz PRIVATE mdash_api mdash_posix mdash_config mdash_panels yaml-cpp)
+target_link_libraries(mdash-fuzz PRIVATE mdash_api mdash_posix mdash_config mdash_panels curl yaml-cpp)
 target_link_options(mdash-fuzz PRIVATE -fsanitize=fuzzer)

@@ -103,7 +103,7 @@ void lines(std::string_view text)
 
 void ini(std::string_view bytes)
 {
-    const std::string text = decodeText(bytes, ";#").value_or("");
+    const std::string text = decodeText(bytes).value_or("");
     require(simdjson::validate_utf8(text));
     ignore = parseIni(fromUtf8(text));
     if (!namesFile(text))

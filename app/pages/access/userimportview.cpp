@@ -30,6 +30,7 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     })));
     m_import->setEnabled(false);
     connect(this, &TaskView::closed, m_import, [this] { m_import->setEnabled(false); });
+    addEncoding();
     addMapping();
     auto *view = new RowsView(m_rows, this);
     view->setAccessibleName(tr("Users in the file"));
@@ -41,6 +42,33 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     m_summary->shareLine(Banner::Subject::OpenTask);
     body().addWidget(bar);
     body().addWidget(view, 1);
+}
+
+/// Excel saves CSV in the code page of the system's language, and the file does not say which.
+void UserImportView::addEncoding()
+{
+    m_encoding = new QComboBox(this);
+    m_encoding->setAccessibleName(tr("Encoding"));
+    m_encoding->addItem(u"UTF-8"_s, u"UTF-8"_s);
+    const std::pair<QString, const char *> codePages[] = {{tr("Western European"), "windows-1252"},
+                                                          {tr("Central European"), "windows-1250"},
+                                                          {tr("Cyrillic"), "windows-1251"},
+                                                          {tr("Greek"), "windows-1253"},
+                                                          {tr("Turkish"), "windows-1254"},
+                                                          {tr("Baltic"), "windows-1257"},
+                                                          {tr("Simplified Chinese"), "GB18030"},
+                                                          {tr("Traditional Chinese"), "Big5"},
+                                                          {tr("Japanese"), "Shift_JIS"},
+                                                          {tr("Korean"), "EUC-KR"},
+                                                          {tr("Western European"), "macintosh"}};
+    for (const auto &[script, name] : codePages)
+        m_encoding->addItem(u"%1 (%2)"_s.arg(script, QLatin1StringView(name)), QString::fromLatin1(name));
+    auto *row = new QHBoxLayout;
+    row->addWidget(new QLabel(tr("Encoding"), this));
+    row->addWidget(m_encoding);
+    row->addWidget(hintLabel(tr("Choose another if the file is refused, or if letters look wrong."), this), 1);
+    body().addLayout(row);
+    connect(m_encoding, &QComboBox::currentIndexChanged, this, &UserImportView::reload);
 }
 
 void UserImportView::addMapping()
@@ -96,6 +124,8 @@ void UserImportView::open(const QString &path, const OrganisationHit &organisati
     m_path = path;
     m_target = {organisation};
     m_sendsMail->setChecked(true);
+    const QSignalBlocker blocker(m_encoding);
+    m_encoding->setCurrentIndex(0); // any file is valid in most code pages, so the last choice would garble this one unnoticed
     present(tr("Import %1 into %2").arg(QFileInfo(path).fileName(), organisation.name));
     reload();
 }
@@ -112,7 +142,9 @@ void UserImportView::reload()
             m_table = table;
         loadTarget();
     };
-    offThread(this, [path = m_path] { return readUsersTable(path); }, step<UsersTable>(take));
+    offThread(
+        this, [path = m_path, encoding = m_encoding->currentData().toString()] { return readUsersTable(path, encoding); },
+        step<UsersTable>(take));
 }
 
 void UserImportView::loadTarget()

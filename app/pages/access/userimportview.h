@@ -28,6 +28,7 @@ Q_SIGNALS:
     void accepted(const mdash::console::AccessChanges &changes, const QString &notice);
 
 private:
+    void addEncoding();
     void addMapping();
     /// Returns a callback that shows an error or passes the value to @p next, unless another step has started since.
     template<typename Value, typename Next>
@@ -42,6 +43,7 @@ private:
     KeyedModel m_rows;
     QWidget *m_mapping = nullptr;
     std::map<UserField, QComboBox *> m_columns;
+    QComboBox *m_encoding = nullptr;
     QCheckBox *m_hasHeader = nullptr, *m_sendsMail = nullptr;
     QLabel *m_ignored = nullptr;
     Banner *m_summary;

@@ -1,5 +1,7 @@
 #include "pages/access/userstable.h"
 
+#include "base/csvreader.h"
+#include "base/csvtext.h"
 #include "base/textfile.h"
 #include "base/try.h"
 #include "pages/access/accesschange.h"
@@ -11,7 +13,7 @@ namespace mdash::console {
 namespace {
 
 constexpr std::size_t maxListedUsers = 50'000;
-constexpr int maxLinesAboveHeader = 30, maxHeaderLength = 10'000, maxUserColumns = 1'000;
+constexpr int maxLinesAboveHeader = 30, maxUserColumns = 1'000;
 
 struct UserFieldNames
 {
@@ -55,14 +57,6 @@ ColumnMapping mappingOfHeader(QStringList headings)
     return mapping;
 }
 
-struct UsersTableStart
-{
-    QChar separator = u',';
-    int line = 0;
-    qsizetype headings = 0;
-    std::pair<qsizetype, qsizetype> width{}; // cells with text, then all cells
-};
-
 /// A single word such as `active` can also be a value, so it does not count.
 qsizetype knownHeadingsIn(const QStringList &cells)
 {
@@ -70,38 +64,45 @@ qsizetype knownHeadingsIn(const QStringList &cells)
     return mapping.size() > 1 || mapping.contains(UserField::Login) || mapping.contains(UserField::Email) ? mapping.size() : 0;
 }
 
-/// Finds the header, trying each separator. Without known headings, it is the widest line up to the first e-mail address.
-UsersTableStart findUsersTable(const QString &text)
+Result<std::vector<CsvLine>> csvLinesOf(const std::string &text)
 {
-    UsersTableStart best;
-    int number = 0;
-    bool hasUser = false;
-    for (const QStringView row : text.tokenize(u'\n')) {
-        if (++number > maxLinesAboveHeader)
-            break;
-        const bool isBelowUser = hasUser;
-        for (const QChar separator : u",;\t|"_s) {
-            const auto lines = csvLinesOf(row.left(maxHeaderLength), separator);
-            const QStringList cells = lines && !lines->empty() ? lines->front().cells : QStringList();
-            const bool isUser = std::ranges::any_of(cells, isEmailAddress);
-            const qsizetype headings = isUser ? 0 : knownHeadingsIn(cells);
-            const std::pair width(cells.size() - cells.count(QString()), cells.size());
-            const bool isBetter = headings > best.headings || (best.headings == 0 && width > best.width);
-            if (isBetter && (!isBelowUser || headings > 1))
-                best = {separator, number, headings, width};
-            hasUser |= isUser;
-        }
+    CsvReader reader(text, {.candidates = ",;\t|"});
+    std::vector<CsvLine> lines;
+    while (true) {
+        const CsvRecord record = TRY(reader.next());
+        if (record.cells.empty())
+            return lines;
+        CsvLine line{record.line, {}};
+        for (const std::string &cell : record.cells)
+            line.cells.append(withFormulasAgain(QString::fromStdString(cell).remove(QChar::Null).trimmed()));
+        if (!line.cells.join(QString()).isEmpty())
+            lines.push_back(std::move(line));
+    }
+}
+
+/// The number of the line with the most known headings. Without any, it is the widest line up to the first e-mail address.
+int firstLineOfUsers(const std::vector<CsvLine> &lines)
+{
+    int best = 0;
+    qsizetype mostHeadings = 0, mostCells = 0;
+    bool isBelowUser = false;
+    for (const CsvLine &line : std::span(lines).first(std::min<std::size_t>(lines.size(), maxLinesAboveHeader))) {
+        const bool isUser = std::ranges::any_of(line.cells, isEmailAddress);
+        const qsizetype headings = isUser ? 0 : knownHeadingsIn(line.cells), cells = line.cells.size() - line.cells.count(QString());
+        const bool isBetter = headings > mostHeadings || (mostHeadings == 0 && cells > mostCells);
+        if (isBetter && (!isBelowUser || headings > 1))
+            std::tie(best, mostHeadings, mostCells) = std::tuple(line.number, headings, cells);
+        isBelowUser |= isUser;
     }
     return best;
 }
 
-Result<UsersTable> usersTableOf(const QString &text)
+Result<UsersTable> usersTableOf(const std::string &text)
 {
-    const UsersTableStart start = findUsersTable(text);
     UsersTable table;
-    table.lines = TRY(csvLinesOf(text, start.separator));
-    std::erase_if(table.lines, [&start](const CsvLine &line) {
-        return line.number < start.line || (line.number > start.line && line.cells.front().startsWith(u'#'));
+    table.lines = TRY(csvLinesOf(text));
+    std::erase_if(table.lines, [start = firstLineOfUsers(table.lines)](const CsvLine &line) {
+        return line.number < start || (line.number > start && line.cells.front().startsWith(u'#'));
     });
     if (table.lines.empty())
         return fail(ErrorCode::InvalidInput, AccessTexts::tr("The file is empty."));
@@ -118,10 +119,10 @@ Result<UsersTable> usersTableOf(const QString &text)
 
 } // namespace
 
-Result<UsersTable> readUsersTable(const QString &path)
+Result<UsersTable> readUsersTable(const QString &path, const QString &encoding)
 {
-    const std::string text = TRY(readTextFile(path, 8));
-    return usersTableOf(QString::fromStdString(text)).map_error([&path](Error error) {
+    const std::string text = TRY(readTextFile(path, 8, encoding.toStdString()));
+    return usersTableOf(text).map_error([&path](Error error) {
         error.detail = AccessTexts::tr("%1: %2").arg(path, error.detail);
         return error;
     });

@@ -1,8 +1,9 @@
 #pragma once
 
-#include "pages/access/csvtable.h"
+#include "base/error.h"
 
 #include <QMap>
+#include <QStringList>
 
 namespace mdash::console {
 
@@ -10,6 +11,12 @@ enum class UserField { Login, Email, Name, FirstName, LastName, Role, Teams, Pas
 
 /// The zero-based column that each field is read from. Fields that are missing are not imported.
 using ColumnMapping = QMap<UserField, qsizetype>;
+
+struct CsvLine
+{
+    int number = 0; // 1-based line in the file where the record starts
+    QStringList cells; // trimmed of surrounding whitespace
+};
 
 /// The cells of a user import file, before they are interpreted.
 struct UsersTable
@@ -20,7 +27,7 @@ struct UsersTable
 };
 
 /// Reads a CSV file written by hand or by a spreadsheet, and proposes a mapping. The error message names the file.
-[[nodiscard]] Result<UsersTable> readUsersTable(const QString &path);
+[[nodiscard]] Result<UsersTable> readUsersTable(const QString &path, const QString &encoding = {});
 /// Columns without a heading are numbered.
 [[nodiscard]] QStringList columnNamesOf(const UsersTable &table);
 [[nodiscard]] std::vector<UserField> userFields();

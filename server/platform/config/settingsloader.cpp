@@ -194,15 +194,18 @@ private:
             return tl::unexpected(place.error());
         if (place->isEmpty())
             return {};
-        const auto content = readTextFile(*place, 4, ";#");
+        const auto content = readCommentedFile(*place, 4);
         if (!content)
             return tl::unexpected(content.error());
         const auto entries = parseIni(QString::fromStdString(*content));
         if (!entries)
             return fail(ErrorCode::InvalidInput, u"%1 %2"_s.arg(*place, entries.error().detail));
         m_result.m_file = *place;
+        const bool hasInvalidBytes = !simdjson::validate_utf8(*content);
         for (const IniEntry &entry : *entries) {
             const QString origin = u"%1 line %2"_s.arg(*place).arg(entry.line);
+            if (hasInvalidBytes && (entry.section + entry.key + entry.value).contains(QChar::ReplacementCharacter))
+                return fail(ErrorCode::InvalidInput, u"%1: %2"_s.arg(origin, notUtf8()));
             if (!entry.value.isEmpty())
                 set(entry.section, entry.key, valueWithQuotedGroup(entry), origin);
             if (!entry.isCut)

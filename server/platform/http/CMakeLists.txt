@@ -1,5 +1,5 @@
 # HTTP server: Beast and Asio stay inside this library; features see request.h, response.h, router.h and their kin.
-find_package(Boost 1.81 REQUIRED CONFIG)
+find_package(CURL 7.88 REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(ZLIB REQUIRED)
@@ -14,7 +14,7 @@ set(sources clientaddress.cpp compression.cpp directroutes.cpp dispatcher.cpp do
 mdash_add_library(mdash_http HOT
     SOURCES ${sources}
     LINKS mdash_posix mdash_model mdash_work Qt6::Core prometheus-cpp::core
-    PRIVATE_LINKS mdash_languages Boost::headers OpenSSL::SSL ZLIB::ZLIB)
+    PRIVATE_LINKS mdash_languages Boost::headers CURL::libcurl OpenSSL::SSL ZLIB::ZLIB)
 # Optimised builds see null pointers in Asio's own inline code that cannot be there.
 get_target_property(files mdash_http SOURCES)
 set_source_files_properties(${files} PROPERTIES COMPILE_OPTIONS -Wno-null-dereference) # after the options that all share

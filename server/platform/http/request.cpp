@@ -148,9 +148,9 @@ Result<JsonDocument> Request::json() const
             type.empty() ? withLabel(u"Content-Type"_s, userText("http.contentTypeMissing", u"expected application/json, got nothing"_s))
                          : withLabel(u"Content-Type"_s,
                                      userText("http.wrongContentType", u"expected application/json, got %1"_s, toText(type).left(80))));
-    auto document = JsonDocument::parse(body.empty() ? std::string_view("{}") : std::string_view(body));
-    if (!document) // a file as an editor saved it?
-        document = decodeText(body).and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    auto document = decodeText(body, charsetOf(header("content-type"))).and_then([](std::string_view text) {
+        return JsonDocument::parse(text.empty() ? "{}" : text);
+    });
     if (!document)
         return badRequestData(userText("http.invalidBody", u"request body: %1"_s, document.error().detail));
     return document;

@@ -1,5 +1,7 @@
 #include "platform/http/uri.h"
 
+#include <curl/curl.h>
+
 #include <algorithm>
 #include <array>
 
@@ -8,27 +10,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 namespace {
-
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
-
-/// Value of the escape at @p text[at], which is a '%'; -1 if it is none.
-int escapeAt(std::string_view text, std::size_t at)
-{
-    if (at + 2 >= text.size())
-        return -1;
-    const int high = hexDigit(text[at + 1]);
-    const int low = hexDigit(text[at + 2]);
-    return high < 0 || low < 0 ? -1 : high * 16 + low;
-}
 
 bool isUtf8(std::string_view text)
 {
@@ -48,25 +29,12 @@ auto badPath(const QString &why)
 /// Decodes one segment; an encoded slash becomes EncodedSlash.
 Result<std::string> decodeSegment(std::string_view raw)
 {
-    std::string segment;
-    segment.reserve(raw.size());
-    for (std::size_t i = 0; i < raw.size(); ++i) {
-        char c = raw[i];
-        if (c == '%') {
-            const int code = escapeAt(raw, i);
-            if (code < 0)
-                return badPath(u"contains a '%' that is not followed by two hex digits"_s);
-            c = static_cast<char>(code);
-            i += 2;
-            if (c == '/') {
-                segment += EncodedSlash;
-                continue;
-            }
-        }
-        if (isControl(c))
-            return badPath(u"contains a control character"_s);
-        segment += c;
-    }
+    std::string segment = percentDecode(raw);
+    if (std::ssize(raw) - std::ssize(segment) != 2 * std::ranges::count(raw, '%'))
+        return badPath(u"contains a '%' that is not followed by two hex digits"_s);
+    if (std::ranges::any_of(segment, isControl))
+        return badPath(u"contains a control character"_s);
+    std::ranges::replace(segment, '/', EncodedSlash);
     if (!isUtf8(segment))
         return badPath(u"is not valid UTF-8"_s);
     return segment;
@@ -74,38 +42,23 @@ Result<std::string> decodeSegment(std::string_view raw)
 
 } // namespace
 
-std::optional<std::string> percentDecode(std::string_view text)
+/// Qt's decoder takes any two characters after a '%' for an escape.
+std::string percentDecode(std::string_view text)
 {
-    std::string out;
-    out.reserve(text.size());
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        if (text[i] != '%') {
-            out += text[i];
-            continue;
-        }
-        const int code = escapeAt(text, i);
-        if (code < 0)
-            return std::nullopt;
-        out += static_cast<char>(code);
-        i += 2;
-    }
-    return out;
+    if (text.empty()) // libcurl would look for a terminator
+        return {};
+    int size = 0;
+    const std::unique_ptr<char, decltype(&curl_free)> plain(curl_easy_unescape(nullptr, text.data(), static_cast<int>(text.size()), &size), curl_free);
+    if (!plain)
+        throw std::bad_alloc();
+    return {plain.get(), static_cast<std::size_t>(size)};
 }
 
 std::string decodeQueryComponent(std::string_view text)
 {
-    std::string out;
-    out.reserve(text.size());
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const int code = text[i] == '%' ? escapeAt(text, i) : -1;
-        if (code >= 0) {
-            out += static_cast<char>(code);
-            i += 2;
-        } else {
-            out += text[i] == '+' ? ' ' : text[i];
-        }
-    }
-    return out;
+    std::string withSpaces(text);
+    std::ranges::replace(withSpaces, '+', ' ');
+    return percentDecode(withSpaces);
 }
 
 Result<std::string> canonicalPath(std::string_view rawPath)

@@ -13,10 +13,10 @@ namespace mdash {
 /// Nothing else gives this byte: %00 is refused.
 constexpr char EncodedSlash = '\0';
 
-/// @p text with each %XX decoded; nullopt if a '%' is not followed by two hex digits.
-[[nodiscard]] std::optional<std::string> percentDecode(std::string_view text);
+/// @p text with each %XX decoded. A '%' that encodes nothing stays as it is.
+[[nodiscard]] std::string percentDecode(std::string_view text);
 
-/// One name or value of a query: '+' is a space, and a '%' that encodes nothing stays as it is.
+/// One name or value of a query: as percentDecode(), and '+' is a space.
 [[nodiscard]] std::string decodeQueryComponent(std::string_view text);
 
 /// The one spelling of a request path: percent-decoded UTF-8, no empty or dot segments, no slash at the end ("/" for the

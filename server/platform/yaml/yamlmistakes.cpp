@@ -90,9 +90,11 @@ std::string withYamlEscapesInUtf8(const std::string &value, std::string_view wri
     return text;
 }
 
-void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, int column)
+void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, std::string_view listKey)
 {
-    constexpr std::size_t usualWidth = 80;
+    const bool hasLabelNames = listKey == "group_by" || listKey == "equal";
+    if (!hasLabelNames && !listKey.ends_with("matchers"))
+        return;
     const std::string_view start = text.substr(std::min(position, text.size()), value.size());
     const std::string_view first = trimmed(start.substr(0, start.find('\n')));
     if (start.find('\n') == start.npos || first.empty() || !value.starts_with(first) || first.size() + 1 >= value.size())
@@ -101,8 +103,7 @@ void requireSeparateYamlItem(std::string_view text, std::size_t position, const 
     if (first.find_last_of(",=~") == first.size() - 1 || rest.find_first_of("=!") == 0) // within one matcher, or a list of them
         return;
     static const QRegularExpression matcher(uR"(\A(- +)?"?[\w.]+"? *(=|!=|!~))"_s);
-    const bool areMatchers = fromUtf8(first).contains(matcher) && fromUtf8(rest.substr(0, 200)).contains(matcher);
-    if (areMatchers || static_cast<std::size_t>(column) + std::min(value.find(' ', first.size() + 1), value.size()) < usualWidth)
+    if (hasLabelNames || (fromUtf8(first).contains(matcher) && fromUtf8(rest.substr(0, 200)).contains(matcher)))
         throw YamlSyntaxError(
             line + 1,
             userText(

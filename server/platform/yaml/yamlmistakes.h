@@ -14,9 +14,9 @@ namespace mdash {
 [[nodiscard]] std::string_view quotedYamlAt(std::string_view text, std::size_t position, int line);
 /// yaml-cpp turns `\_` and `\N` in @p written into single bytes of Latin-1.
 [[nodiscard]] std::string withYamlEscapesInUtf8(const std::string &value, std::string_view written);
-/// For an item of a list without quotes, which begins at @p position and in @p column. Throws YamlSyntaxError if it takes in the next line,
-/// unless a program may have wrapped it there.
-void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, int column);
+/// For an item without quotes at @p position, in the list under @p listKey. Throws YamlSyntaxError if it takes in the next line, and
+/// thereby joins two label names or two matchers.
+void requireSeparateYamlItem(std::string_view text, std::size_t position, const std::string &value, int line, std::string_view listKey);
 /// For a scalar with @p tag. Throws YamlSyntaxError if that is rather the beginning of a value without quotes.
 void requireIntendedYamlTag(std::string_view text, std::size_t position, const std::string &tag, int line);
 [[nodiscard]] UserText yamlQuotesMissing(char first);

@@ -1,5 +1,6 @@
 #include "platform/yaml/yamltree.h"
 
+#include "base/textfile.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "platform/yaml/yamlmistakes.h"
@@ -153,10 +154,11 @@ private:
         const auto position = static_cast<std::size_t>(mark.pos);
         requireIntendedYamlTag(m_text, position, tag, line);
         if (tag == "?" && m_open.back()->kind == YamlNode::Kind::List)
-            requireSeparateYamlItem(m_text, position, value, line, mark.column);
-        const std::string_view written = quotedYamlAt(m_text, position, line);
-        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = line, .text = withYamlEscapesInUtf8(value, written)},
-               anchor);
+            requireSeparateYamlItem(m_text, position, value, line, keyOfOpenList());
+        std::string text = withYamlEscapesInUtf8(value, quotedYamlAt(m_text, position, line));
+        if (!simdjson::validate_utf8(text))
+            throw YamlSyntaxError(line, notUtf8());
+        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = line, .text = std::move(text)}, anchor);
     }
     void OnSequenceStart(const YAML::Mark &mark, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
     {
@@ -182,6 +184,13 @@ private:
         const YamlNode &open = *m_open.back();
         return open.kind == YamlNode::Kind::Mapping && open.children.size() % 2 == 1 &&
                fromUtf8(open.children.back()->text).contains(secret);
+    }
+
+    [[nodiscard]] std::string_view keyOfOpenList() const
+    {
+        const YamlNode &parent = *m_open[m_open.size() - 2];
+        const bool isValue = parent.kind == YamlNode::Kind::Mapping && parent.children.size() % 2 == 0;
+        return isValue ? std::string_view(parent.children[parent.children.size() - 2]->text) : std::string_view();
     }
 
     void requireFirstDocument(const YAML::Mark &mark) const

@@ -144,7 +144,7 @@ Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, 
 
 Result<std::vector<YamlValue>> YamlValue::parseDocuments(const QString &path, const QMap<QString, QString> &environment)
 {
-    return readTextFile(path, 4, "#").and_then([&](const std::string &text) { return parseAll(text, {path, environment}); });
+    return readCommentedFile(path, 4).and_then([&](const std::string &text) { return parseAll(text, {path, environment}); });
 }
 
 Result<std::vector<YamlValue>> YamlValue::parseSent(const std::string &text)

@@ -137,6 +137,14 @@ def test_a_value_is_not_guessed(source, text, kind):
     assert "not of type" in str(source.query(source="inline", type="tsv", data="a\n" + text, columns=[column]))
 
 
+@pytest.mark.parametrize("charset, chosen, words", [
+    ("", "windows-1252", "Søren"), ("; charset=windows-1252", "", "Søren"), ("; charset=utf-8", "windows-1252", "Søren"),
+    ("", "", "or choose the encoding in the query")])
+def test_the_csv_of_excel_is_read_in_the_declared_or_chosen_encoding(node, charset, chosen, words):
+    with HttpMock(lambda _: (200, "name;n\nSøren;1\n".encode("cp1252"), ("Content-Type", "text/csv" + charset))) as mock:
+        assert words in str(SourceClient(node, KIND, mock.url).query(type="csv", url="/people", encoding=chosen))
+
+
 def test_the_proxy_has_the_same_limits(source, server):
     statuses = [source.api("GET", f"/api/datasources/proxy/uid/{source.uid}/{path}").status_code for path in ("..;/x", "x?_method=DELETE")]
     assert statuses == [400, 403] and not server.requests

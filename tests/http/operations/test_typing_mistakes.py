@@ -103,6 +103,13 @@ def test_the_import_names_a_mistake(scenario, text, right, wrong, message):
     assert message in json.dumps(imported(scenario, text.replace(right, wrong, 1)))
 
 
+def test_a_list_item_may_continue_on_a_second_line_however_short(scenario):
+    text = ROUTES.replace("group_wait: 30s", "mute_time_intervals:\n      - long weekend\n        and holidays")
+    text += "time_intervals:\n  - {name: long weekend and holidays, time_intervals: [{weekdays: [sunday]}]}\n"
+    result = json.dumps(imported(scenario, text))
+    assert "long weekend and holidays" in result and "line 8" not in result
+
+
 def test_the_api_refuses_waits_in_months_but_not_time_ranges(scenario):
     for path, body in [("alert-rules", threshold_rule("a", **{"for": "5M"})),
                        ("alert-rules", threshold_rule("a", notification_settings={"receiver": "empty", "group_wait": "5M"})),

@@ -1,5 +1,6 @@
 """Files, environment variables and proxies in the forms that users provide. The behaviour is the same on every database."""
 import json
+import re
 
 import pytest
 import requests
@@ -8,7 +9,7 @@ from ports import wait_until
 
 pytestmark = pytest.mark.only_on("sqlite")
 
-ENCODINGS = ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252"]
+ENCODINGS = ["utf-8", "utf-8-sig", "utf-16", "utf-32"]
 NAME = "Größe – Zürich"
 
 
@@ -24,7 +25,7 @@ def provide_dashboards(node, more=""):
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)
-def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line_ending(make_node, encoding):
+def test_settings_provisioning_and_bodies_are_read_in_any_marked_encoding_case_and_line_ending(make_node, encoding):
     node = make_node()
     write(node, "metrics-dashboard.ini", f"; für später\r[SMTP]\rFrom_Name = {NAME}\r", encoding)
     write(node, "provisioning/datasources/a.YML", f"DataSources:\r  - <<: {{Type: Prometheus}}\r    NAME: {NAME}\r", encoding)
@@ -40,19 +41,42 @@ def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line
     assert {api("GET", "/api/dashboards/uid/" + uid).json()["dashboard"]["title"] for uid in ("file", "db", "import")} == {NAME}
 
 
-@pytest.mark.parametrize("name, encoding", [("Метрики", "cp1251"), ("Łódź", "cp1250"), ("监控", "gbk")])
-def test_an_undetectable_code_page_is_reported_unless_only_comments_use_it(make_node, name, encoding):
+@pytest.mark.parametrize("name, encoding", [("Größe", "cp1252"), ("Метрики", "cp1251"), ("Łódź", "cp1250"), ("监控", "gbk")])
+def test_a_code_page_does_no_harm_in_comments_and_is_named_elsewhere(make_node, name, encoding):
     node = make_node()
-    write(node, "provisioning/datasources/a.yaml", f"datasources: # {name}\r\n  - {{type: loki, name: {name}}}\r\n", encoding)
-    assert "a.yaml: line 2 is not valid UTF-8" in node.start().text()
-    assert node.api()("GET", "/api/datasources").json() == []
+    write(node, "metrics-dashboard.ini", f"; {name}\n[smtp]\nfrom_name = Ops # {name}\n", encoding)
+    write(node, "provisioning/datasources/a.yaml", f"datasources: # {name}\r\n  - {{type: loki, name: A}}\r\n", encoding)
+    assert [one["name"] for one in node.start().api()("GET", "/api/datasources").json()] == ["A"]
+
+    write(node, "provisioning/datasources/b.yaml", f"datasources:\n  - type: loki\n    name: |\n      # {name}\n", encoding)
+    write(node, "boards/a.json", f'{{\n"title": "{name}"}}', encoding)
+    provide_dashboards(node)
+    checked = node.run("check-config")
+    assert re.search(r"b\.yaml.*line 3.*not valid UTF-8", checked.stdout + checked.stderr)
+    assert re.search(r"a\.json.*line 2.*not valid UTF-8", checked.stdout + checked.stderr)
+
+    write(node, "metrics-dashboard.ini", f"[smtp]\nfrom_name = {name}\n", encoding)
+    checked = node.run("check-config")
+    assert checked.returncode != 0 and "line 2: the text is not valid UTF-8" in checked.stdout + checked.stderr
+
+
+@pytest.mark.parametrize("encoding, charset, status, words", [
+    ("cp1251", "; charset=windows-1251", 200, "до 5"), ("utf-16-le", '; charset="UTF-16LE"', 200, "до 5"),
+    ("utf-8", ";charset=utf8", 200, "до 5"), ("utf-8-sig", "; charset=iso-8859-1", 200, "до 5"),
+    ("cp1251", "", 400, "not valid UTF-8"), ("cp1251", "; charset=utf8", 400, "not valid utf8"),
+    ("utf-16-le", "", 400, "UTF-16 without a byte order mark"), ("utf-8", "; charset=runes", 400, "the encoding runes is unknown")])
+def test_a_body_is_in_the_encoding_that_it_declares_or_else_in_utf8(node, encoding, charset, status, words):
+    body, headers = '{"uid": "encoded", "title": "до 5"}'.encode(encoding), {"Content-Type": "application/json" + charset}
+    response = node.api()("POST", "/api/folders", data=body, headers=headers)
+    node.api()("DELETE", "/api/folders/encoded")
+    assert response.status_code == status and words in str(response.json())
 
 
 def test_the_cause_of_a_broken_pasted_file_is_reported(make_node):
     node = make_node()
     provide_dashboards(node)
     write(node, "boards/a.json", '{\n"title": "A",\n// a comment\n}')
-    assert "line 3; JSON does not allow comments" in node.start().text()
+    assert "line 3, column 1: unexpected character (JSON does not allow comments" in node.start().text()
     node.stop()
     write(node, "provisioning/datasources/a.yaml", "datasources:\n\t- name: A\n")
     assert "indented with tabs" in node.start().text()

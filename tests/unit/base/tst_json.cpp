@@ -51,21 +51,21 @@ private Q_SLOTS:
     void parse_namesLineAndColumnOfAMistake()
     {
         const std::pair<std::string, QString> cases[] = {
-            {"{\n  \"a\": 1,\n}", u"line 3, column 1: expected a field name in double quotes"_s},
-            {"[1,\r\n 2,]", u"line 2, column 4: expected a value"_s},
-            {"{\r// secret\r}", u"line 2, column 1: expected a field name in double quotes"_s},
-            {"```json\n{}", u"line 1, column 1: expected a value"_s},
-            {"{\"\xC3\xA4\": NaN}", u"line 1, column 7: expected a value"_s},
-            {"{\"a\" 1}", u"line 1, column 6: expected a colon"_s},
-            {"{\"a\": 01}", u"line 1, column 8: expected a comma or }"_s},
-            {"[1.]", u"line 1, column 4: expected a digit"_s},
-            {"[1e999]", u"line 1, column 2: expected a number below 1.8e308"_s},
-            {"{} {}", u"line 1, column 4: expected the end of the input"_s},
-            {"[\"secret\n\"]", u"line 1, column 9: expected a closing double quote, or an escaped control character"_s},
-            {"\"C:\\data\"", u"line 1, column 4: expected a valid escape sequence"_s},
-            {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 14: expected a valid escape sequence"_s},
-            {"\"caf\xE9\"", u"line 1, column 5: expected valid UTF-8"_s},
-            {"", u"line 1, column 1: expected a value"_s},
+            {"{\n  \"a\": 1,\n}", u"line 3, column 1: unexpected character"_s},
+            {"[1,\r\n 2,]", u"line 2, column 4: unexpected character"_s},
+            {"{\r// secret\r}", u"line 2, column 1: unexpected character"_s},
+            {"```json\n{}", u"line 1, column 1: unexpected character"_s},
+            {"{\"\xC3\xA4\": NaN}", u"line 1, column 7: unexpected character"_s},
+            {"{\"a\" 1}", u"line 1, column 6: unexpected character"_s},
+            {"{\"a\": 01}", u"line 1, column 8: unexpected character"_s},
+            {"[1.]", u"line 1, column 4: unexpected character"_s},
+            {"[1e999]", u"line 1, column 7: expected a number below 1.8e308"_s},
+            {"{} {}", u"line 1, column 4: unexpected character"_s},
+            {"[\"secret\n\"]", u"line 1, column 9: unexpected character"_s},
+            {"\"C:\\data\"", u"line 1, column 4: unexpected character"_s},
+            {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 14: unexpected character"_s},
+            {"\"caf\xE9\"", u"line 1, column 5: unexpected character"_s},
+            {"", u"line 1, column 1: the text ends too early"_s},
             {std::string(200, '[') + std::string(200, ']'), u"line 1, column 128: expected at most 128 levels of nesting"_s}};
         for (const auto &[text, mistake] : cases)
             QCOMPARE(JsonDocument::parse(text).error().detail, u"not valid JSON: "_s + mistake);

@@ -102,7 +102,7 @@ private Q_SLOTS:
     void percentEncode_survivesDecoding()
     {
         const std::string text = "/d/uid?a=b&c=ä \"';";
-        QCOMPARE(percentDecode(percentEncode(text)).value_or(""), text);
+        QCOMPARE(percentDecode(percentEncode(text)), text);
     }
 };
 

@@ -111,10 +111,11 @@ Result<QString> readImportBytes(const ImportReader &reader, const QString &name,
     if (bytes.size() > 8u << 20)
         return fail(ErrorCode::InvalidInput,
                     userText("import.fileTooLarge", u"the file has %1 bytes: at most 8 MiB are accepted"_s, bytes.size()));
-    const auto decoded = TRY(decodeText(bytes, "#"));
+    const auto decoded = TRY(decodeCommentedText(bytes));
     const std::string text = QByteArray::fromStdString(decoded).replace("\r\n", "\n").replace('\r', '\n').toStdString();
     const bool isYaml = name.endsWith(".yml"_L1) || name.endsWith(".yaml"_L1);
     if (!isYaml && definition.match(fromUtf8(text)).hasMatch()) {
+        TRY(decodeText(text)); // no parser checks a template's bytes
         reader.all.templates.push_back({{reader.file, reader.prefix}, {name.section(u'/', -1), text, {}}});
         return u"template"_s;
     }

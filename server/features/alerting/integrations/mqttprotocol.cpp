@@ -83,8 +83,15 @@ MqttPublication::Progress MqttPublication::after(std::string_view received) cons
     using enum MqttType;
     Progress progress;
     std::string &replies = progress.dialogue.replies;
-    const auto reply = [&](const std::string &packets) { replies += webSocket ? webSocket->frame(packets) : packets; };
+    const auto reply = [&](const std::string &packets) {
+        replies += webSocket ? webSocket->frame(WebSocketClient::Opcode::Binary, packets, replies.size()) : packets;
+    };
     const WebSocketClient::Received carried = webSocket ? WebSocketClient::read(received) : WebSocketClient::Received();
+    // In the order of arrival, so that more input only adds to the replies.
+    auto answerPingsBefore = [&, ping = carried.pings.begin()](std::size_t streamSize) mutable {
+        for (; ping != carried.pings.end() && ping->streamSize < streamSize; ++ping)
+            replies += webSocket->frame(WebSocketClient::Opcode::Pong, ping->payload, replies.size());
+    };
     if (webSocket)
         received = carried.stream;
     if (carried.status == 101)
@@ -93,6 +100,7 @@ MqttPublication::Progress MqttPublication::after(std::string_view received) cons
         progress.httpStatus = carried.status;
     progress.isSilent = received.empty();
     for (auto packet = takeMqttPacket(received); packet && !progress.dialogue.isOver; packet = takeMqttPacket(received)) {
+        answerPingsBefore(carried.stream.size() - received.size());
         if (!progress.isConnected) {
             progress.refusal = refusalOfConnect(*packet);
             progress.isConnected = progress.refusal == 0;
@@ -108,6 +116,8 @@ MqttPublication::Progress MqttPublication::after(std::string_view received) cons
         }
         progress.dialogue.isOver = progress.isConfirmed || progress.refusal != 0;
     }
+    if (!progress.dialogue.isOver)
+        answerPingsBefore(SIZE_MAX);
     progress.dialogue.isOver |= carried.isClosed;
     return progress;
 }

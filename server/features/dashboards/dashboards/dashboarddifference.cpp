@@ -23,17 +23,7 @@ void collect(const JsonValue &value, const std::string &path, Leaves &leaves)
 
 std::string escaped(const std::string &text)
 {
-    std::string out;
-    for (const char c : text) {
-        switch (c) {
-        case '<': out += "&lt;"; break;
-        case '>': out += "&gt;"; break;
-        case '&': out += "&amp;"; break;
-        case '"': out += "&quot;"; break;
-        default: out += c;
-        }
-    }
-    return out;
+    return QString::fromStdString(text).toHtmlEscaped().toStdString();
 }
 
 } // namespace

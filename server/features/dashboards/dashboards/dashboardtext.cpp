@@ -25,7 +25,7 @@ Result<std::string> jsonOfYaml(std::string_view bytes)
         return fail(
             ErrorCode::InvalidInput,
             userText("dashboards.yamlTooLarge", u"the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON"_s, bytes.size()));
-    auto documents = TRY(decodeText(bytes, "#").and_then(YamlValue::parseSent));
+    auto documents = TRY(decodeCommentedText(bytes).and_then(YamlValue::parseSent));
     if (documents.size() > 1)
         std::erase_if(documents, isOtherManifest);
     if (documents.size() != 1)
@@ -38,7 +38,7 @@ Result<std::string> jsonOfYaml(std::string_view bytes)
 
 Result<std::string> dashboardInText(std::string_view bytes)
 {
-    const std::string text = TRY(decodeText(bytes, "#"));
+    const std::string text = TRY(decodeCommentedText(bytes));
     return trimmed(text).starts_with('{') ? dashboardInFile(text) : jsonOfYaml(text).and_then(dashboardInFile);
 }
 

@@ -12,8 +12,8 @@ mdash_add_library(mdash_queries HOT
         loki/lokianswer.cpp loki/lokibackend.cpp loki/lokitarget.cpp
         prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
-        testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-        testdata/csvnumbers.cpp
+        testdata/csvframe.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
+        cellformats.cpp
         completeness.cpp responselimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
@@ -27,7 +27,7 @@ mdash_add_library(mdash_queries HOT
 mdash_add_feature(
     SERVICE queryjson.cpp protocolbackend.cpp alertpanels/alertpanels.cpp clickhouse/clickhouse.cpp clickhouse/clickhouseclient.cpp
         clickhouse/clickhousesql.cpp cloudwatch/cloudwatch.cpp cloudwatch/cloudwatchclient.cpp cloudwatch/cloudwatchlists.cpp
-        cloudwatch/metrictarget.cpp infinity/cellformats.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
+        cloudwatch/metrictarget.cpp infinity/chosenrequest.cpp infinity/csvrows.cpp infinity/infinity.cpp infinity/infinityframes.cpp
         infinity/jsonapi.cpp infinity/jsoncolumn.cpp infinity/plainpath.cpp traces/jaeger/jaeger.cpp traces/jaeger/jaegerframes.cpp
         traces/otlp.cpp traces/spanframes.cpp traces/tempo/servicegraph.cpp traces/tempo/tempo.cpp traces/tempo/tempoframes.cpp
         traces/tempo/traceprotobuf.cpp traces/tempo/traceqlbuilder.cpp victorialogs/logsqlframes.cpp victorialogs/logsqltarget.cpp

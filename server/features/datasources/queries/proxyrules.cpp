@@ -9,6 +9,7 @@
 #include "features/datasources/queries/querymodel.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/http/httpmetrics.h"
+#include "platform/http/uri.h"
 
 #include <set>
 
@@ -16,28 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-int hexValue(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    const char lower = static_cast<char>(c | 0x20);
-    return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
-
-std::string decoded(std::string_view text)
-{
-    std::string plain;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        if (text[i] == '%' && i + 2 < text.size() && hexValue(text[i + 1]) >= 0 && hexValue(text[i + 2]) >= 0) {
-            plain += static_cast<char>(hexValue(text[i + 1]) * 16 + hexValue(text[i + 2]));
-            i += 2;
-        } else {
-            plain += text[i];
-        }
-    }
-    return plain;
-}
 
 bool leavesBase(std::string_view path)
 {
@@ -89,8 +68,8 @@ std::string withoutOuterSlashes(std::string path)
 struct ProxiedPath
 {
     explicit ProxiedPath(std::string_view encoded)
-        : text(withoutOuterSlashes(decoded(encoded))),
-          hasEncodedSlash(std::ranges::count(decoded(decoded(encoded)), '/') > std::ranges::count(encoded, '/'))
+        : text(withoutOuterSlashes(percentDecode(encoded))),
+          hasEncodedSlash(std::ranges::count(percentDecode(percentDecode(encoded)), '/') > std::ranges::count(encoded, '/'))
     {}
 
     std::string text; // decoded
@@ -182,7 +161,7 @@ Result<void> checkCallOfEditor(const DataSourceSettings &source, const Request &
 Result<void> checkProxyCall(const DataSourceSettings &source, const Request &request, std::string_view encodedPath, OrgRole role)
 {
     const ProxiedPath path(encodedPath);
-    if (leavesBase(path.text) || leavesBase(decoded(path.text)) || path.text.find('\0') != std::string::npos)
+    if (leavesBase(path.text) || leavesBase(percentDecode(path.text)) || path.text.find('\0') != std::string::npos)
         return fail(ErrorCode::InvalidInput,
                     withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
     if (const SourceConnection connection = proxiedTypeOf(source.type).connection;
@@ -202,8 +181,8 @@ bool isProxiedRead(std::string_view type, const Request &request, std::string_vi
 
 Headers forwardedHeaders(const Headers &fromClient)
 {
-    static const std::set<std::string_view> allowed{"accept", "accept-language", "content-type", "if-match", "if-none-match",
-                                                    "if-modified-since", "range", "cache-control"};
+    static const std::set<std::string_view> allowed{"accept",        "accept-language",   "content-type", "if-match",
+                                                    "if-none-match", "if-modified-since", "range",        "cache-control"};
     Headers kept;
     for (const auto &[name, value] : fromClient) {
         if (allowed.contains(name))
@@ -214,13 +193,34 @@ Headers forwardedHeaders(const Headers &fromClient)
 
 Headers returnedHeaders(const Headers &fromSource)
 {
-    static const std::set<std::string_view> dropped{"set-cookie", "set-cookie2", "connection", "keep-alive", "proxy-authenticate",
-                                                    "proxy-authorization", "te", "trailer", "upgrade", "location", "refresh",
-                                                    "content-security-policy", "content-security-policy-report-only", "content-type",
-                                                    "www-authenticate", "server", "date", "strict-transport-security", "alt-svc",
-                                                    "clear-site-data", "x-frame-options", "x-content-type-options",
-                                                    "x-xss-protection", "service-worker-allowed", "nel", "report-to",
-                                                    "reporting-endpoints", "x-sendfile"};
+    static const std::set<std::string_view> dropped{"set-cookie",
+                                                    "set-cookie2",
+                                                    "connection",
+                                                    "keep-alive",
+                                                    "proxy-authenticate",
+                                                    "proxy-authorization",
+                                                    "te",
+                                                    "trailer",
+                                                    "upgrade",
+                                                    "location",
+                                                    "refresh",
+                                                    "content-security-policy",
+                                                    "content-security-policy-report-only",
+                                                    "content-type",
+                                                    "www-authenticate",
+                                                    "server",
+                                                    "date",
+                                                    "strict-transport-security",
+                                                    "alt-svc",
+                                                    "clear-site-data",
+                                                    "x-frame-options",
+                                                    "x-content-type-options",
+                                                    "x-xss-protection",
+                                                    "service-worker-allowed",
+                                                    "nel",
+                                                    "report-to",
+                                                    "reporting-endpoints",
+                                                    "x-sendfile"};
     Headers kept;
     for (const auto &[name, value] : fromSource) {
         const bool isForBalancer = name.starts_with("x-accel-"); // with X-Accel-Redirect, nginx would send a file of its own

@@ -48,11 +48,15 @@ void CrashesNode::begin()
 
 bool CrashesNode::saveIfChanged()
 {
-    if (const qint64 revision = m_known.revision(); std::exchange(m_savedRevision, revision) == revision)
+    const qint64 revision = m_known.revision();
+    if (revision == m_savedRevision)
         return true;
     const auto saved = saveCrashes(m_dataDirectory + knownCrashesFile, m_known);
-    if (!saved)
+    if (saved)
+        m_savedRevision = revision;
+    else if (revision != m_triedRevision) // it is tried at each tick, but reported once
         qWarning().noquote() << "failed to write crashes.json in the data directory:" << saved.error().detail;
+    m_triedRevision = revision;
     return saved.has_value();
 }
 
@@ -89,7 +93,7 @@ std::future<void> CrashesNode::syncIfDue()
 
 void CrashesNode::tick()
 {
-    if (m_savedRevision != m_known.revision())
+    if (m_triedRevision != m_known.revision())
         m_isSyncDue = true;
     if (m_node.health.isDatabaseFine())
         syncIfDue();

@@ -40,7 +40,7 @@ private:
     const QString m_dataDirectory;
     prometheus::Family<prometheus::Counter> &m_failures;
     PostTo<Worker> m_post;
-    qint64 m_savedRevision = 0;
+    qint64 m_savedRevision = 0, m_triedRevision = 0; // of the file
     std::atomic<bool> m_isStarted{false}, m_isSyncDue{true}, m_isSyncing{false};
 };
 

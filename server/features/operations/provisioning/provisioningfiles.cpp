@@ -23,7 +23,7 @@ Result<bool> isYamlDashboard(const QString &path)
     static const QRegularExpression dashboard(
         uR"(^[^#\n]*apiVersion\W+dashboard\.grafana\.app/|^(panels|rows|elements|schemaVersion|dashboard):)"_s,
         QRegularExpression::MultilineOption);
-    return readTextFile(path, 16, "#").map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
+    return readCommentedFile(path, 16).map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
 }
 
 Result<ProvisionedSource> readSource(const YamlValue &value)
@@ -158,7 +158,7 @@ void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QStr
     for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
         for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
             const std::string bytes = bytesOfFile(path).toStdString();
-            const QString text = QString::fromStdString(decodeText(bytes, "#").value_or(bytes));
+            const QString text = QString::fromStdString(decodeCommentedText(bytes).value_or(bytes));
             addLabelled(hash, kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
         }
     }
@@ -254,7 +254,7 @@ bool mayHaveNamedTrees(const QString &root)
 {
     return std::ranges::any_of(yamlFilesIn(root + u"/alerting"_s), [](const QString &path) {
         const std::string bytes = bytesOfFile(path).toStdString();
-        return decodeText(bytes, "#").value_or(bytes).find("policyTrees") != std::string::npos;
+        return decodeCommentedText(bytes).value_or(bytes).find("policyTrees") != std::string::npos;
     });
 }
 

@@ -81,10 +81,12 @@ Result<std::string> ldapConfigJson(const MethodSettings &settings)
     if (const QString json = settings.text("config"); !json.isEmpty())
         return json.toStdString();
     const QString path = settings.text("config_file");
-    const std::string text = TRY(readTextFile(path, 4, "#"));
+    const std::string text = TRY(readCommentedFile(path, 4));
     auto json = expandLdapFile(QString::fromStdString(text)).and_then(ldapTomlToJson);
     if (!json)
         return fail(ErrorCode::InvalidInput, withLabel(path, json.error().detail));
+    if (!simdjson::validate_utf8(text) && QString::fromStdString(*json).contains(QChar::ReplacementCharacter))
+        return fail(ErrorCode::InvalidInput, withLabel(path, notUtf8()));
     return json;
 }
 

@@ -196,7 +196,7 @@ Result<EgressRequest> checkedRequest(const SourceQuery &asked, const ChosenReque
     return request;
 }
 
-Result<std::string> textOfResponse(const EgressResponse &response)
+Result<std::string> textOfResponse(const EgressResponse &response, std::string_view encoding)
 {
     if (response.status / 100 == 3)
         return fail(
@@ -205,11 +205,12 @@ Result<std::string> textOfResponse(const EgressResponse &response)
     if (response.status / 100 != 2 || response.status == 206) // only a part
         return fail(response.status >= 500 ? ErrorCode::BadGateway : ErrorCode::InvalidInput,
                     userText("infinity.status", u"The server returned HTTP status %1"_s, response.status));
-    const bool isLatin1 = std::ranges::any_of(response.headers, [](const auto &header) {
-        return header.first == "content-type" && lowered(header.second).ends_with("iso-8859-1");
+    const auto type = std::ranges::find_if(response.headers, [](const auto &header) { return header.first == "content-type"; });
+    const std::string declared = type == response.headers.end() ? "" : charsetOf(type->second);
+    return decodeText(response.body, encoding.empty() ? declared : encoding).map_error([](Error error) {
+        error.detail = userText("infinity.encoding", u"%1, or choose the encoding in the query"_s, error.detail);
+        return error;
     });
-    return isLatin1 && !simdjson::validate_utf8(response.body) ? QString::fromLatin1(QByteArrayView(response.body)).toStdString()
-                                                               : decodeText(response.body);
 }
 
 Result<QueryStep> checkChosenServer(const SourceQuery &asked)

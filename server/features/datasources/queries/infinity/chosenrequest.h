@@ -32,7 +32,7 @@ struct ChosenRequest
 /// Adds the data source's credentials. Fails unless the request is within allowedUrlsOf(), to which its redirects are limited too.
 [[nodiscard]] Result<EgressRequest> checkedRequest(const SourceQuery &asked, const ChosenRequest &chosen);
 /// The text of a successful response. Errors do not quote it, because servers may repeat credentials.
-[[nodiscard]] Result<std::string> textOfResponse(const EgressResponse &response);
+[[nodiscard]] Result<std::string> textOfResponse(const EgressResponse &response, std::string_view encoding = {});
 [[nodiscard]] Result<QueryStep> checkChosenServer(const SourceQuery &asked);
 
 /// The query's model with the macros of its time range replaced, which rules have too.

@@ -154,7 +154,9 @@ Result<QueryStep> requestInfinityPage(const std::shared_ptr<InfinityRun> &run)
     return QueryStep(std::move(request), [run](const EgressResponse &response) {
         if (run->pagination.isPastTheEnd(response.status))
             return finishInfinityRun(*run, false);
-        return textOfResponse(response).and_then([&run](const std::string &text) { return readInfinityPage(run, text); });
+        return textOfResponse(response, run->model.root()["encoding"].string()).and_then([&run](const std::string &text) {
+            return readInfinityPage(run, text);
+        });
     });
 }
 

@@ -159,7 +159,7 @@ Result<QueryStep> runJsonApi(const SourceQuery &asked)
     EgressRequest request = TRY(checkedRequest(asked, chosen));
     return QueryStep(std::move(request),
                      [document, columns, formats, query = asked.query](const EgressResponse &response) -> Result<Frames> {
-                         const JsonDocument data = TRY(textOfResponse(response).and_then(jsonOfText));
+                         const JsonDocument data = TRY(textOfResponse(response, document.root()["encoding"].string()).and_then(jsonOfText));
                          Frame table = TRY(jsonApiTable(data.root(), columns, formats, query));
                          return finish(std::move(table), document.root());
                      });

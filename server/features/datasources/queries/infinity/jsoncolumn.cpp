@@ -26,6 +26,14 @@ std::optional<std::int64_t> timeOfJsonCell(const JsonValue &cell, const JsonColu
     return std::abs(millis) < 8.64e15 ? std::optional<std::int64_t>(std::llround(millis)) : std::nullopt;
 }
 
+CellFormats::Texts textsOfCells(const std::vector<JsonValue> &cells)
+{
+    CellFormats::Texts texts;
+    for (const JsonValue &cell : cells)
+        texts.push_back(cell.string());
+    return texts;
+}
+
 /// A layout that does not fit, such as one in the plugin's other notation, still gives the order of day and month.
 void settleDates(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells, CellFormats &formats)
 {
@@ -36,10 +44,10 @@ void settleDates(Frame &frame, const JsonColumn &column, const std::vector<JsonV
             layout.starts_with('M') || layout.starts_with("Jan") || layout.starts_with("01") || layout.starts_with('1');
         formats.dateOrder = isMonthFirst ? CellFormats::DateOrder::MonthFirst : CellFormats::DateOrder::DayFirst;
     }
-    if (const JsonValue ambiguous = formats.settleDateOrder(cells); ambiguous.exists())
+    if (const auto ambiguous = formats.settleDateOrder(textsOfCells(cells)))
         frame.meta.notices.push_back(
             {"info", userText("infinity.dateOrder", u"Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy."_s,
-                              column.name, shownValue(column.name, ambiguous))});
+                              column.name, shownValue(column.name, cells[*ambiguous]))});
 }
 
 UserText decimalMarkHint()
@@ -54,8 +62,8 @@ void settleNumbers(Frame &frame, const JsonColumn &column, const std::vector<Jso
         return userText("infinity.readAs", u"Column %1: %2 was read as %3."_s, column.name, shownValue(column.name, cell),
                         QString::number(formats.number(cell.string()).value_or(NAN), 'g', 15));
     };
-    if (const JsonValue ambiguous = formats.settleDecimalMark(cells); ambiguous.exists())
-        frame.meta.notices.push_back({"info", readAs(ambiguous) + u' ' + decimalMarkHint()});
+    if (const auto ambiguous = formats.settleDecimalMark(textsOfCells(cells)))
+        frame.meta.notices.push_back({"info", readAs(cells[*ambiguous]) + u' ' + decimalMarkHint()});
     if (!formats.isLenient)
         return;
     const CellFormats strict{.decimalMark = formats.decimalMark};

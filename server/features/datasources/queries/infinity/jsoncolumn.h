@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/json.h"
+#include "features/datasources/queries/cellformats.h"
 #include "features/datasources/queries/datasourcequery.h"
-#include "features/datasources/queries/infinity/cellformats.h"
 #include "features/datasources/queries/infinity/plainpath.h"
 #include "features/datasources/queries/modelreader.h"
 #include "frames/frame.h"

@@ -1,27 +1,15 @@
-// Detects text encodings with the same rules as the server (shared/base/textfile.h).
+/** Those in which Excel saves CSV, depending on the system's language. */
+export const ENCODINGS = 'UTF-8 windows-1252 windows-1250 windows-1251 windows-1253 windows-1254 windows-1257 GB18030 Big5 Shift_JIS EUC-KR macintosh'
 
-/** Matches characters that differ between the Western and Central European Windows code pages, and words in other scripts. */
-const AMBIGUOUS = /[^\p{ASCII}\u00a0§©«®°±µ·»ÁÂÄÇÉËÍÎÓÔÖ×ÚÜßáâäçéëíîóôö÷úü€„…‘’“”•–—]|\P{ASCII}{3}/u
+const MARKS: Record<string, string> = { '239,187,191': 'utf-8', '255,254': 'utf-16le', '254,255': 'utf-16be' }
 
-function utf32(bytes: Uint8Array, isLittle: boolean): string {
-  const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  const characters = Array.from({ length: bytes.length / 4 }, (_, i) => String.fromCodePoint(words.getUint32(i * 4, isLittle)))
-  return characters.join('').replace(/^\uFEFF/, '')
-}
-
-function unicodeText(bytes: Uint8Array): string {
-  const [a, b, c, d] = bytes
-  if ((a === 0 && b === 0) || (c === 0 && d === 0)) return utf32(bytes, a !== 0)
-  const encoding = a === 0xfe || a === 0 ? 'utf-16be' : a === 0xff || b === 0 ? 'utf-16le' : 'utf-8'
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-}
-
-/** Decodes a text file. Returns undefined if its encoding cannot be determined. */
-export function fileText(bytes: Uint8Array): string | undefined {
+/** Decodes a file by its byte order mark, or else as `encoding`. Returns undefined if it is not valid in that. */
+export function fileText(bytes: Uint8Array, encoding = 'utf-8'): string | undefined {
+  const marked = MARKS[bytes.subarray(0, 2).join()] ?? MARKS[bytes.subarray(0, 3).join()]
   try {
-    return unicodeText(bytes)
+    const text = new TextDecoder(marked ?? encoding, { fatal: true }).decode(bytes)
+    return text.slice(0, 2).includes('\0') ? undefined : text
   } catch {
-    const text = new TextDecoder('windows-1252').decode(bytes)
-    return AMBIGUOUS.test(text) ? undefined : text
+    return undefined
   }
 }

@@ -1,10 +1,12 @@
 import { objectAt, type Json } from '../../editor/json'
+import { ENCODINGS } from '../../pages/import/filetext'
 import { msg } from '../../ui/i18n'
 import { choice, code, list, onlyWhen, text, under, verbatim, type Setting } from '../form/setting'
 import { fieldNamesOf } from '../lookup'
 import type { QueryLanguage } from './language'
 
 const URL_LABEL = msg('datasources.url')
+const ENCODING = choice('encoding', msg('query.encoding'), [['', msg('query.declaredEncoding')], ...verbatim(ENCODINGS)])
 const method = (path: string): Setting => choice(path, msg('query.method'), verbatim('GET POST'))
 const body = (path: string, methodPath: string): Setting => code(path, msg('query.body'), { language: 'json', when: [methodPath, 'POST'] })
 
@@ -26,6 +28,7 @@ const ROWS = [
     ['source', 'url', undefined],
     [
       text('url', URL_LABEL, { example: '/orders?since=${__timeFrom}', wide: true }),
+      ENCODING,
       ...under('url_options', [
         method('method'),
         text('body_content_type', msg('query.contentType'), { defaultValue: 'text/plain', when: ['method', 'POST'] }),
@@ -73,6 +76,7 @@ const COLUMNS = [
   method('method'),
   text('urlPath', URL_LABEL, { example: '/orders' }),
   body('body', 'method'),
+  ENCODING,
   list(
     'fields',
     msg('query.fields'),

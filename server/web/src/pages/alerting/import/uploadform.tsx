@@ -19,7 +19,7 @@ import xIcon from 'icon:x'
 
 type Files = Upload['files']
 
-/** Sends the raw bytes; the server detects the encoding. */
+/** Sends the raw bytes; the server decodes them. */
 const bytesOf = (file: File): Promise<Result<Files[number]>> =>
   new Promise((resolve) => {
     const reader = new FileReader()

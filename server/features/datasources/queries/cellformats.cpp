@@ -1,4 +1,4 @@
-#include "features/datasources/queries/infinity/cellformats.h"
+#include "features/datasources/queries/cellformats.h"
 
 #include "api/codec/bodyreader.h"
 #include "base/gotimelayout.h"
@@ -63,43 +63,46 @@ Result<CellFormats> CellFormats::of(const JsonValue &model, bool isLenient, Mode
                        std::move(zone), isLenient};
 }
 
-/// A mark is the decimal one unless three digits follow it. It separates thousands if it occurs twice, or before the other one.
-JsonValue CellFormats::settleDecimalMark(const std::vector<JsonValue> &cells)
+CellFormats::DecimalMark CellFormats::decimalMarkShownBy(const Texts &cells) const
 {
-    static const QRegularExpression showsComma(uR"(^\s*[-+]?(0,\d|\d{4,},\d|[\d.\h\x27]*\d,(?!\d{3}(\D|$))\d|\d+\.\d{3}[.,]\d))"_s),
-        showsPoint(uR"(^\s*[-+]?(0\.\d|\d{4,}\.\d|[\d,\h\x27]*\d\.(?!\d{3}(\D|$))\d|\d+,\d{3}[.,]\d))"_s);
-    const auto hasAny = [&](const QRegularExpression &pattern) {
-        return std::ranges::any_of(cells, [&](const JsonValue &cell) {
-            return cell.string().find_first_of(".,") != std::string::npos && withPlainSign(cell.text()).contains(pattern);
-        });
-    };
-    if (decimalMark != DecimalMark::Unknown)
-        return {};
-    const auto comma = std::ranges::find_if(cells, [](const JsonValue &cell) { return cell.string().find(',') != std::string::npos; });
-    if (hasAny(showsPoint)) {
-        decimalMark = DecimalMark::Point;
-    } else if (hasAny(showsComma)) {
-        decimalMark = DecimalMark::Comma;
-    } else if (hasSemicolons && comma != cells.end()) {
-        decimalMark = DecimalMark::Comma;
-        return number(comma->string()) ? *comma : JsonValue();
-    } else {
-        decimalMark = isLenient ? DecimalMark::Point : decimalMark;
-        const auto doubtful = std::ranges::find_if(cells, [&](const JsonValue &cell) {
-            const auto has = [&](std::string_view part) { return cell.string().find(part) != std::string::npos; };
-            return (has(",") || (has(".") && (hasSemicolons || has("€")))) && number(cell.string());
-        });
-        return doubtful == cells.end() ? JsonValue() : *doubtful;
+    const CellFormats point{.decimalMark = DecimalMark::Point, .isLenient = isLenient},
+        comma{.decimalMark = DecimalMark::Comma, .isLenient = isLenient};
+    DecimalMark shown = DecimalMark::Unknown;
+    for (const std::string_view cell : cells) {
+        if (cell.find_first_of(".,") == cell.npos)
+            continue;
+        const bool fitsPoint = point.number(cell).has_value(), fitsComma = comma.number(cell).has_value();
+        if (fitsPoint && !fitsComma)
+            return DecimalMark::Point;
+        if (fitsComma && !fitsPoint)
+            shown = DecimalMark::Comma;
     }
-    return {};
+    return shown;
+}
+
+std::optional<std::size_t> CellFormats::settleDecimalMark(const Texts &cells)
+{
+    if (decimalMark == DecimalMark::Unknown)
+        decimalMark = decimalMarkShownBy(cells);
+    if (decimalMark != DecimalMark::Unknown)
+        return std::nullopt;
+    const auto has = [](std::string_view cell, std::string_view part) { return cell.find(part) != cell.npos; };
+    if (hasSemicolons && std::ranges::any_of(cells, [&](std::string_view cell) { return has(cell, ","); }))
+        decimalMark = DecimalMark::Comma;
+    else if (isLenient)
+        decimalMark = DecimalMark::Point;
+    const auto doubtful = std::ranges::find_if(cells, [&](std::string_view cell) {
+        return (has(cell, ",") || (has(cell, ".") && (hasSemicolons || has(cell, "€")))) && number(cell);
+    });
+    return doubtful == cells.end() ? std::nullopt : std::optional<std::size_t>(doubtful - cells.begin());
 }
 
 std::optional<double> CellFormats::number(std::string_view text) const
 {
     static const QRegularExpression withPoint(
-        uR"(^([-+]?(?:\d{1,3}(?:[,\h\x27\x{2019}]\d{3})+|\d*))(?:\.(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
-        withComma(uR"(^([-+]?(?:\d{1,3}(?:[.\h\x27\x{2019}]\d{3})+|\d*))(?:,(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s), grouping(uR"([^-\d])"_s),
-        changesNumber(uR"(^([-.,:/\h\x27\p{Sc}]?\d|[KGT]$|\h*(k|M|Mio|Mrd|bn)\.?$)|\h\d|-$)"_s);
+        uR"(^([-+]?(?:[1-9]\d?(?:,\d\d)+,\d{3}|[1-9]\d{0,2}(?:[,\h\x27\x{2019}]\d{3})+|\d*))(?:\.(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
+        withComma(uR"(^([-+]?(?:[1-9]\d{0,2}(?:[.\h\x27\x{2019}]\d{3})+|\d*))(?:,(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
+        grouping(uR"([^-\d])"_s), changesNumber(uR"(^([-.,:/\h\x27\p{Sc}]?\d|[KGT]$|\h*(k|M|Mio|Mrd|bn)\.?$)|\h\d|-$)"_s);
     text = trimmed(text);
     if (const auto plain = decimalMark == DecimalMark::Comma ? std::nullopt : numberInText(trimmed(text, "+")))
         return plain;
@@ -111,21 +114,19 @@ std::optional<double> CellFormats::number(std::string_view text) const
     return numberInText(QString(whole + (parts.hasCaptured(2) ? u'.' + parts.captured(2) : QString()) + parts.captured(3)).toStdString());
 }
 
-JsonValue CellFormats::settleDateOrder(const std::vector<JsonValue> &cells)
+std::optional<std::size_t> CellFormats::settleDateOrder(const Texts &cells)
 {
     static const QRegularExpression date(uR"(^\s*(\d\d?)[/-](\d\d?)[/-]\d\d)"_s);
-    JsonValue ambiguous;
-    for (const JsonValue &cell : cells) {
-        if (dateOrder != DateOrder::Unknown)
-            return {};
-        const QRegularExpressionMatch parts = date.match(cell.text());
+    std::optional<std::size_t> ambiguous;
+    for (std::size_t i = 0; i < cells.size() && dateOrder == DateOrder::Unknown; ++i) {
+        const QRegularExpressionMatch parts = date.match(fromUtf8(cells[i]));
         const int first = parts.captured(1).toInt(), second = parts.captured(2).toInt();
         if (first > 12 || second > 12)
             dateOrder = first > 12 ? DateOrder::DayFirst : DateOrder::MonthFirst;
-        else if (first != second && !ambiguous.exists())
-            ambiguous = cell;
+        else if (first != second && !ambiguous)
+            ambiguous = i;
     }
-    return dateOrder == DateOrder::Unknown ? ambiguous : JsonValue();
+    return dateOrder == DateOrder::Unknown ? ambiguous : std::nullopt;
 }
 
 std::optional<std::int64_t> CellFormats::time(const std::string &text, const std::string &layout) const

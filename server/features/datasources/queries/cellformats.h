@@ -21,10 +21,14 @@ struct CellFormats
     /// The options `decimalMark`, `dateOrder` and `timeZone` of a query. A parser that is lenient also follows the viewer's zone.
     [[nodiscard]] static Result<CellFormats> of(const JsonValue &model, bool isLenient, ModelReader &reader);
 
-    /// Returns a cell whose mark could have the other meaning, if the column does not tell.
-    JsonValue settleDecimalMark(const std::vector<JsonValue> &cells);
-    /// Returns a cell whose day and month could be swapped, if the column does not tell. They are then read with the month first.
-    JsonValue settleDateOrder(const std::vector<JsonValue> &cells);
+    using Texts = std::vector<std::string_view>;
+
+    /// The mark that one of @p cells needs to be a number. If they need both, it is the point.
+    [[nodiscard]] DecimalMark decimalMarkShownBy(const Texts &cells) const;
+    /// Returns the index of a cell whose mark could have the other meaning, if the column does not tell.
+    std::optional<std::size_t> settleDecimalMark(const Texts &cells);
+    /// Returns the index of a cell whose day and month could be swapped, if the column does not tell. They are then read month first.
+    std::optional<std::size_t> settleDateOrder(const Texts &cells);
     [[nodiscard]] std::optional<double> number(std::string_view text) const;
     /// @p layout is Go's, and may be empty.
     [[nodiscard]] std::optional<std::int64_t> time(const std::string &text, const std::string &layout) const;
