@@ -45,14 +45,16 @@ Result<CsvHeader> takeCsvHeader(CsvReader &reader, std::string_view given)
 {
     CsvHeader header;
     if (given == "-" || given == "none") {
-        for (const CsvRecord first = TRY(CsvReader(reader).next()); header.names.size() < first.cells.size();)
+        const CsvRecord first = TRY(CsvReader(reader).next());
+        while (header.names.size() < first.cells.size())
             header.names.push_back(std::to_string(header.names.size() + 1));
         return header;
     }
     if (!given.empty())
         return CsvHeader{takeCsvRow(given, given.find(reader.separator()) == given.npos ? ',' : reader.separator()).cells};
     reader.skipNotes();
-    header.names = TRY(reader.next()).cells;
+    const CsvRecord first = TRY(reader.next());
+    header.names = first.cells;
     header.hasSpaces = header.names.size() > 1 && std::all_of(header.names.begin() + 1, header.names.end(),
                                                               [](const std::string &name) { return name.starts_with(' '); });
     for (std::string &name : header.names)
@@ -89,7 +91,8 @@ Result<CsvDocument> readCsvTable(std::string_view text, const JsonValue &options
         TRY(memory.add(3 * (out.size() - before))); // with its parsed form
     }
     json.endArray();
-    return CsvDocument{TRY(JsonDocument::parse(out, {.bytes = out.size()})), reader.separator()};
+    const JsonDocument rows = TRY(JsonDocument::parse(out, {.bytes = out.size()}));
+    return CsvDocument{rows, reader.separator()};
 }
 
 } // namespace mdash

@@ -176,7 +176,7 @@ Result<Frame> frameFromCsv(std::string_view bytes, const MemoryCharge &memory)
 {
     const std::string text = TRY(decodeText(bytes));
     CsvReader reader(text, {.mayHaveNotes = false, .keepsEmptyRows = true}); // Grafana takes the first row for the header
-    const std::vector<std::string> header = TRY(reader.next()).cells;
+    const auto [line, header] = TRY(reader.next());
     const std::vector<CsvRecord> rows = TRY(readCsvRows(reader, header.size()));
     const bool hasTitle = CsvReader(text).skipNotes();
     if (hasTitle && header.size() > 1)
