@@ -191,7 +191,7 @@ int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options
 int migrate(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     if (!command.isDryRun) {
-        if (const auto done = mdash::migrateNow(options, operatorName()); !done)
+        if (const auto done = mdash::migrateNow(options, operatorName(), command.acceptsChanges); !done)
             return reportFatal(done.error());
     }
     const auto steps = mdash::pendingSteps(options);

@@ -22,7 +22,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   all             the steps of tests/run.sh --all
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1 and 3.3.2, from Maven Central; the second needs micromamba
-  upgrade         nodes of 0.3.0 and of 0.4.0 upgraded, downgraded and upgraded again while alerts fire; builds those releases
+  upgrade         nodes of 0.5.0 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   replicas        a pair of Prometheus servers that fail in turn, beside Alertmanager; and the unknown metrics of public rules
   prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
@@ -362,7 +362,7 @@ part_image() {
         /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/image
 }
 
-steps_upgrade='e63f81ea-postgres e63f81ea-mysql 2e410ad7-postgres 2e410ad7-mysql' inputs_upgrade='tests/http tests/releases'
+steps_upgrade='ffa9b4e6-postgres ffa9b4e6-mysql ffa9b4e6-sqlite' inputs_upgrade='tests/http tests/releases'
 part_upgrade() {
     commit=${1%-*}
     old=$MDASH_EXTENDED/release-$commit
@@ -372,10 +372,11 @@ part_upgrade() {
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
     install_packages haproxy ldap-utils mariadb-server postgresql python3-aiosmtpd python3-cryptography python3-pytest python3-requests slapd
-    if [ "$commit" = e63f81ea ]; then receivers=try_receiver_upgrade.py; else receivers=try_tree_upgrade.py; fi
-    MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=${1#*-} \
-        /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py tests/http/extended/try_restart_upgrade.py \
-        tests/http/extended/try_sign_in_upgrade.py tests/http/extended/try_upgrade_outage.py "tests/http/extended/$receivers"
+    clustered='try_restart_upgrade.py try_sign_in_upgrade.py try_upgrade_outage.py'
+    [ "${1#*-}" != sqlite ] || clustered=
+    # shellcheck disable=SC2046,SC2086 # a list of files
+    MDASH_OLD_SERVER=$old_server MD_UPGRADE_DATABASE=${1#*-} /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider \
+        tests/releases/upgrade.py $(for file in $clustered; do echo "tests/http/extended/$file"; done)
 }
 
 passes() { /usr/bin/python3 -B tests/support/passes.py "$@"; }

@@ -707,50 +707,8 @@ qtTrId("alerting.asOf");
 qtTrId("alerting.import");
 //% "Shadow mode"
 qtTrId("alerting.shadow");
-//% "Compatibility"
-qtTrId("alerting.compatibility");
-//% "All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts."
-qtTrId("alerting.isLegacy");
-//% "All organisations use the current alerting behaviour."
-qtTrId("alerting.isCurrent");
-//% "The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:"
-qtTrId("alerting.currentAbout");
-//% "The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title."
-qtTrId("alerting.currentFolderLabel");
-//% "In labels and annotations, $value is the query result as a number if a rule has one instant query."
-qtTrId("alerting.currentValue");
-//% "In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded."
-qtTrId("alerting.currentFiles");
-//% "An e-mail contact point without the setting singleEmail sends one e-mail to each address."
-qtTrId("alerting.currentEmail");
-//% "A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null."
-qtTrId("alerting.currentNoData");
-//% "Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule."
-qtTrId("alerting.currentLabels");
-//% "For a classic condition, $values contains only the series that match."
-qtTrId("alerting.currentClassic");
-//% "Alerts from Graphite and Flux queries have the same labels as in Grafana."
-qtTrId("alerting.currentSeries");
-//% "The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error."
-qtTrId("alerting.currentQueries");
-//% "Use the current behaviour"
-qtTrId("alerting.useCurrent");
-//% "Use the legacy behaviour"
-qtTrId("alerting.useLegacy");
-//% "No data and errors fire immediately."
-qtTrId("alerting.pendingIgnored");
-//% "No data and errors fire after the rule's pending period."
-qtTrId("alerting.pendingApplied");
-//% "Apply the pending period"
-qtTrId("alerting.applyPending");
-//% "Ignore the pending period"
-qtTrId("alerting.ignorePending");
 //% "This is a Prometheus rule. Each series that the query returns is an alert."
 qtTrId("alerting.eachSeriesIsAlert");
-//% "Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again."
-qtTrId("alerting.switchEffect");
-//% "Upgrade or stop these nodes before you change the behaviour: %1"
-qtTrId("alerting.olderNodes");
 
 // parts
 //% "Provisioned from a file"
@@ -1385,10 +1343,6 @@ qtTrId("alerting.signatureSettings");
 qtTrId("alerting.useTemplate");
 //% "The policy tree %1 no longer exists, so the default tree applies."
 qtTrId("alerting.treeMissing");
-//% "In effect:"
-qtTrId("alerting.switchOn");
-//% "Not in effect:"
-qtTrId("alerting.switchOff");
 //% "Replicas of the data source"
 qtTrId("alerting.replicas");
 //% "If several servers run these rules today, the URLs of the others, separated by commas."

@@ -126,6 +126,8 @@ QString helpText(const QString &words)
     if (!isOne || takesDryRun(asked->kind))
         text += u"  --dry-run              migrate, migrate-database, import-alerts, admin accept-database-server: show what would be\n"
                 "                         done without changing anything\n"_s;
+    if (!isOne || asked->kind == Command::Kind::Migrate)
+        text += u"  --accept-changes       migrate: also if that changes the labels of alerts or people's teams; --dry-run says how\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
         text +=
             u"  --to URL               migrate-database: postgres://user:password@host/name or mysql://…; - reads it from standard input\n"_s;
@@ -281,12 +283,12 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     QCommandLineParser parser;
     const QCommandLineOption config(u"config"_s, {}, u"FILE"_s);
     const QCommandLineOption home({u"homepath"_s, u"home"_s}, {}, u"FOLDER"_s);
-    const QCommandLineOption dryRun(u"dry-run"_s);
+    const QCommandLineOption dryRun(u"dry-run"_s), acceptChanges(u"accept-changes"_s);
     const QCommandLineOption login({u"login"_s, u"user"_s}, {}, u"NAME"_s);
     const QCommandLineOption help(QStringList{u"h"_s, u"help"_s});
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
-    parser.addOptions({config, home, dryRun, target, login, help, version});
+    parser.addOptions({config, home, dryRun, acceptChanges, target, login, help, version});
     parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
     parser.addOption(QCommandLineOption(u"read-files"_s));
     parser.addOptions(takeoverOptions + clusterOptions);
@@ -334,6 +336,9 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;
     command.isDryRun = parser.isSet(dryRun);
+    command.acceptsChanges = parser.isSet(acceptChanges);
+    if (command.acceptsChanges && command.kind != Command::Kind::Migrate)
+        return fail(ErrorCode::InvalidInput, u"--accept-changes is valid only with migrate"_s);
     command.moveTo = Secret(parser.value(target).toUtf8());
     command.login = parser.value(login);
     return withImportOptions(std::move(command), parser);

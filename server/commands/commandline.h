@@ -38,6 +38,7 @@ struct Command
     Kind kind = Kind::Serve;
     SettingSources sources;
     bool isDryRun = false; // migrate, move, import-alerts and admin accept-database-server
+    bool acceptsChanges = false; // migrate
     bool isStrict = false, connects = false; // check-config
     bool printsJson = false; // check-config and import-database
     Secret moveTo; // an URL, or "-"

@@ -9,6 +9,7 @@
 #include "runtime/datafolder.h"
 #include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
+#include "runtime/switchmigration.h"
 
 #include <QFile>
 #include <QLoggingCategory>
@@ -54,12 +55,14 @@ void printMigrated(const DbMigrationReport &report, const NodeOptions &options)
 
 } // namespace
 
-Result<void> migrateNow(const NodeOptions &options, const QString &by)
+Result<void> migrateNow(const NodeOptions &options, const QString &by, bool acceptsChanges)
 {
     auto database = openDatabase(options);
     if (!database)
         return tl::unexpected(database.error());
     TRY(requireOwnDatabase(**database));
+    if (!acceptsChanges)
+        TRY(requireNothingToAccept(**database, *options.settings));
     QTextStream out(stdout);
     MigrationOptions migration = clusterMigration(options.instanceName, {});
     migration.patience = options.migrationPatience;
@@ -67,6 +70,7 @@ Result<void> migrateNow(const NodeOptions &options, const QString &by)
         out << u"step %1 of %2 %3"_s.arg(progress.step).arg(progress.steps).arg(progress.waitingFor).trimmed() << '\n' << Qt::flush;
     };
     TRY(migrate(**database, migration));
+    TRY(turnSwitchesOff(**database));
     if (options.database.kind == DatabaseKind::Sqlite)
         return {};
     return recordNewStart(**database, {NewStart::Command::Migrate, by, clusterOfCopyIn(options.dataPath),
@@ -81,8 +85,11 @@ Result<QStringList> pendingSteps(const NodeOptions &options)
     const auto opened = Database::open(database);
     if (!opened)
         return tl::unexpected(opened.error());
-    return pendingMigrations(**opened, {}).map([](const PendingMigrations &pending) {
+    const QStringList changes = TRY(changesToAccept(**opened, *options.settings));
+    return pendingMigrations(**opened, {}).map([&changes](const PendingMigrations &pending) {
         QStringList lines;
+        for (const QString &change : changes)
+            lines += u"needs --accept-changes: "_s + change;
         for (const MigrationStep &step : pending.now)
             lines += step.fileName();
         for (const MigrationStep &step : pending.later)

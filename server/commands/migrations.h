@@ -7,7 +7,7 @@
 namespace mdash {
 
 /// `migrate`: brings the schema to this release, waiting for a node that does so already.
-[[nodiscard]] Result<void> migrateNow(const NodeOptions &options, const QString &by);
+[[nodiscard]] Result<void> migrateNow(const NodeOptions &options, const QString &by, bool acceptsChanges);
 /// `migrate --dry-run`: the steps that did not run yet, one line each. Those that migrateNow() leaves to the nodes say when they run.
 [[nodiscard]] Result<QStringList> pendingSteps(const NodeOptions &options);
 

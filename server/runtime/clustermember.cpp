@@ -8,8 +8,8 @@
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/clusterkey.h"
 #include "platform/cluster/clusterwatch.h"
-#include "platform/cluster/featurelevel.h"
 #include "platform/cluster/nodesettings.h"
+#include "platform/cluster/previousrelease.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/storage/schemastore.h"
@@ -215,7 +215,7 @@ NodeReport ClusterMember::report() const
     std::string detail;
     JsonWriter json(detail);
     json.beginObject().member("schema", schemaRelease).member("url", m_node.base.url).member("settings", m_settingsPrint);
-    json.member(featureLevelField, static_cast<int>(FeatureLevel::Current));
+    reportFeatureLevel(json);
     m_node.features.report(json);
     if (m_node.base.health.isEnding())
         json.member("shuttingDown", true);

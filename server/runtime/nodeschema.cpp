@@ -1,9 +1,11 @@
 #include "runtime/nodeschema.h"
 
+#include "base/try.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "runtime/databaserights.h"
+#include "runtime/switchmigration.h"
 
 #include <QDebug>
 
@@ -29,6 +31,8 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
                            const std::function<void()> &onMigration)
 {
     const auto hasTables = database.selectOne(database.dialect().tableExists(), {u"org"_s}, [](const Row &) { return true; });
+    if (hasTables && *hasTables)
+        TRY(requireNothingToAccept(database, *node.settings));
     if (hasTables && !*hasTables)
         features.onNewDatabase();
     else
@@ -46,6 +50,7 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
     };
     if (const auto migrated = migrate(database, migration); !migrated)
         return tl::unexpected(explainRefusal(migrated.error(), database));
+    TRY(turnSwitchesOff(database));
     node.health.setProgress({}, QString::number(schemaRelease));
     return features.onSchema(database);
 }

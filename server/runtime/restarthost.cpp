@@ -33,12 +33,9 @@ bool hasPublicCertificate(const ServerOptions &server)
     return certificate && certificate->namesHost && certificate->hasBegun && certificate->expiresAt > QDateTime::currentMSecsSinceEpoch();
 }
 
-Result<std::optional<StartDescription>> describeInstalledStart()
+Result<StartDescription> describeInstalledStart()
 {
-    const auto output = checkInstalledProgram({u"--json"_s});
-    if (!output && output.error().detail.contains("--json is valid only"_L1)) // version 0.3.0 or older
-        return checkInstalledProgram({}).map([](const QByteArray &) { return std::optional<StartDescription>(); });
-    const QByteArray text = TRY(Result<QByteArray>(output));
+    const QByteArray text = TRY(checkInstalledProgram({u"--json"_s}));
     // A wrapper script may print lines of its own first.
     return readResponse<StartDescription>(text.trimmed().split('\n').back().toStdString());
 }

@@ -1,6 +1,7 @@
-"""Rolling upgrade of three nodes from an earlier release to this one, and rollback, while alerts fire.
+"""Rolling upgrade of three nodes, or of one on SQLite, from the previous release to this one, and rollback, while alerts fire.
 
 Usage: MDASH_OLD_SERVER=<its program> [MDASH_SERVER=<this one>] [MD_UPGRADE_DATABASE=mysql] pytest tests/releases/upgrade.py"""
+import contextlib
 import json
 import os
 import pathlib
@@ -34,13 +35,19 @@ class NamingPrometheus(ScriptedPrometheus):
 
 
 @pytest.fixture
-def cluster():
-    with own_database_server(os.environ.get("MD_UPGRADE_DATABASE", "postgres")) as server, \
-            Cluster(server, balancer=None, start=False) as created:
-        for node in created.nodes:
+def nodes():
+    kind = os.environ.get("MD_UPGRADE_DATABASE", "postgres")
+    with contextlib.ExitStack() as stack:
+        if kind == "sqlite":
+            created = [Node()]
+            stack.callback(created[0].remove)
+        else:
+            created = stack.enter_context(Cluster(stack.enter_context(own_database_server(kind)), balancer=None, start=False)).nodes
+        for node in created:
             node.binary = OLD
             (node.folder / "provisioning/alerting").mkdir(parents=True)
-        yield created.start()
+            node.start(90)
+        yield created
 
 
 def restart(node: Node, binary: str) -> None:
@@ -64,7 +71,7 @@ def import_prometheus_files(scenario: AlertScenario) -> None:
                   {"datasourceUid": "prom", "files": [{"name": name, "content": json.dumps(content)} for name, content in files.items()]})
 
 
-def set_up(scenario: AlertScenario, cluster: Cluster) -> None:
+def set_up(scenario: AlertScenario, nodes: list[Node]) -> None:
     scenario.configure({"team": [{}]})
     scenario.call("POST", f"{ALERTMANAGER}/api/v2/silences", {
         "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z", "createdBy": "admin", "comment": "repair",
@@ -72,18 +79,18 @@ def set_up(scenario: AlertScenario, cluster: Cluster) -> None:
     without_data = threshold_rule("absent", noDataState="NoData")
     scenario.put_rules([without_data, *map(threshold_rule, ("steady", "silenced", "pulse"))])
     import_prometheus_files(scenario)
-    for node in cluster.nodes:
+    for node in nodes:
         (node.folder / "provisioning/alerting/rules.yaml").write_text(RULE_FILE)
 
 
-def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(cluster, tmp_path):
+def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(nodes, tmp_path):
     with Receiver(tmp_path) as receiver, NamingPrometheus() as source:
         source.set(steady=9, silenced=9, pulse=1, present=None)
-        scenario = AlertScenario(cluster.nodes[0], receiver, prom=source.url)
-        set_up(scenario, cluster)
+        scenario = AlertScenario(nodes[0], receiver, prom=source.url)
+        set_up(scenario, nodes)
         wait_until(lambda: all(notified(receiver, name) for name in STEADY), 90, "the alerts fire", 0.2)
 
-        steps = [(node, binary) for binary in (BINARY, OLD, BINARY) for node in cluster.nodes]
+        steps = [(node, binary) for binary in (BINARY, OLD, BINARY) for node in nodes]
         for count, (node, binary) in enumerate(steps, 1):  # the pulses change their state during each restart
             source.set(pulse=9 if count % 2 else 1, present=1 if count % 2 else None)
             restart(node, binary)

@@ -54,7 +54,7 @@ Image imageOf(sqlite3 *file)
 /// Each new connection parses the schema, so the tables that the simulated features do not use lose their columns and indexes.
 void reduceUnusedTables(Database &database)
 {
-    static const QRegularExpression used(u"^(alert|audit|cluster|compatibility|copy|data|folder|live|move|org$|schema)"_s);
+    static const QRegularExpression used(u"^(alert|audit|cluster|copy|data|folder|live|move|org$|schema)"_s);
     must(database.run(u"PRAGMA foreign_keys = OFF"_s));
     for (const QString &table : must(readTableNames(database))) {
         if (used.match(table).hasMatch() || declarationOf(table).alerting != AlertingUse::None)

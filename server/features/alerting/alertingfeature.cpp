@@ -6,7 +6,7 @@ namespace mdash {
 
 AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
     : rulesStore(worker.database),
-      folders(worker.database, deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
+      folders(deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
       configs(worker.database, deps.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
       rules(worker.database, rulesStore, folders, receivers),
       groups(worker.database, rulesStore, rules, folders, deps.get<QuotasWorker>().service, receivers), contents(rulesStore),
@@ -15,7 +15,6 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, deps.get<ProvisioningWorker>().folders), notificationFiles(notifications),
-      m_compatibility(worker.database, *worker.node.settings),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))
 {
@@ -27,7 +26,6 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
 
 void AlertingWorker::declare(Router &router)
 {
-    m_compatibility.declare(router);
     m_provisionedRules.declare(router);
     m_ruler.declare(router);
     m_notifications.declare(router);

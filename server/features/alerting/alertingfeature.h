@@ -9,7 +9,6 @@
 #include "features/alerting/routing/alertmanagerconfigroutes.h"
 #include "features/alerting/routing/notificationsroutes.h"
 #include "features/alerting/rules/alertrulefolders.h"
-#include "features/alerting/rules/compatibilityroutes.h"
 #include "features/alerting/rules/provisionedrulesroutes.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerestorer.h"
@@ -49,7 +48,6 @@ struct AlertingWorker final : WorkerPart
     NotificationFiles notificationFiles;
 
 private:
-    CompatibilityRoutes m_compatibility;
     ProvisionedRulesRoutes m_provisionedRules{rules, groups};
     RulerRoutes m_ruler{rules, groups};
     NotificationsRoutes m_notifications{notifications};

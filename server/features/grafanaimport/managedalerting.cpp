@@ -3,7 +3,6 @@
 #include "base/try.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/routing/policytrees.h"
-#include "platform/cluster/featurelevel.h"
 
 #include <map>
 
@@ -73,9 +72,7 @@ Result<std::string_view> treeLabelFor(GrafanaImportRun &run, OrgId orgId, const 
     if (!theirs || theirs->root()["managed_routes"].size() == 0)
         return policyTreeLabel;
     const NotificationDocument ours = TRY(run.deps.configs.document(orgId));
-    const QStringList olderNodes = TRY(nodesBelow(run.deps.database, FeatureLevel::AllReceivers));
-    const bool mayBeNamed = olderNodes.isEmpty() || !treeNamesIn(ours.policies).isEmpty();
-    return mayBeNamed && !matchesPolicyTreeLabel(ours.policies) ? namedTreeLabel : policyTreeLabel;
+    return matchesPolicyTreeLabel(ours.policies) ? policyTreeLabel : namedTreeLabel;
 }
 
 std::string withManagedParts(const JsonValue &stored, std::string_view treeLabel, QStringList &skipped)

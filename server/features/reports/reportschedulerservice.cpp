@@ -23,7 +23,7 @@ Result<void> ReportSchedulerService::queueDue(const LicenceStatus &licence)
 Result<void> ReportSchedulerService::queue(const StoredReport &report, qint64 licensedSince)
 {
     const auto hasOrganisation = TRY(m_reports.hasOrganisation(report.orgId));
-    if (!hasOrganisation) // an older node deleted it
+    if (!hasOrganisation)
         return m_reports.remove(report.id);
     const auto calendar = TRY(ReportCalendar::of(report.definition.schedule));
     const auto now = TRY(m_reports.now());

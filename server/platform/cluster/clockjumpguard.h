@@ -12,7 +12,7 @@ class ClockJumpGuard
 {
 public:
     static constexpr Millis tolerance{2'000};
-    /// The usual lease of a release 3 node for sending a notification. Current leases and shard leases are shorter.
+    /// Longer than the leases of notifications and shards.
     /// After this time, the leases that were granted before the jump have been renewed, released or have really expired.
     static constexpr Millis takeoverPause{38'000};
 

@@ -15,12 +15,10 @@ namespace {
 
 Result<void> recordWarnings(NodesStore &store, const ClusterState &state, const std::vector<Finding> &warnings, const QString &self)
 {
-    // Such a node does not see these differences, and would record them as resolved after each heartbeat.
-    const bool hasRelease3 = hasLiveNodeOfRelease3(state);
     QStringList present;
     for (const Finding &warning : warnings) {
         present.append(warning.id());
-        if (state.openFindings.contains(warning.id()) || (hasRelease3 && warning.kind == u"setting-differs"))
+        if (state.openFindings.contains(warning.id()))
             continue;
         const auto isNew = TRY(store.openFinding(warning.id(), self, warning.text));
         if (isNew)

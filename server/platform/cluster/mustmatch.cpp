@@ -26,10 +26,9 @@ struct SettingOfNodes
     bool isDefaultEverywhere = true; // then only the releases differ
 };
 
-/// Ignores the fingerprints of single settings that nodes of schema release 3 send.
 ComparedSettings comparedValuesOf(const ClusterNode &node, const Prints &prints, const ClusterState &state)
 {
-    ComparedSettings values = comparedSettings(state.settings.value(node.id), hasLiveNodeOfRelease3(state));
+    ComparedSettings values = comparedSettings(state.settings.value(node.id));
     for (const QString &name : {secretKeyName(), QString(timeZoneDataName), provisioningFilesName()}) {
         if (prints.contains(name))
             values.insert(name, {prints.value(name), name.section(u'.', -1), true});

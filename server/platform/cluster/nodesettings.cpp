@@ -20,17 +20,12 @@ QString settingsFingerprint(const QString &published, const Fingerprints &finger
     return fingerprints.print(u"settings"_s, parts.join(QChar::Null));
 }
 
-bool hasLiveNodeOfRelease3(const ClusterState &state)
-{
-    return std::ranges::any_of(state.nodes, [](const ClusterNode &node) { return node.isLive() && node.release == 3; });
-}
-
 Result<ClusterState> withSettingsToCompare(ClusterState state, NodesStore &store)
 {
     QSet<QString> prints;
     for (const ClusterNode &node : state.nodes) {
         if (const auto detail = JsonDocument::parse(node.detail.toStdString()); detail && node.isLive())
-            prints.insert(detail->root()["settings"].text(node.id)); // nodes of schema release 3 send none
+            prints.insert(detail->root()["settings"].text(node.id));
     }
     if (prints.size() <= 1)
         return state;

@@ -8,8 +8,6 @@ namespace mdash {
 /// One fingerprint of all compared settings among those @p published. Heartbeats carry it as "settings" in their detail.
 [[nodiscard]] QString settingsFingerprint(const QString &published, const Fingerprints &fingerprints);
 
-[[nodiscard]] bool hasLiveNodeOfRelease3(const ClusterState &state);
-
 /// Fills in `state.settings`, unless the heartbeats show that all live nodes agree.
 [[nodiscard]] Result<ClusterState> withSettingsToCompare(ClusterState state, NodesStore &store);
 

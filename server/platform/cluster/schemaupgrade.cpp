@@ -1,8 +1,10 @@
 #include "platform/cluster/schemaupgrade.h"
 
 #include "base/failpoint.h"
+#include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/cluster/nodemembership.h"
+#include "platform/cluster/previousrelease.h"
 #include "platform/storage/backfill.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -54,7 +56,12 @@ MigrationOptions clusterMigration(const QString &nodeName, const QString &nodeId
     MigrationOptions options;
     options.nodeName = nodeName;
     options.afterStatement = [] { return failPoint(FailPoint::MigrationStatement); };
-    options.olderNodes = [nodeId](Database &database, int release) { return olderNodes(database, release, nodeId); };
+    options.olderNodes = [nodeId](Database &database, int release) -> Result<QStringList> {
+        QStringList names = TRY(olderNodes(database, release, nodeId));
+        if (release < schemaRelease)
+            names += TRY(nodesBeforePreviousRelease(database, nodeId));
+        return names;
+    };
     options.onChange = [nodeName](Database &database, Transaction &transaction, const SchemaChange &change) {
         return tellCluster(database, transaction, nodeName, change);
     };

@@ -27,7 +27,7 @@ QString joinedAsSet(QStringList values)
     return values.join(u'\n');
 }
 
-QString comparableSettingValue(const SettingKey &key, const QString &value, bool ignoresQuotes)
+QString comparableSettingValue(const SettingKey &key, const QString &value)
 {
     using enum SettingKey::Type;
     switch (key.type) {
@@ -37,7 +37,7 @@ QString comparableSettingValue(const SettingKey &key, const QString &value, bool
     case Host: return value.toLower();
     case Url: return QUrl(value.endsWith(u'/') ? value : value + u'/').toString();
     case List:
-    case Networks: return joinedAsSet(splitSettingList(ignoresQuotes ? QString(value).remove(u'"') : value));
+    case Networks: return joinedAsSet(splitSettingList(value));
     default: return value.trimmed();
     }
 }
@@ -75,7 +75,7 @@ void addSettingSets(ComparedSettings &compared, const JsonValue &published)
 
 } // namespace
 
-ComparedSettings comparedSettings(const QString &published, bool ignoresQuotes)
+ComparedSettings comparedSettings(const QString &published)
 {
     const auto document = JsonDocument::parse(published.toStdString());
     if (!document)
@@ -89,7 +89,7 @@ ComparedSettings comparedSettings(const QString &published, bool ignoresQuotes)
         if (!key || key->comparison == SettingKey::Comparison::PerNode || !key->aliasOf.isEmpty() || keys.isFreeSection(section) ||
             (key->isLenient && unusedMethods.contains(section)))
             continue;
-        const QString value = one["print"].text(comparableSettingValue(*key, one["value"].text(), ignoresQuotes));
+        const QString value = one["print"].text(comparableSettingValue(*key, one["value"].text()));
         if (key->key == "enabled"_L1 && value == "false"_L1)
             unusedMethods.insert(section);
         compared.insert(settingName(section, key->key),

@@ -20,7 +20,6 @@ using ComparedSettings = QMap<QString, ComparedSetting>;
 
 /// Reads the settings that a node of any release has @p published. Leaves out those that defaults.ini marks as per node or does not
 /// declare, and those of sign-in methods that are turned off.
-/// @p ignoresQuotes in lists is for comparisons with schema release 3, which reads them differently from the same file.
-[[nodiscard]] ComparedSettings comparedSettings(const QString &published, bool ignoresQuotes = false);
+[[nodiscard]] ComparedSettings comparedSettings(const QString &published);
 
 } // namespace mdash

@@ -4,11 +4,10 @@
 
 namespace mdash {
 
-/// The version of Grafana that clients choose their code paths by. Thread-safe. It may depend on the database, so it is final only once
-/// the schema is ready.
+/// The version of Grafana that clients choose their code paths by. Thread-safe.
 [[nodiscard]] std::string reportedVersion();
 void setReportedVersion(const std::string &version);
-inline constexpr const char *currentGrafanaVersion = "13.2.3", *earlierGrafanaVersion = "10.4.19";
+inline constexpr const char *currentGrafanaVersion = "13.2.3";
 
 /// This program's own version, and the commit it was built from; "unknown" outside a repository.
 extern const char *const productVersion;

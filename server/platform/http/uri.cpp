@@ -48,7 +48,8 @@ std::string percentDecode(std::string_view text)
     if (text.empty()) // libcurl would look for a terminator
         return {};
     int size = 0;
-    const std::unique_ptr<char, decltype(&curl_free)> plain(curl_easy_unescape(nullptr, text.data(), static_cast<int>(text.size()), &size), curl_free);
+    const std::unique_ptr<char, decltype(&curl_free)> plain(curl_easy_unescape(nullptr, text.data(), static_cast<int>(text.size()), &size),
+                                                            curl_free);
     if (!plain)
         throw std::bad_alloc();
     return {plain.get(), static_cast<std::size_t>(size)};

@@ -82,7 +82,7 @@ Result<void> Migrator::run()
     if (before->isComplete)
         return {};
     const int needed = contractedBefore(m_options.release, m_options.until); // in the end
-    const bool hasOlder = before->state.expanded > 0 && before->state.contracted < needed;
+    const bool hasOlder = before->state.expanded > 0 && (before->state.contracted < needed || before->state.expanded < m_options.release);
     if (const auto ready = hasOlder ? waitForOlderNodes(needed) : Result<void>(); !ready)
         return ready;
     if (const auto copied = copyFile(*before); !copied)
@@ -288,9 +288,10 @@ Result<UserText> Migrator::olderNodes(int release)
     return m_options.olderNodes(m_database, release).map([&](const QStringList &names) {
         if (names.isEmpty())
             return UserText();
-        return userText("database.oldNodeRunning",
-                        u"%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema"_s,
-                        names.join(", "_L1), release, m_options.release);
+        return userText(
+            "database.oldNodeRunning",
+            u"%1 is still running; upgrade it to the last version of release %2, or stop it, before release %3 changes the schema"_s,
+            names.join(", "_L1), release, m_options.release);
     });
 }
 

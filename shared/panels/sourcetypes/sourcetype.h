@@ -57,7 +57,6 @@ struct SourceType
     QString name, title;
     std::string category;
     int position = 0; // in the list of types that a form offers; 0 if it is not offered
-    int featureLevel = 0; // that all live nodes must have before it is queried
     QueryLanguage language = QueryLanguage::None;
     std::set<SourceCapability> capabilities;
     SourceConnection connection = SourceConnection::None;

@@ -111,7 +111,6 @@ SourceType readSourceType(const JsonValue &json)
             type.capabilities.insert(*capability);
     }
     type.connection = descriptorEnum(sourceConnectionNames, json["connection"]).value_or(SourceConnection::None);
-    type.featureLevel = static_cast<int>(json["featureLevel"].integer());
     type.isUrlOptional = json["isUrlOptional"].boolean();
     type.urlExample = json["urlExample"].text();
     type.sigV4Service = json["sigV4Service"].string();

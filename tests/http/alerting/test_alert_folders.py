@@ -1,18 +1,13 @@
-"""How rules refer to their folders, and what dollar signs in their labels mean, with the current and the legacy behaviour."""
+"""How rules refer to their folders, and what dollar signs in their labels mean."""
 import json
-from unittest.mock import ANY
 
 import pytest
-from test_releases import restore
 
-from node import ROOT
 from ports import wait_until
 
 pytestmark = pytest.mark.once_on("sqlite")
 
 PROVISIONING = "/api/v1/provisioning"
-SWITCH = "/api/admin/compatibility"
-PENDING = "ignorePendingForNoDataAndError"
 QUERY = {"refId": "A", "datasourceUid": "numbers", "relativeTimeRange": {"from": 600, "to": 0},
          "model": {"scenarioId": "csv_content", "csvContent": "host,load\na,0.9312"}}
 CONDITION = {"refId": "B", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "$A > 0"}}
@@ -105,11 +100,8 @@ def test_an_export_provisions_the_same_rules_again(site):
     assert [site.rule(uid) for uid in uids] == before
 
 
-@pytest.mark.on_each_database
-def test_a_new_database_has_the_current_behaviour(site):
-    assert site("GET", SWITCH) == {"legacyAlerting": False, PENDING: False, "olderNodes": [], "switches": ANY}
+def test_the_folder_label_is_the_path_and_the_value_a_number(site):
     assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
-    assert site.api("PUT", SWITCH, json={}).status_code == 400
 
 
 def test_the_label_follows_when_a_parent_folder_is_renamed_and_moved(site):
@@ -121,24 +113,3 @@ def test_the_label_follows_when_a_parent_folder_is_renamed_and_moved(site):
     wait_until(lambda: "Teams/New/Child" in {each["labels"]["grafana_folder"]
                                              for each in site("GET", "/api/alertmanager/grafana/api/v2/alerts")},
                25, "an alert with the new path", 0.2)
-
-
-@pytest.mark.on_each_database
-@pytest.mark.starts_empty
-def test_a_database_of_release_2_has_the_legacy_behaviour_until_it_is_switched(make_node):
-    node = make_node()
-    node.environment = {"STAGE": "prod"}
-    restore(node, ROOT / "tests/releases/2")
-    site = Site(node.start())
-    site.provision(rule_file(titled="Network", slash="CI/CD"))
-    assert site("GET", SWITCH)["legacyAlerting"]
-    assert (site.path_of("titled"), site.path_of("slash"), site.rule("slash")["labels"]) == (["Teams", "Network"], ["CI/CD"], LABELS)
-    folder, annotations = site.previewed()
-    assert folder == "Network" and annotations["value"].startswith("[ var='A'")
-
-    assert site("PUT", SWITCH, {"legacyAlerting": False}) == {"legacyAlerting": False, PENDING: True, "olderNodes": [], "switches": ANY}
-    assert site("PUT", SWITCH, {PENDING: False}) == {"legacyAlerting": False, PENDING: False, "olderNodes": [], "switches": ANY}
-    assert site.previewed() == ("Teams/Network", {"value": "0.9312", "percent": "93.12%"})
-    wait_until(lambda: site.path_of("slash") == ["CI", "CD"], 25, "the files are applied again", 0.2)
-    assert (site.path_of("titled"), site.rule("slash")["labels"]["stage"]) == (["Network"], "prod-prod")
-    assert "legacyAlerting" in json.dumps(site("GET", "/api/audit"))

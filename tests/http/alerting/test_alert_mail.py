@@ -74,21 +74,6 @@ def test_addresses_may_have_names_and_templates(node, mailbox):
     assert receivers(mailbox) == [[ADA], [BOB]]
 
 
-@pytest.mark.only_on("sqlite")
-def test_an_upgraded_database_keeps_one_mail_for_all_recipients(node, mailbox):
-    def set_legacy(value):
-        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database, database:
-            database.execute("UPDATE compatibility SET is_legacy = ?", (value,))
-
-    set_legacy(1)
-    send_test(node, addresses=f"{ADA};{BOB}")
-    send_test(node, addresses=f"{ADA};{BOB}", singleEmail=False)
-    [form] = [one for one in node.api()("GET", "/api/alert-notifiers").json() if one["type"] == "email"]
-    set_legacy(0)
-    assert receivers(mailbox) == [[ADA, BOB], [ADA], [BOB]]
-    assert [one["placeholder"] for one in form["options"] if one["propertyName"] == "singleEmail"] == ["true"]
-
-
 def test_an_imported_receiver_sends_one_mail_and_repeats_it_only_to_a_full_mailbox(node, mailbox, monkeypatch):
     config = f"""
 route: {{receiver: owner, group_by: [owner], group_wait: 0s}}

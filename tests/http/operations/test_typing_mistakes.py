@@ -123,12 +123,10 @@ def test_the_api_refuses_waits_in_months_but_not_time_ranges(scenario):
     assert scenario.call("POST", f"{PROVISIONING}/alert-rules", rule)["data"][0]["relativeTimeRange"]["from"] == 30 * 86_400
 
 
-def test_stored_waits_in_months_stay_editable_and_raise_a_warning(make_node):
+def test_stored_waits_in_months_stay_editable(make_node):
     node = make_node().start()
     scenario = AlertScenario(node, None, prom="http://127.0.0.1:9")
-    scenario.put_rules([threshold_rule("own", notification_settings={"receiver": "empty", "group_wait": "7m"}),
-                        threshold_rule("slow", **{"for": "150d"}), threshold_rule("right", **{"for": "1d"})])
-    scenario.call("PUT", f"{PROVISIONING}/policies", {"receiver": "empty", "group_interval": "30d"})
+    scenario.put_rules([threshold_rule("own", notification_settings={"receiver": "empty", "group_wait": "7m"})])
     node.stop()
     with contextlib.closing(sqlite3.connect(next(node.folder.rglob("*.db")))) as database, database:
         database.execute("UPDATE alert_rule SET definition = replace(definition, '7m', '1M')")
@@ -136,12 +134,6 @@ def test_stored_waits_in_months_stay_editable_and_raise_a_warning(make_node):
     own = scenario.call("GET", f"{PROVISIONING}/alert-rules/own")
     assert own["notification_settings"]["group_wait"] == "30d"
     scenario.call("PUT", f"{PROVISIONING}/alert-rules/own", own | {"title": "edited"})
-
-    def warnings():
-        return " ".join(each["text"] for each in scenario.call("GET", "/api/cluster")["findings"] if each["kind"] == "alert-wait-in-months")
-
-    wait_until(lambda: all(word in warnings() for word in ("[own]", "[slow]", "A policy")), 60, "the warnings", 0.5)
-    assert "right" not in warnings()
 
 
 def test_both_merge_keys_and_all_escapes_apply(scenario):

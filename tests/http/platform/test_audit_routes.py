@@ -305,7 +305,6 @@ def rules(call):
         call("DELETE", converter + "/Posted/hosts")
         call("POST", converter + "/Posted", group, headers=headers)
         call("DELETE", converter + "/Posted")
-    call("PUT", "/api/admin/compatibility", {"ignorePendingForNoDataAndError": True})
 
 
 def alerting_resources(call):

@@ -114,7 +114,7 @@ def test_no_release_is_skipped_while_its_nodes_live(make_cluster):
     two.launch()
     wait_until(lambda: two.status_of("/livez") == 200 and "older release" in readiness(two)["waitingFor"], 10, "it says whom it waits for")
     assert readiness(two)["waitingFor"].startswith("nodes of an older release are still running"), "without host names"
-    assert ended(two) == 1 and "node-1 (release 4) is still running; upgrade it to release 5" in two.text()
+    assert ended(two) == 1 and "node-1 (release 4) is still running; upgrade it to the last version of release 5" in two.text()
     assert one.status_of("/readyz") == 200
 
 

@@ -20,26 +20,34 @@ pytestmark = pytest.mark.starts_empty
 RELEASES = ROOT / "tests/releases"
 
 
+def database_url(node):
+    return urllib.parse.urlsplit(node.settings.get("database.url", "sqlite:"))
+
+
+def run_script(node, script):
+    url = database_url(node)
+    if url.scheme == "sqlite":
+        (node.folder / "data").mkdir(exist_ok=True)
+        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database:
+            database.executescript(script)
+        return
+    command = (["psql", "-q", "-v", "ON_ERROR_STOP=1", url.geturl()] if url.scheme.startswith("postgres") else
+               ["mariadb", "--default-character-set=utf8mb4", "-h", "127.0.0.1", "-P", str(url.port), "-u", "root", url.path[1:]])
+    subprocess.run(command, input=script, text=True, check=True, timeout=120)
+
+
 def restore(node, release):
     """Restores the release's database or backup file, and returns its recorded responses."""
     if release.suffix == ".backup":
         restored = node.run("restore", str(release))
         assert restored.returncode == 0, restored.stderr
         return json.loads(release.with_suffix(".json").read_text())
-    url = urllib.parse.urlsplit(node.settings.get("database.url", "sqlite:"))
-    kind = url.scheme.replace("postgresql", "postgres")
+    kind = database_url(node).scheme.replace("postgresql", "postgres")
     dump = (release / f"{kind}.sql").read_text()
     if (release.name, kind) == ("3", "postgres"):
         # Recorded between the deletion of the rule "Gone" and the resolution of its alert, while its group was still waiting.
         dump += f"UPDATE public.alert_group SET next_flush_at = {int(time.time() + 3600) * 1000} WHERE group_labels LIKE '%Gone%';"
-    if kind == "sqlite":
-        (node.folder / "data").mkdir()
-        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database:
-            database.executescript(dump)
-    else:
-        command = (["psql", "-q", "-v", "ON_ERROR_STOP=1", url.geturl()] if kind == "postgres" else
-                   ["mariadb", "--default-character-set=utf8mb4", "-h", "127.0.0.1", "-P", str(url.port), "-u", "root", url.path[1:]])
-        subprocess.run(command, input=dump, text=True, check=True, timeout=120)
+    run_script(node, dump)
     return json.loads((release / f"{kind}.json").read_text())
 
 
@@ -74,18 +82,17 @@ def assert_alerts_and_audit_log_are_kept(api, recorded):
 def test_all_responses_are_unchanged(make_node, release):
     node = make_node(**{"quota.enabled": "true", "audit.retention": "3660d", "server.root_url": "http://recorded.example/"})
     recorded = restore(node, release)
-    api = node.start().api()
     schema_release = int(release.relative_to(RELEASES).parts[0].partition("-")[0])
+    if schema_release < 3:
+        assert node.run("migrate", "--accept-changes").returncode == 0
+    api = node.start().api()
     for path, then in recorded["answers"].items():
         now = api("GET", urllib.parse.urljoin("/api/", path)).json()
         assert in_old_format(without_milliseconds(now) if path.endswith("/silences") and schema_release < 4 else now, then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
 
-    assert api("GET", "/api/health").json()["version"] == ("10.4.19" if schema_release < 4 else "13.2.3")
-    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"] == (schema_release < 3)
-    switches = api("GET", "/api/admin/compatibility").json()["switches"]
-    assert [each["isOn"] for each in switches] == [schema_release < 3] + 3 * [schema_release < 4]
+    assert api("GET", "/api/health").json()["version"] == "13.2.3"
     if "alerts" in recorded:
         assert_alerts_and_audit_log_are_kept(api, recorded)
 
@@ -97,6 +104,36 @@ def test_all_responses_are_unchanged(make_node, release):
         api("PUT", "/api/datasources/uid/p", json=recorded["answers"]["datasources/uid/p"] | {"url": url}).raise_for_status()
         api("GET", "/api/datasources/uid/p/health")
     assert received[0]["X-Tenant"] == "sealed-tenant"
+
+
+def test_an_upgrade_that_changes_labels_stops_before_it_changes_anything(make_node):
+    node = make_node()
+    title = restore(node, RELEASES / "2")["answers"]["v1/provisioning/alert-rules"][0]["title"]
+    steps = node.run("migrate", "--dry-run").stdout
+    assert "needs --accept-changes: Alerts get Grafana's labels" in steps and "3_001_" in steps
+
+    node.launch()
+    wait_until(lambda: not node.is_running, 60, "the node refuses to start")
+    for told in (node.text(), node.run("migrate").stderr):
+        assert "migrate --accept-changes" in told and title in told
+    assert node.run("migrate", "--dry-run").stdout == steps
+
+    assert node.run("migrate", "--accept-changes").returncode == 0
+    assert "accept" not in node.run("migrate", "--dry-run").stdout
+    node.start()
+
+
+def test_an_upgrade_stops_beside_a_node_of_0_4_0_although_it_has_the_schema_of_0_5_0(make_node):
+    node = make_node(**{"database.locking_attempt_timeout_sec": "1"})
+    restore(node, RELEASES / "4-ffa9b4e6")
+    live = f"UPDATE cluster_node SET state = 'ready', heartbeat_at = {int(time.time() + 3600) * 1000}, detail = "
+    steps = node.run("migrate", "--dry-run").stdout
+
+    run_script(node, live + """'{"featureLevel":2}';""")
+    assert "recorded (0.3.0 or 0.4.0, expected 0.5.0) is still running" in node.run("migrate").stderr
+    assert node.run("migrate", "--dry-run").stdout == steps
+    run_script(node, live + """'{"featureLevel":3}';""")
+    assert node.run("migrate").returncode == 0
 
 
 @pytest.mark.only_on("sqlite")

@@ -113,8 +113,3 @@ def test_the_warnings_page_explains_every_kind():
                              rf'(?:\.kind|WarningKind) = (?:QStringLiteral\(|u){kind}')
     declared = {"".join(groups) for source in server_sources() for groups in declaration.findall(source)}
     assert set(re.findall(r"^\| `([a-z-]+)` \|", (DOCS / "reference/cluster-warnings.md").read_text(), re.M)) == declared
-
-
-def test_the_switches_page_lists_the_switches_of_the_api(node):
-    listed = re.findall(r"^\| \[`(\w+)`", (DOCS / "reference/compatibility-switches.md").read_text(), re.M)
-    assert listed == [each["name"] for each in node.api()("GET", "/api/admin/compatibility").json()["switches"]]

@@ -94,14 +94,13 @@ def test_an_upgraded_database_keeps_its_memberships_and_its_splitting(make_node)
     with contextlib.closing(sqlite3.connect(file)) as database:
         database.executescript("UPDATE compatibility SET splits_groups_at_spaces = 1; UPDATE team_member SET sync_method = '';"
                                "DELETE FROM identity_group")
+    refused = node.run("migrate")
+    assert refused.returncode != 0 and "groups_separator = comma_or_space" in refused.stderr and "labels" not in refused.stderr
+    node.settings["auth.proxy.groups_separator"] = "comma_or_space"
     admin, path = Admin(node.start()), f"/api/teams/{teams['Finance Interns']}"
     admin("POST", f"{path}/groups", {"groupId": "other"})
     assert "intern" in [member["login"] for member in admin("GET", f"{path}/members")]
     assert intern.teams() == ["Finance"]
-    assert "Finance Interns" in warnings(with_form(node), "groups-header-split")["groups-header-split"]
-    for separator, expected in (("comma_or_space", "Finance"), ("comma", "Finance Interns")):
-        restart(node, {"auth.proxy.groups_separator": separator})
-        assert intern.teams() == [expected]
-        switches = Admin(node)("GET", "/api/admin/compatibility")["switches"]
-        assert ("splitGroupsAtSpaces", separator != "comma") in [(each["name"], each["isOn"]) for each in switches]
+    restart(node, {"auth.proxy.groups_separator": "comma"})
+    assert intern.teams() == ["Finance Interns"]
     warnings(with_form(node))

@@ -110,7 +110,8 @@ private Q_SLOTS:
         VERIFY_OK(fresh.jobs->runDue(database));
         QCOMPARE(fresh.lastRun.result, u"failed"_s);
         const auto message = database->selectOne(u"SELECT message FROM cluster_job"_s, {}, [](const Row &row) { return row.text(0); });
-        QVERIFY2((*message)->startsWith(u"old (release 1) is still running; upgrade it to release 2"_s), qPrintable(**message));
+        QVERIFY2((*message)->startsWith(u"old (release 1) is still running; upgrade it to the last version of release 2"_s),
+                 qPrintable(**message));
         QCOMPARE(SchemaStore(database).state()->contracted, 1);
 
         VERIFY_OK(old.membership.leave(database));

@@ -24,14 +24,12 @@ class tst_Graphite : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void name_isTheTargetForRules_unlessALegacyRuleWorkedWithTheTag()
+    void name_isTheTargetForRules()
     {
         DataQuery query;
         QCOMPARE(graphiteLabelsOf("s.web", "s.db", query), std::string("s.web s.db"));
         query.mostSeries = 10;
         QCOMPARE(graphiteLabelsOf("s.web", "s.db", query), std::string("web db"));
-        query.isOfLegacyRule = true;
-        QCOMPARE(graphiteLabelsOf("s.web", "s.db", query), std::string("s.web s.db"));
         QCOMPARE(graphiteLabelsOf("sum(s.*)", "sum(s.*)", query), std::string("web db"));
     }
 };

@@ -183,23 +183,19 @@ private Q_SLOTS:
         QTest::addColumn<QString>("columns");
         QTest::addColumn<QStringList>("tables");
         QTest::addColumn<QString>("current");
-        QTest::addColumn<QString>("legacy");
-        const auto row = [](const char *name, const QString &columns, const QStringList &tables, const QString &current,
-                            const QString &legacy) { QTest::newRow(name) << columns << tables << current << legacy; };
-        row("series", u"*_start *_stop _time _value *_field *_measurement *host"_s, {u"T,T,T,1,used,mem,a"_s}, u"mem: Time used{host=a}"_s,
-            u": _time _value{host=a}"_s);
-        row("after group()", u"_start _time _value _field host"_s, {u"T,T,1,used,a"_s}, u": _time _start _value _field host"_s,
-            u": _time _value"_s);
+        const auto row = [](const char *name, const QString &columns, const QStringList &tables, const QString &current) {
+            QTest::newRow(name) << columns << tables << current;
+        };
+        row("series", u"*_start *_stop _time _value *_field *_measurement *host"_s, {u"T,T,T,1,used,mem,a"_s}, u"mem: Time used{host=a}"_s);
+        row("after group()", u"_start _time _value _field host"_s, {u"T,T,1,used,a"_s}, u": _time _start _value _field host"_s);
         row("after mean()", u"*_start *_stop *_field *_measurement *host _value"_s, {u"T,T,used,mem,a,1"_s},
-            u"mem: _value{_field=used,host=a}"_s, u": _field _measurement host _value"_s);
-        row("after pivot()", u"_time *host used free"_s, {u"T,a,1,2"_s}, u": _time used{host=a} free{host=a}"_s,
-            u": _time host used free"_s);
-        row("without _field", u"_time _value *_own *empty"_s, {u"T,1,x,"_s}, u": Time Value{_own=x}"_s, u": _time _value{empty=}"_s);
-        row("only the group key", u"*host"_s, {u"a"_s}, u": host"_s, u": host"_s);
-        row("a tag called error", u"_time _value *error"_s, {u"T,1,late"_s}, u": Time Value{error=late}"_s,
-            u": _time _value{error=late}"_s);
-        const QString tables = u": Time Value{result=r,table=a}; : Time Value{result=r,table=b}"_s;
-        row("tags called table and result", u"_time _value *table *result"_s, {u"T,1,a,r"_s, u"T,2,b,r"_s}, tables, tables);
+            u"mem: _value{_field=used,host=a}"_s);
+        row("after pivot()", u"_time *host used free"_s, {u"T,a,1,2"_s}, u": _time used{host=a} free{host=a}"_s);
+        row("without _field", u"_time _value *_own *empty"_s, {u"T,1,x,"_s}, u": Time Value{_own=x}"_s);
+        row("only the group key", u"*host"_s, {u"a"_s}, u": host"_s);
+        row("a tag called error", u"_time _value *error"_s, {u"T,1,late"_s}, u": Time Value{error=late}"_s);
+        row("tags called table and result", u"_time _value *table *result"_s, {u"T,1,a,r"_s, u"T,2,b,r"_s},
+            u": Time Value{result=r,table=a}; : Time Value{result=r,table=b}"_s);
     }
     void parseFluxAnswer_groupKeyIsLabels()
     {
@@ -207,8 +203,6 @@ private Q_SLOTS:
         QFETCH(QStringList, tables);
         InfluxTarget target = targetOf("");
         QTEST(outlineOf(parseFluxAnswer(fluxCsvOf(columns, tables), 200, target).value()), "current");
-        target.isOfLegacyRule = true;
-        QTEST(outlineOf(parseFluxAnswer(fluxCsvOf(columns, tables), 200, target).value()), "legacy");
     }
 
     void macros_areReplaced()

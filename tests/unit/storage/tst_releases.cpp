@@ -195,7 +195,7 @@ void TestReleases::migrate_skipsNoReleaseWhileItsNodesLive()
 
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::PreconditionFailed);
-    QVERIFY2(refused.error().detail.startsWith(u"node-b (release 1) is still running; upgrade it to release 2"_s),
+    QVERIFY2(refused.error().detail.startsWith(u"node-b (release 1) is still running; upgrade it to the last version of release 2"_s),
              qPrintable(refused.error().detail));
     QCOMPARE(names(pendingMigrations(database, to(folder, 2))->now).size(), 1); // nothing has changed
 

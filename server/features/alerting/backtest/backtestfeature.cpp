@@ -134,7 +134,6 @@ Result<void> BacktestWorker::readRule(BacktestPlan &plan, const JsonValue &body,
     if (body["rule"].isNull())
         return {};
     auto rule = TRY(m_previews.draft(body["rule"], caller));
-    rule.ignoresPending = TRY(CompatibilityStore(m_database).ignoresPending());
     if (!rule.folderUid.isEmpty() && !rule.group.isEmpty()) {
         const auto group = TRY(m_alerting.rules.list(caller, {.folderUid = rule.folderUid, .group = rule.group}));
         rule.interval = group.empty() ? rule.interval : group.front().interval;

@@ -178,7 +178,6 @@ Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &c
         rule.folderTitle = folder.title;
         rule.folderPath = folder.path;
     }
-    rule.behaviour = TRY(m_alerting.folders.behaviour());
     return checkAlertRule(rule).map([&] { return std::move(rule); });
 }
 
@@ -223,7 +222,6 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
     for (const AlertQuery &each : drafted.data) {
         DataQuery query = queryAt(dataQueryOf(each), tick);
         query.isUnwanted = request.isUnwanted;
-        query.isOfLegacyRule = drafted.behaviour == Behaviour::Legacy;
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }
@@ -270,14 +268,11 @@ Result<Labels> PreviewRoutes::labelsToRoute(const JsonValue &body, const Princip
     if (!labels || folderUid.isEmpty())
         return labels;
     const auto folder = TRY(m_alerting.folders.find(caller, folderUid, Right::View));
-    return m_alerting.folders.behaviour().map([&](Behaviour behaviour) {
-        AlertRule rule;
-        rule.folderTitle = folder.title;
-        rule.folderPath = folder.path;
-        rule.behaviour = behaviour;
-        labels->emplace("grafana_folder", rule.folderName().toStdString());
-        return *labels;
-    });
+    AlertRule rule;
+    rule.folderTitle = folder.title;
+    rule.folderPath = folder.path;
+    labels->emplace("grafana_folder", rule.folderName().toStdString());
+    return labels;
 }
 
 Result<Response> PreviewRoutes::routes(const Request &request, const Principal &caller)

@@ -8,7 +8,6 @@
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/outbox/pausesstore.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -119,11 +118,8 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
             targets.push_back(target);
     }
     const auto pauses = TRY(PausesStore(*m_database).remaining(targets));
-    const Behaviour behaviour =
-        TRY(std::ranges::any_of(attempts, &DeliveryAttempt::isMail) ? CompatibilityStore(*m_database).behaviour() : Behaviour::Current);
     for (const DeliveryAttemptPtr &attempt : attempts) {
         OutgoingNotification &outgoing = attempt->outgoing;
-        attempt->behaviour = behaviour;
         if (isLeftToOthers(outgoing.claim.orgId)) {
             attempt->skipped = DeliveryAttempt::Skipped::LeftToOthers;
         } else if (pauses.contains(attempt->target)) {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "features/alerting/integrations/outgoingnotification.h"
-#include "features/operations/compatibility/behaviour.h"
 #include "platform/work/work.h"
 
 #include <future>
@@ -38,7 +37,6 @@ struct DeliveryAttempt
     std::string reservedTarget; // in PausesStore, for IntegrationType::exclusiveKey
     bool isClaimedAhead = false, isDispatched = false; // see SendSlots::start()
     bool hasFixedTarget = false; // all notifications of the integration have that target
-    Behaviour behaviour = Behaviour::Current; // read for e-mail only
     QFuture<Result<std::string>> image; // finished without a result if no image is wanted
     std::shared_ptr<BodyGate> gate; // for an HTTP request
     std::promise<void> armingEnded; // for an e-mail

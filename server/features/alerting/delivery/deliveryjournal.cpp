@@ -4,7 +4,6 @@
 
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -16,7 +15,6 @@ namespace {
 
 using JournalEntry = DeliveryJournal::Entry;
 
-/// The words of a line. `notify.journal` has only the first three, and no checksum.
 enum JournalWord { KeyWord, FenceWord, AddedWord, ClaimedWord, EndedWord, ConfirmedWord, ReceiptWord, RecordWord, JournalWordCount };
 
 QByteArray timeWord(TimePoint time)
@@ -38,21 +36,11 @@ QByteArrayList checkedWords(const QByteArray &line, qsizetype count)
     return words.size() == count && lineWithChecksum(words) == line ? words : QByteArrayList();
 }
 
-QByteArrayList keyWordsOf(const JournalEntry &entry)
-{
-    return {QByteArray::fromStdString(entry.idempotencyKey), QByteArray::number(entry.fence), timeWord(entry.addedAt)};
-}
-
-QByteArray keyLineOf(const JournalEntry &entry)
-{
-    return entry.isConfirmed ? keyWordsOf(entry).join(' ').append('\n') : QByteArray();
-}
-
 QByteArray journalLineOf(const JournalEntry &entry, const QByteArray &record)
 {
-    return lineWithChecksum(keyWordsOf(entry) + QByteArrayList{timeWord(entry.claimedAt), timeWord(entry.endedAt),
-                                                               entry.isConfirmed ? "1" : "0",
-                                                               QByteArray::fromStdString(entry.receipt).toBase64(), record.toBase64()});
+    return lineWithChecksum({QByteArray::fromStdString(entry.idempotencyKey), QByteArray::number(entry.fence), timeWord(entry.addedAt),
+                             timeWord(entry.claimedAt), timeWord(entry.endedAt), entry.isConfirmed ? "1" : "0",
+                             QByteArray::fromStdString(entry.receipt).toBase64(), record.toBase64()});
 }
 
 JournalEntry journalEntryOf(const QByteArrayList &words)
@@ -81,14 +69,14 @@ void syncDirectoryOf(const QString &path)
 }
 
 /// Returns the offset of @p lines. A line break comes first, in case the last write was cut off.
-Result<qint64> appendJournalLines(const QString &path, const QByteArray &lines, bool waitsForDisk)
+Result<qint64> appendJournalLines(const QString &path, const QByteArray &lines)
 {
     QFile file(path);
     const qint64 size = file.size();
     if (!file.open(QIODevice::Append, QFile::ReadOwner | QFile::WriteOwner) || !file.putChar('\n') || file.write(lines) != lines.size() ||
-        !file.flush() || (waitsForDisk && fsync(file.handle()) != 0))
+        !file.flush() || fsync(file.handle()) != 0)
         return fail(ErrorCode::Internal, u"%1 cannot be written: %2"_s.arg(path, file.errorString()));
-    if (waitsForDisk && size == 0)
+    if (size == 0)
         syncDirectoryOf(path);
     return size + 1;
 }
@@ -96,13 +84,11 @@ Result<qint64> appendJournalLines(const QString &path, const QByteArray &lines, 
 } // namespace
 
 DeliveryJournal::DeliveryJournal(QString folder, const Clock &clock, qint64 maxFileBytes)
-    : m_folder(std::move(folder)), m_keysPath(m_folder + u"/notify.journal"_s), m_checkpointPath(m_folder + u"/notify.checkpoint"_s),
-      m_clock(clock), m_maxFileBytes(maxFileBytes)
+    : m_folder(std::move(folder)), m_checkpointPath(m_folder + u"/notify.checkpoint"_s), m_clock(clock), m_maxFileBytes(maxFileBytes)
 {
     load(0);
     load(1);
     m_current = m_files[1].startedAt > m_files[0].startedAt ? 1 : 0;
-    loadKeys();
 }
 
 QString DeliveryJournal::pathOf(std::size_t file) const
@@ -120,21 +106,6 @@ void DeliveryJournal::load(std::size_t file)
     for (QByteArray line; !(line = lines.readLine()).isEmpty(); offset += line.size()) {
         if (const QByteArrayList words = checkedWords(line, JournalWordCount); !words.isEmpty())
             remember({journalEntryOf(words), file, offset});
-    }
-}
-
-void DeliveryJournal::loadKeys()
-{
-    QFile lines(m_keysPath);
-    if (!openRegularFile(lines))
-        return;
-    const auto isKeyCharacter = [](char each) { return each > ' ' && each <= '~'; };
-    for (QByteArray line; !(line = lines.readLine()).isEmpty();) {
-        const QByteArrayList words = line.trimmed().split(' ');
-        if (words.size() != AddedWord + 1 || !line.endsWith('\n') || !std::ranges::all_of(words[KeyWord], isKeyCharacter))
-            continue;
-        if (const auto known = m_entries.find(words[KeyWord].toStdString()); known == m_entries.end() || !known->second.entry.isConfirmed)
-            remember({journalEntryOf(words), m_current});
     }
 }
 
@@ -156,13 +127,6 @@ void DeliveryJournal::switchFiles()
     m_files[m_current] = {};
     std::erase_if(m_entries, [this](const auto &each) { return each.second.file == m_current; });
     QFile::resize(pathOf(m_current), 0);
-    QSaveFile keys(m_keysPath);
-    keys.setDirectWriteFallback(true);
-    if (!keys.open(QIODevice::WriteOnly))
-        return;
-    for (const auto &[key, stored] : m_entries)
-        keys.write(keyLineOf(stored.entry));
-    keys.commit();
 }
 
 Result<void> DeliveryJournal::add(std::span<const Delivery> deliveries)
@@ -175,15 +139,13 @@ Result<void> DeliveryJournal::add(std::span<const Delivery> deliveries)
         file.bytes >= m_maxFileBytes || (file.startedAt != TimePoint() && file.startedAt < now - retention))
         switchFiles();
     std::vector<Stored> added;
-    QByteArray lines, keyLines;
+    QByteArray lines;
     for (const auto &[message, endedAt, receipt, isConfirmed] : deliveries) {
         const Entry entry{message->idempotencyKey, message->fence, now, message->claimedAt, endedAt, isConfirmed, receipt};
         added.push_back({entry, m_current, lines.size(), message->journalRecord});
         lines += journalLineOf(entry, message->journalRecord);
-        keyLines += keyLineOf(entry);
     }
-    const auto keysWritten = appendJournalLines(m_keysPath, keyLines, false);
-    const auto start = appendJournalLines(pathOf(m_current), lines, true);
+    const auto start = appendJournalLines(pathOf(m_current), lines);
     m_files[m_current].bytes += lines.size() + 1;
     for (Stored &stored : added) {
         stored.offset = start ? *start + stored.offset : -1;
@@ -191,7 +153,7 @@ Result<void> DeliveryJournal::add(std::span<const Delivery> deliveries)
             stored.unwrittenRecord.clear();
         remember(std::move(stored));
     }
-    return (start ? keysWritten : start).map([](qint64) {});
+    return start.map([](qint64) {});
 }
 
 bool DeliveryJournal::has(const std::string &idempotencyKey) const
@@ -205,7 +167,7 @@ void DeliveryJournal::setAside()
 {
     const std::lock_guard lock(m_mutex);
     if (!m_entries.empty()) // if that fails, it is more important that they are not replayed
-        static_cast<void>(mdash::setAside(m_folder, {pathOf(0), pathOf(1), m_keysPath}, u"the database was restored or replaced"_s));
+        static_cast<void>(mdash::setAside(m_folder, {pathOf(0), pathOf(1)}, u"the database was restored or replaced"_s));
     switchFiles();
     switchFiles();
 }

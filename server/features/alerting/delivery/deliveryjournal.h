@@ -15,7 +15,6 @@ namespace mdash {
 /// and Reconciler can write them again if the database loses them. Thread-safe.
 ///
 /// Two files take turns: when one is full or older than `retention`, the other is emptied and continues. Damaged lines are skipped.
-/// `notify.journal` repeats the keys in the format of schema release 3, for an upgrade or a rollback.
 class DeliveryJournal
 {
 public:
@@ -57,7 +56,7 @@ public:
     };
     /// The last attempt at each notification, if its number is above @p number. Newest first.
     [[nodiscard]] std::vector<Entry> entriesAfter(qint64 number) const;
-    /// ClaimedNotification::journalRecord. Empty if it has expired or is damaged, or if an earlier release wrote the entry.
+    /// ClaimedNotification::journalRecord. Empty if it has expired or is damaged.
     [[nodiscard]] QByteArray recordOf(const std::string &idempotencyKey) const;
 
     /// The last row that this node committed to alert_checkpoint.
@@ -88,11 +87,10 @@ private:
     [[nodiscard]] QString pathOf(std::size_t file) const;
     // These require m_mutex:
     void load(std::size_t file);
-    void loadKeys();
     void remember(Stored stored);
     void switchFiles();
 
-    const QString m_folder, m_keysPath, m_checkpointPath;
+    const QString m_folder, m_checkpointPath;
     const Clock &m_clock;
     const qint64 m_maxFileBytes;
     mutable std::mutex m_mutex; // guards the members below

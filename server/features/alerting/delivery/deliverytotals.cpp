@@ -71,7 +71,7 @@ Result<void> DeliveryTotals::countOverdueFlushes(OrgId orgId, DeliveryStatus &st
                            " GROUP BY g.receiver"_s.arg(isFlushOverdueSql());
     return m_database.forEach(select, {orgId}, [&](const Row &row) {
         const qint64 groups = row.integer(1);
-        if (!row.isNull(0)) // older nodes do not store the contact point
+        if (!row.isNull(0)) // not every stored row names its contact point
             integrations[{QString(), row.text(0)}] = {.pending = groups, .overdue = groups};
         status.pending += groups;
         status.overdue += groups;

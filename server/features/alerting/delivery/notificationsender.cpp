@@ -246,7 +246,7 @@ void NotificationSender::sendMail(const DeliveryAttemptPtr &attempt)
         withSender([&](NotificationSender &sender) { isAllowed = attempt->isArmed() && attempt->mayWrite(sender.m_deps.boot.now()); });
         return isAllowed;
     };
-    sendAlertMails(m_deps.mailer, attempt->outgoing, attempt->behaviour, mayWrite, [withSender, attempt](const SendOutcome &outcome) {
+    sendAlertMails(m_deps.mailer, attempt->outgoing, mayWrite, [withSender, attempt](const SendOutcome &outcome) {
         withSender([&](NotificationSender &sender) { sender.end(attempt, outcome); });
     });
 }

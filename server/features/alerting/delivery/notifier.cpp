@@ -5,7 +5,6 @@
 #include "features/alerting/delivery/trialdelivery.h"
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/states/outagerecovery.h"
-#include "platform/cluster/featurelevel.h"
 #include "platform/storage/backoff.h"
 #include "platform/storage/sqlfailure.h"
 #include "platform/work/work.h"
@@ -49,25 +48,10 @@ Notifier::Notifier(Database &database, NotificationOutlet &sender, NotifierDepen
 
 FlushNode Notifier::withSender(FlushNode node)
 {
-    node.unsendableReason = std::bind_front(&Notifier::unsendableReason, this);
+    node.unsendableReason = [this](const Integration &integration) -> QString { return m_sender.unsendableReason(integration); };
     node.takeSlot = std::bind_front(&Notifier::takeSlot, this);
     node.mode = [this] { return m_mode; };
     return node;
-}
-
-/// An older node would claim the notifications of a type that it only stores, and reject them.
-QString Notifier::unsendableReason(const Integration &integration)
-{
-    if (QString reason = m_sender.unsendableReason(integration); !reason.isEmpty() || !integrationTypeOf(integration.type).wasOnlyStored())
-        return reason;
-    if (const Millis now = m_deps.boot.now(); now >= m_olderNodesStaleAt) {
-        m_olderNodes = nodesBelow(m_database, FeatureLevel::AllReceivers).value_or(m_olderNodes);
-        m_olderNodesStaleAt = now + 1s;
-    }
-    if (m_olderNodes.isEmpty())
-        return {};
-    return userText("notifications.awaitsUpgrade", u"notifications of type \"%1\" are sent once these nodes are upgraded: %2"_s,
-                    integration.type, m_olderNodes.join(u", "_s));
 }
 
 bool Notifier::takeSlot(OrgId orgId, const Integration &integration)

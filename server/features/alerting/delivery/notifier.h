@@ -46,7 +46,6 @@ private:
     Result<int> flushOrSplit(std::span<const std::string> groupIds);
     Result<int> handOver(FlushedGroups flushed);
     [[nodiscard]] std::vector<PendingNotification> takeSendable();
-    [[nodiscard]] QString unsendableReason(const Integration &integration);
     Result<void> holdBackTakeovers();
     Result<std::vector<ClaimedNotification>> claimOrSplit(const std::vector<PendingNotification> &messages);
     Result<bool> claimBatch();
@@ -66,8 +65,7 @@ private:
     // Times are by the boot clock.
     std::vector<std::string> m_groups;
     std::vector<PendingNotification> m_notifications;
-    Millis m_groupsStaleAt{0}, m_notificationsStaleAt{0}, m_olderNodesStaleAt{0}, m_followsSenderUntil{0};
-    QStringList m_olderNodes;
+    Millis m_groupsStaleAt{0}, m_notificationsStaleAt{0}, m_followsSenderUntil{0};
     Millis m_pollBy = Millis::max(); // if the last poll found a reason not to wait a whole interval
     bool m_hasMoreGroups = false; // more may be due after those that findGroups() has read
 

@@ -168,17 +168,6 @@ AlertValues classicMatchesOf(const std::string &refId, const std::string &matche
     return values;
 }
 
-/// A classic condition has only its matches as values. Under the compatibility switch they follow the others, and only while it fires.
-void addClassicMatches(AlertOutcome::Series &series, const PreparedRule &rule, const std::string &matches)
-{
-    if (rule.rule.behaviour != Behaviour::Legacy) {
-        series.values = classicMatchesOf(rule.condition(), matches);
-    } else if (series.condition == Condition::Alerting) {
-        for (AlertValue &match : classicMatchesOf(rule.condition(), matches))
-            series.values.emplace_back(std::move(match)).metric.reset();
-    }
-}
-
 /// If several series map to one alert, the most severe one wins.
 int severityOf(const AlertOutcome::Series &series)
 {
@@ -258,7 +247,7 @@ Result<std::vector<AlertOutcome::Series>> evaluateSeries(const PreparedRule &rul
         if (i < recovered.values.size())
             series.isRecovered = lastOf(recovered.values[i]) == 1.0;
         if (!set.customJson.empty())
-            addClassicMatches(series, rule, set.customJson);
+            series.values = classicMatchesOf(rule.condition(), set.customJson);
         TRY(evaluated.add(std::move(series), labels));
     }
     return evaluated.take();

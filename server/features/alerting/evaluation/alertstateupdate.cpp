@@ -170,10 +170,10 @@ private:
     void follow(const AlertOutcome::Series &series, Texts texts)
     {
         const FailurePolicy policy = failurePolicyOf(m_rule.rule, false);
-        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState)
+        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState) {
             m_update.health = "nodata";
-        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
             return reportWithoutData(series, std::move(texts));
+        }
         AlertInstance &one = instance(series.labelsHash, series.labels);
         if (series.condition != Condition::NoData) {
             const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
@@ -183,7 +183,7 @@ private:
             else
                 enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
         } else if (policy == FailurePolicy::OwnState) {
-            enterAfter(one, AlertState::NoData, {activeSince(one), m_rule.failurePendingFor()}, "NoData", &texts);
+            enterAfter(one, AlertState::NoData, {activeSince(one), m_rule.rule.pendingFor}, "NoData", &texts);
         } else {
             enter(one, applyFailurePolicy(one, policy), "NoData", &texts);
         }
@@ -215,7 +215,7 @@ private:
     /// A series that alternates between no value and a firing one has a single pending period.
     [[nodiscard]] std::optional<TimePoint> pendingWithoutDataSince(const AlertOutcome::Series &series) const
     {
-        if (m_rule.failurePendingFor() == Millis(0) || m_rule.rule.noDataState != NoDataState::NoData)
+        if (m_rule.rule.pendingFor == Millis(0) || m_rule.rule.noDataState != NoDataState::NoData)
             return std::nullopt;
         const auto found = m_update.instances.find(labelsHashOf(noDataLabelsOf(series.labels)));
         return found != m_update.instances.end() && found->second.state == AlertState::Pending ? std::optional(found->second.since)
@@ -233,7 +233,7 @@ private:
             enter(own->second, AlertState::Normal, "NoData");
         }
         const Labels labels = noDataLabelsOf(series.labels);
-        enterAfter(instance(labelsHashOf(labels), labels), AlertState::NoData, {since, m_rule.failurePendingFor()}, "NoData", &texts);
+        enterAfter(instance(labelsHashOf(labels), labels), AlertState::NoData, {since, m_rule.rule.pendingFor}, "NoData", &texts);
     }
 
     [[nodiscard]] AlertState applyFailurePolicy(const AlertInstance &one, FailurePolicy policy) const
@@ -265,7 +265,7 @@ private:
         if (!m_rule.settings.recording) {
             applyToInstances(error, policy);
             if (policy == FailurePolicy::OwnState)
-                pendingFor = m_rule.failurePendingFor();
+                pendingFor = m_rule.rule.pendingFor;
         }
         if (error.limit == AlertOutcome::Limit::Size)
             pendingFor = Millis(0);
@@ -455,27 +455,6 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
     return replaced;
 }
 
-/// Release 0.4.0 gave a series of CloudWatch's Metrics Insights only the label `Series`, without its copies under the names of the GROUP
-/// BY. An active alert keeps those labels until it ends. Returns nullopt if that concerns no series.
-std::optional<AlertOutcome> withFormerLabels(const AlertOutcome &outcome, const AlertInstances &before)
-{
-    std::optional<AlertOutcome> changed;
-    for (std::size_t i = 0; i < outcome.series.size(); ++i) {
-        const AlertOutcome::Series &series = outcome.series[i];
-        const auto name = series.labels.find("Series");
-        if (name == series.labels.end() || before.contains(series.labelsHash))
-            continue;
-        Labels former = series.labels;
-        std::erase_if(former, [&](const auto &label) { return label.second == name->second && label.first != name->first; });
-        if (const auto known = before.find(labelsHashOf(former)); known != before.end() && known->second.state != AlertState::Normal) {
-            if (!changed)
-                changed = outcome;
-            changed->series[i].labelsHash = known->first;
-        }
-    }
-    return changed;
-}
-
 } // namespace
 
 bool isOfSource(const AlertInstance &one)
@@ -487,8 +466,7 @@ bool isOfSource(const AlertInstance &one)
 
 AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
-    const std::optional<AlertOutcome> changed = withFormerLabels(outcome, before);
-    return Step(rule, std::move(before), outcome.tick).run(changed ? *changed : outcome);
+    return Step(rule, std::move(before), outcome.tick).run(outcome);
 }
 
 AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason)

@@ -161,8 +161,6 @@ void EvaluationNode::tick()
         m_shards = running.shardsHeld();
         warnOfOverload(running, m_node.warnings);
         warnOfUnstoredRules(running.report(), m_node.warnings, m_node.name());
-        if (constexpr int interval = 10; ++m_ticks % interval == 0) // it reads all rules
-            warnOfWaitsInMonths(*running.rules().rules(), m_node.warnings, m_node.name());
         if (running.takeForeignChanges())
             m_node.hasStaleCaches = true;
     });

@@ -49,7 +49,6 @@ private:
     const EvaluationOptions m_options;
     AlertRecorder::Listener m_recorded;
     prometheus::Counter &m_skippedOnCopy;
-    qint64 m_ticks = 0;
     mutable std::mutex m_mutex; // guards m_evaluation
     std::unique_ptr<AlertEvaluation> m_evaluation;
 };

@@ -1,7 +1,5 @@
 #include "features/alerting/evaluation/ownprogress.h"
 
-#include "features/alerting/routing/waits.h"
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -102,21 +100,6 @@ void warnOfUnstoredRules(const EvaluationReport &report, OwnFindings &warnings, 
                                    names.join(u"; "_s)),
                   .advice = userText("cluster.statesUnstoredAdvice",
                                      u"End the transaction that holds their rows, or read the database's reason in the node's log."_s)},
-                 !names.isEmpty());
-}
-
-void warnOfWaitsInMonths(const RuleRegistry::Rules &rules, OwnFindings &warnings, const QString &node)
-{
-    QStringList names;
-    for (const auto &tracked : rules) {
-        const PreparedRulePtr prepared = tracked->rule();
-        const AlertRule &rule = prepared->rule;
-        const bool hasMonths = looksLikeMonths(rule.pendingFor) || looksLikeMonths(rule.keepFiringFor) || looksLikeMonths(rule.interval) ||
-                               (prepared->settings.routes && std::ranges::any_of(*prepared->settings.routes, hasWaitInMonths));
-        if (hasMonths && !rule.isPaused && tracked->isHeld() && names.size() <= mostNamedRules)
-            names.append(names.size() == mostNamedRules ? u"…"_s : u"%1 [%2]"_s.arg(rule.title, rule.uid));
-    }
-    warnings.set(waitInMonthsWarning(node, userText("cluster.rulesWaitMonths", u"These rules wait for months: %1."_s, names.join(u"; "_s))),
                  !names.isEmpty());
 }
 

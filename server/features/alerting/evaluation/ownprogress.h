@@ -11,6 +11,5 @@ namespace mdash {
 
 // Each @p node has a warning of its own, because it names other rules.
 void warnOfUnstoredRules(const EvaluationReport &report, OwnFindings &warnings, const QString &node = {});
-void warnOfWaitsInMonths(const RuleRegistry::Rules &rules, OwnFindings &warnings, const QString &node);
 
 } // namespace mdash

@@ -95,8 +95,7 @@ bool isLabelOfEveryAlert(const std::string &name)
 PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
     : rule(std::move(given)), schedule(EvaluationSchedule::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
       kind(kindOf(rule)), hasPrometheusLabels(mdash::hasPrometheusLabels(rule)), selected(selectedMetricsOf(rule)),
-      expressions(kind == RuleKind::Grafana ? expressionsOf(rule) : std::vector<DataQuery>(),
-                  {.isStored = purpose != Purpose::Preview, .keepsNull = rule.behaviour == Behaviour::Legacy}),
+      expressions(kind == RuleKind::Grafana ? expressionsOf(rule) : std::vector<DataQuery>(), {.isStored = purpose != Purpose::Preview}),
       memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
       note(expressions.warning().toStdString()), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
@@ -104,7 +103,6 @@ PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
         if (one.datasourceUid != "__expr__")
             one.model = withReferencedMetrics(one.model, [&] { return ruleModelsOf(rule, one.datasourceUid); }).value_or(one.model);
         DataQuery query = dataQueryOf(one);
-        query.isOfLegacyRule = rule.behaviour == Behaviour::Legacy;
         if (!isExpression(query))
             queries.push_back({std::move(query), keyOf(rule, one)});
     }
@@ -147,10 +145,9 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
         if (!hasPrometheusLabels)
             labels.emplace("grafana_folder", rule.folderName().toStdString());
     }
-    const bool isLegacy = rule.behaviour == Behaviour::Legacy && !hasPrometheusLabels;
     Labels templateLabels;
     if (!m_labels.empty()) {
-        templateLabels = isLegacy || settings.recording ? Labels() : labels;
+        templateLabels = settings.recording ? Labels() : labels;
         templateLabels.insert(series.begin(), series.end());
     }
     for (const Text &label : m_labels)
@@ -165,8 +162,7 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
     labels.insert(series.begin(), series.end());
     if (hasPrometheusLabels && !settings.recording)
         labels.erase("__name__");
-    if (!isLegacy)
-        std::erase_if(labels, [](const auto &label) { return label.first.empty() || label.second.empty(); });
+    std::erase_if(labels, [](const auto &label) { return label.first.empty() || label.second.empty(); });
     return settings.recording ? labels : storableLabels(std::move(labels));
 }
 
@@ -199,8 +195,8 @@ Labels PreparedRule::annotationsFor(const Labels &instance, const AlertValues &v
     if (m_annotations.empty())
         return {};
     Labels templateLabels = replaced;
-    for (const auto &label : instance) { // under the compatibility switch, templates also see the rule's own labels
-        if (rule.behaviour == Behaviour::Legacy || isLabelOfEveryAlert(label.first) || !rule.labels.contains(label.first))
+    for (const auto &label : instance) {
+        if (isLabelOfEveryAlert(label.first) || !rule.labels.contains(label.first))
             templateLabels.insert(label);
     }
     Labels annotations;

@@ -60,12 +60,10 @@ public:
     [[nodiscard]] const std::string &condition() const { return settings.recording ? settings.recording->from : rule.condition; }
     /// Whether the rule queries a data source without reading a series, as with `vector(1)`. Its alert shows that the data source is alive.
     [[nodiscard]] bool isHeartbeat() const { return !settings.recording && !queries.empty() && selected.isEmpty(); }
-    /// How long no data or an error must last before its own alert fires.
-    [[nodiscard]] Millis failurePendingFor() const { return rule.ignoresPending ? Millis(0) : rule.pendingFor; }
     /// The `query_offset` of a Prometheus rule: it reads and writes samples that long before the evaluation time.
     [[nodiscard]] Millis queryOffset() const;
-    /// The labels of an instance: alertname and grafana_folder, then the rule's labels, then those of its series. Empty labels are omitted,
-    /// except for rules under the compatibility switch. With hasPrometheusLabels, an alert has neither grafana_folder nor `__name__`.
+    /// The labels of an instance: alertname and grafana_folder, then the rule's labels, then those of its series. Empty labels are omitted.
+    /// With hasPrometheusLabels, an alert has neither grafana_folder nor `__name__`.
     [[nodiscard]] Labels labelsFor(const Labels &series, const AlertValues &values) const;
     /// The labels of the alert that reports an error or no data for query @p refId. An empty @p alertName means the rule's name.
     [[nodiscard]] Labels errorLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const;

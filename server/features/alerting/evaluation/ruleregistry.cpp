@@ -14,8 +14,7 @@ namespace {
 bool isSameRule(const AlertRule &a, const AlertRule &b)
 {
     return a.id == b.id && a.version == b.version && a.updatedAt == b.updatedAt && a.folderTitle == b.folderTitle &&
-           a.interval == b.interval && a.isPaused == b.isPaused && a.behaviour == b.behaviour && a.folderPath == b.folderPath &&
-           a.ignoresPending == b.ignoresPending;
+           a.interval == b.interval && a.isPaused == b.isPaused && a.folderPath == b.folderPath;
 }
 
 /// The rule of resources/heartbeat, or a duplicate. It must stop in an outage, so that its receiver reports that if nothing else arrives.

@@ -3,7 +3,6 @@
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "features/alerting/routing/provenance.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 
@@ -46,8 +45,6 @@ QString ruleHashSql(const Dialect &dialect)
 
 Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOnlyForPanels)
 {
-    const Behaviour behaviour = TRY(CompatibilityStore(database).behaviour());
-    const bool ignoresPending = TRY(CompatibilityStore(database).ignoresPending());
     auto chains = TRY(readFolderTitleChains(database));
     RuleStamps stamps;
     AlertRule group; // of the previous row
@@ -62,8 +59,8 @@ Result<RuleStamps> readRuleStamps(Database &database, ShardSet shards, bool isOn
         versions.append(QByteArray::number(orgId.value)).append(' ').append(QByteArrayView(row.utf8(1))).append(' ');
         versions.append(QByteArray::number(row.integer(6))).append('\n');
         if (isWanted && (!isOnlyForPanels || row.text(7) == dashboardProvenance))
-            stamps.ofShards.push_back({orgId, row.text(1), row.integer(2), fromEpochMillis(row.integer(3)),
-                                       chains[{orgId, group.folderUid}], behaviour, ignoresPending});
+            stamps.ofShards.push_back(
+                {orgId, row.text(1), row.integer(2), fromEpochMillis(row.integer(3)), chains[{orgId, group.folderUid}]});
     };
     TRY(database.forEach(u"SELECT org_id, uid, change_no, updated_at, folder_uid, rule_group, version, provenance FROM alert_rule"
                          " ORDER BY org_id, folder_uid, rule_group, group_index, id"_s,

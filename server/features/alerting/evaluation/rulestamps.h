@@ -2,7 +2,6 @@
 
 #include "base/clock.h"
 #include "features/alerting/evaluation/alertshards.h"
-#include "features/operations/compatibility/behaviour.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -15,8 +14,6 @@ struct RuleStamp
     qint64 change = 0;
     TimePoint updatedAt{}; // a database that has lost commits reuses change numbers
     QStringList folderTitles; // from the rule's folder upwards
-    Behaviour behaviour = Behaviour::Current;
-    bool ignoresPending = false;
 
     friend bool operator==(const RuleStamp &, const RuleStamp &) = default;
 };

@@ -60,7 +60,7 @@ void SourceRulesReader::add(const PreparedRule &rule, const NotificationConfig &
     std::erase_if(m_next.labels,
                   [&](const auto &label) { return !labels.contains(label.first) || labels.at(label.first) != label.second; });
     const Millis twoEvaluations = rule.schedule.interval + std::chrono::seconds(30);
-    const Millis pending = std::min<Millis>(rule.failurePendingFor(), m_alertName == errorAlertName ? Millis::max() : twoEvaluations);
+    const Millis pending = std::min<Millis>(rule.rule.pendingFor, m_alertName == errorAlertName ? Millis::max() : twoEvaluations);
     m_next.shards.insert(rule.schedule.shard);
     m_next.shortestInterval = std::min(m_next.shortestInterval, rule.schedule.interval);
     m_next.shortestPending = std::min(m_next.shortestPending, pending);

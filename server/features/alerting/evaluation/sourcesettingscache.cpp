@@ -10,7 +10,7 @@ Result<DataSourceRegistry::Settings> SourceSettingsCache::find(OrgId orgId, cons
     const std::lock_guard lock(m_mutex);
     Entry &entry = m_sources[{orgId, ref.uid}];
     Result<Settings> found = entry.settings ? *entry.settings : tl::unexpected(toError(SqlFailure::ConnectionLost));
-    entry.isCurrent &= found && *found && (*found)->olderNodes.isEmpty(); // no event announces the end of these cases
+    entry.isCurrent &= found && *found; // no event announces the end of these cases
     return found;
 }
 

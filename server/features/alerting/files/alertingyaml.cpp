@@ -87,12 +87,12 @@ void acceptRuleKeys(const YamlValue &rule)
 }
 
 /// Converts the rule to the API format. Annotations and queries keep their dollar signs, which elsewhere refer to environment variables.
-Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
+Result<std::string> yamlRuleJson(const YamlValue &rule)
 {
     YamlFields fields(rule);
     std::map<std::string, std::string> members;
     members["annotations"] = yamlLabelsJson(fields, "annotations", true);
-    members["labels"] = yamlLabelsJson(fields, "labels", behaviour == Behaviour::Legacy);
+    members["labels"] = yamlLabelsJson(fields, "labels", false);
     const QString misspelt = fields.text("dasboardUid"), spelt = fields.text("dashboardUid"); // Grafana once exported the first
     JsonWriter(members["dashboardUid"]).value(spelt.isEmpty() ? misspelt : spelt);
     JsonWriter(members["panelId"]).value(spelt.isEmpty() && misspelt.isEmpty() ? 0 : fields.integer("panelId", 0));
@@ -146,13 +146,13 @@ std::optional<YamlValue> yamlSettingAt(const YamlValue &settings, const QString 
 
 } // namespace
 
-Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
+Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, const RawMembers &replaced)
 {
     if (replaced.empty()) {
         acceptRuleKeys(yaml);
         TRY(checkYamlRuleWaits(yaml));
     }
-    const std::string json = TRY(yamlRuleJson(yaml, behaviour));
+    const std::string json = TRY(yamlRuleJson(yaml));
     for (const YamlValue &query : yaml["data"].elements())
         query["model"].warnOfYesAndNo();
     const auto document = TRY(JsonDocument::parse(withMembersOfObject(json, replaced)));

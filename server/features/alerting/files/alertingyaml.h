@@ -16,8 +16,7 @@ inline constexpr std::string_view yamlPolicyKeys =
     " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId";
 
 /// The fields in @p replaced override those in @p yaml, which then has another format.
-[[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour,
-                                             const RawMembers &replaced = {});
+[[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, const RawMembers &replaced = {});
 [[nodiscard]] Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml);
 /// An item of `policyTrees`, as asNamedTree() returns it.
 [[nodiscard]] Result<NotificationPolicy> readYamlNamedTree(const YamlValue &yaml);

@@ -23,20 +23,16 @@ struct AlertRuleFiles::Group
     OrgId orgId;
     QString path, folder, folderUid;
     AlertRuleGroup group;
-    Behaviour behaviour = Behaviour::Current; // decides how `folder` is read
 
-    [[nodiscard]] FolderName folderName() const
-    {
-        return {{behaviour == Behaviour::Current ? u"path"_s : u"title"_s, folder}, folderUid, true};
-    }
+    [[nodiscard]] FolderName folderName() const { return {{u"path"_s, folder}, folderUid, true}; }
 };
 
 /// Collects the contents of the files.
 class AlertRuleFiles::Reader
 {
 public:
-    Reader(AlertGroupsService *service, Behaviour behaviour, UnreadItems &unread, const ProvisioningRules &rules)
-        : m_service(service), m_behaviour(behaviour), m_unread(unread), m_rules(rules)
+    Reader(AlertGroupsService *service, UnreadItems &unread, const ProvisioningRules &rules)
+        : m_service(service), m_unread(unread), m_rules(rules)
     {}
 
     void read(const ProvisioningFile &file)
@@ -65,10 +61,9 @@ private:
     [[nodiscard]] Result<Group> readHead(const QString &path, const YamlValue &yaml) const
     {
         YamlFields fields(yaml);
-        const QString folderUid = m_behaviour == Behaviour::Current ? fields.text("folderUid") : QString();
+        const QString folderUid = fields.text("folderUid");
         Group group{
             OrgId{fields.orgId()}, path, folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid), folderUid, {}};
-        group.behaviour = m_behaviour;
         group.group.name = fields.required("name");
         const Millis interval = fields.take(readYamlDuration(yaml["interval"], std::chrono::minutes(1)), Millis(0));
         group.group.interval = std::chrono::duration_cast<std::chrono::seconds>(interval);
@@ -77,7 +72,7 @@ private:
 
     [[nodiscard]] Result<AlertRule> readRule(const Group &group, const YamlValue &yaml) const
     {
-        auto rule = TRY(readYamlRule(yaml, group.group.name, m_behaviour));
+        auto rule = TRY(readYamlRule(yaml, group.group.name));
         if (rule.uid.isEmpty())
             return yaml["uid"].failExpecting(userText("expected.ruleUid", u"a string that identifies the rule"_s));
         if (m_service)
@@ -105,14 +100,13 @@ private:
     }
 
     AlertGroupsService *m_service; // null without a database
-    const Behaviour m_behaviour;
     UnreadItems &m_unread;
     const ProvisioningRules &m_rules;
 };
 
 std::map<OrgId, std::vector<AlertRule>> AlertRuleFiles::check(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
 {
-    Reader reader(nullptr, Behaviour::Current, unread, unread.rules());
+    Reader reader(nullptr, unread, unread.rules());
     for (const ProvisioningFile &file : files)
         reader.read(file);
     std::map<OrgId, std::vector<AlertRule>> rules;
@@ -128,8 +122,7 @@ Result<bool> AlertRuleFiles::hasProvisioned()
 
 Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
-    const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
-    Reader wanted(&m_groups, behaviour, unread, rules);
+    Reader wanted(&m_groups, unread, rules);
     for (const ProvisioningFile &file : files)
         wanted.read(file);
     TRY(adoptFolders(wanted.groups));
@@ -160,9 +153,8 @@ Result<void> AlertRuleFiles::adopt(const std::function<std::vector<ProvisioningF
     const bool hasRules = TRY(hasProvisioned());
     if (!hasRules)
         return {};
-    const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
     UnreadItems unread;
-    Reader wanted(nullptr, behaviour, unread, unread.rules());
+    Reader wanted(nullptr, unread, unread.rules());
     for (const ProvisioningFile &file : read())
         wanted.read(file);
     return adoptFolders(wanted.groups);
@@ -214,7 +206,7 @@ Result<QString> AlertRuleFiles::folderOf(const Group &group)
     const FolderPlace place = TRY(m_groups.placeOf(group.orgId, group.folder));
     if (place.missing.isEmpty())
         return place.uid;
-    const QStringList titles = group.behaviour == Behaviour::Current ? splitFolderPath(group.folder) : QStringList();
+    const QStringList titles = splitFolderPath(group.folder);
     return m_folders.obtain(group.orgId, {titles.isEmpty() ? place.missing : titles, group.folderUid});
 }
 

@@ -75,7 +75,7 @@ void writeFileRule(ExportedFile &file, AlertRule rule)
     static const std::set<std::string_view> left{"id", "orgID", "folderUID", "ruleGroup", "updated", "provenance", missingEvalsCamelField};
     static const std::set<std::string_view> verbatim{"annotations", "labels", "data"};
     for (auto &[name, text] : rule.labels)
-        text = rule.behaviour == Behaviour::Legacy ? text : file.escaped(text);
+        text = file.escaped(text);
     const auto document = parseWithRules(jsonBody([&](JsonWriter &whole) { writeProvisionedRule(whole, rule); }));
     JsonWriter &json = file.json().beginObject();
     for (const JsonMember &each : document ? document->root().members() : std::vector<JsonMember>()) {
@@ -92,7 +92,7 @@ void writeFileRule(ExportedFile &file, AlertRule rule)
 /// Writes `folder`, and also `folderUid` if the path alone would select another folder with the same title.
 Result<void> writeFileFolder(ExportedFile &file, const AlertRule &rule, AlertGroupsService &groups)
 {
-    const bool hasPath = rule.behaviour == Behaviour::Current && !rule.folderPath.isEmpty();
+    const bool hasPath = !rule.folderPath.isEmpty();
     const QString name = hasPath ? joinFolderPath(rule.folderPath) : rule.folderTitle;
     file.json().member("folder", file.escaped(name.toStdString()));
     if (!hasPath)

@@ -178,7 +178,7 @@ void writeSpecRoute(JsonWriter &json, const NotificationPolicy &policy)
 
 } // namespace
 
-Result<AlertRule> readRuleSpec(const YamlValue &spec, const QString &uid, const QString &group, Behaviour behaviour)
+Result<AlertRule> readRuleSpec(const YamlValue &spec, const QString &uid, const QString &group)
 {
     YamlFields fields(spec);
     QString source;
@@ -197,7 +197,7 @@ Result<AlertRule> readRuleSpec(const YamlValue &spec, const QString &uid, const 
         rule.emplace_back("dashboardUid", jsonOf(fields.take(panel["dashboardUID"].text(), QString())));
         rule.emplace_back("panelId", jsonOf(fields.take(panel["panelID"].integer(0), qint64{0})));
     }
-    return fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group, behaviour, rule); });
+    return fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group, rule); });
 }
 
 std::string ruleSpecOf(const AlertRule &rule)

@@ -10,7 +10,6 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/rules/metriccheck.h"
 #include "features/datasources/queries/tokenforwarding.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 
 #include <algorithm>
 
@@ -102,8 +101,7 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
         return fail(ErrorCode::InvalidInput, withLabel(u"files"_s, userText("validation.outOfRangeFromOne", u"expected 1 to %1, got %2"_s,
                                                                             maxImportedNames, request.files.size())));
     const auto join = TRY(routeJoinOf(request.routes));
-    const auto behaviour = TRY(CompatibilityStore(m_deps.database).behaviour());
-    ImportedAlerting all = readImportFiles(request.files, behaviour, purpose == Purpose::ImportWithLocalFiles);
+    ImportedAlerting all = readImportFiles(request.files, purpose == Purpose::ImportWithLocalFiles);
     all.routeJoin = join;
     AlertOriginStore store(m_deps.database);
     const auto origins = TRY(store.find(caller.orgId));

@@ -29,10 +29,9 @@ void readGrafanaGroup(const ImportReader &reader, const YamlValue &yaml, const Y
 {
     ImportedGroup group{firstTextAmong(reader, {yaml["folder"], yaml["folderUid"], yaml["folderRef"]}),
                         firstTextAmong(reader, {yaml["name"], otherName}), reader.duration(yaml["interval"])};
-    if (reader.all.behaviour == Behaviour::Current)
-        group.folderUid = reader.text(yaml["folderUid"]);
+    group.folderUid = reader.text(yaml["folderUid"]);
     for (const YamlValue &rule : reader.list(yaml["rules"]))
-        reader.add(group.rules, rule, readYamlRule(rule, group.name, reader.all.behaviour));
+        reader.add(group.rules, rule, readYamlRule(rule, group.name));
     reader.all.groups.push_back({reader.place(yaml), std::move(group)});
 }
 
@@ -138,7 +137,7 @@ void readRuleResource(const ImportReader &reader, const YamlValue &metadata, con
     ImportedGroup group{firstTextAmong(reader, {metadata["annotations"]["grafana.app/folder"], metadata["labels"]["grafana.app/folder"]}),
                         firstTextAmong(reader, {metadata["labels"]["grafana.com/group"], metadata["name"], spec["title"]}),
                         reader.duration(spec["trigger"]["interval"])};
-    reader.add(group.rules, spec, readRuleSpec(spec, reader.text(metadata["name"]), group.name, reader.all.behaviour));
+    reader.add(group.rules, spec, readRuleSpec(spec, reader.text(metadata["name"]), group.name));
     reader.all.groups.push_back({reader.place(spec), std::move(group)});
 }
 
@@ -190,7 +189,7 @@ bool readGrafanaResponse(const ImportReader &reader, const YamlValue &root)
     const bool isNamed = root["name"].exists();
     if (root["data"].isList() && root["title"].exists()) {
         ImportedGroup group{reader.text(root["folderUID"]), firstTextAmong(reader, {root["ruleGroup"], root["title"]})};
-        reader.add(group.rules, root, readYamlRule(root, group.name, reader.all.behaviour));
+        reader.add(group.rules, root, readYamlRule(root, group.name));
         reader.all.groups.push_back({reader.place(root), std::move(group)});
     } else if (anyRuleHas(root, "data")) {
         readGrafanaGroup(reader, root, root["title"]);

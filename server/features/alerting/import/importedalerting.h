@@ -64,7 +64,6 @@ struct ImportedAlerting
     Labels externalLabels;
     std::optional<ImportLocation> replicaHint; // where that file shows that its server is one of several
     AlertImportReport report;
-    Behaviour behaviour = Behaviour::Current;
     bool readsLocalFiles = false; // those that settings such as `url_file` name
     std::set<std::pair<std::size_t, QString>> skippedFields; // by file
     MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // for all files

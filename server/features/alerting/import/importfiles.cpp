@@ -137,10 +137,9 @@ Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
     return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
 }
 
-ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour, bool readsLocalFiles)
+ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, bool readsLocalFiles)
 {
     ImportedAlerting all;
-    all.behaviour = behaviour;
     all.readsLocalFiles = readsLocalFiles;
     for (const AlertImportFile &file : files) {
         const ImportReader reader{all, all.report.files.size(), {}};

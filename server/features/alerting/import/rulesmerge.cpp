@@ -131,7 +131,7 @@ Result<void> RulesMerge::chooseSource()
     }
     if (wanted.isEmpty() && fitting.size() == 1)
         m_sourceUid = fitting.front();
-    else if (wanted.isEmpty() && m_sourceUid.isEmpty() && ofPrometheus.size() == 1) // version 0.2.0 knew no other type
+    else if (wanted.isEmpty() && m_sourceUid.isEmpty() && ofPrometheus.size() == 1) // the others only speak its language
         m_sourceUid = ofPrometheus.front();
     const bool isNeeded = std::ranges::any_of(m_all.groups, [](const auto &group) { return group.value.isOfPrometheus; });
     if (const auto chosen = std::ranges::find(m_sources, m_sourceUid, &DataSource::uid); isNeeded && chosen != m_sources.end())
@@ -164,8 +164,6 @@ Result<void> RulesMerge::prepare()
     m_sources = std::move(sources);
     for (AlertRule &rule : rules)
         m_present.emplace(QString(rule.uid), std::move(rule));
-    constexpr int firstReleaseWithPrometheusLabels = 4;
-    m_olderNodes = TRY(olderNodes(m_deps.database, firstReleaseWithPrometheusLabels, {}));
     TRY(chooseSource());
     return addReplicas();
 }
@@ -234,7 +232,7 @@ Result<void> RulesMerge::createFolder(const QString &uid)
 {
     const QString wanted = m_newFolders.key(uid);
     for (const QString &name : wanted.isEmpty() ? QStringList() : m_newFolders.keys()) {
-        if (name != wanted && (m_all.behaviour == Behaviour::Legacy || !wanted.startsWith(name + u'/')))
+        if (name != wanted && !wanted.startsWith(name + u'/'))
             continue;
         const FolderPlace place = TRY(m_deps.groups.placeOf(m_caller.orgId, name));
         TRY(createMissingFolders(m_deps.folders, m_caller, place, m_newFolders.take(name)));
@@ -312,7 +310,7 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
     if (before > 0 || rule.uid.isEmpty() || !m_origin.keepUid(ImportOrigin::Kind::Rule, rule.uid, isFree))
         rule.uid = generated;
     const std::string alertName = importedAlertName(rule);
-    // Release 2 numbered rules with the same title. They keep these titles, which appear in the label `rulename`.
+    // A stored rule keeps its title, also a numbered one, because that appears in the label `rulename`.
     if (const auto present = m_present.find(rule.uid);
         present != m_present.end() &&
         (from.isOfPrometheus || (present->second.title.startsWith(name + " ("_L1) && importedAlertName(present->second) == alertName)))
@@ -321,18 +319,12 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
         rule.otherSettings = withMembersOfObject(rule.otherSettings, {{"alert_name", jsonOf(alertName)}});
 }
 
-/// An alert whose labels change resolves and fires again, so a stored rule keeps its labels, and all nodes must agree on them.
-void RulesMerge::chooseLabels(AlertRule &rule, const ImportLocation &place)
+/// An alert whose labels change resolves and fires again, so a stored rule keeps its labels.
+void RulesMerge::chooseLabels(AlertRule &rule)
 {
     const auto present = m_present.find(rule.uid);
-    const bool isNew = present == m_present.end();
-    if (isNew ? m_olderNodes.isEmpty() : hasPrometheusLabels(present->second))
+    if (present == m_present.end() || hasPrometheusLabels(present->second))
         setPrometheusLabels(rule);
-    else if (isNew && m_counts[{u"older nodes"_s}]++ == 0)
-        m_all.record(place,
-                     userText("import.olderNodesAddFolder",
-                              u"alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1"_s,
-                              m_olderNodes.join(", "_L1)));
 }
 
 void RulesMerge::recordAlertsReader(const AlertRule &rule, const ImportLocation &place)
@@ -361,7 +353,7 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     setSources(rule, imported.place);
     setUidAndTitle(rule, from);
     if (from.isOfPrometheus)
-        chooseLabels(rule, imported.place);
+        chooseLabels(rule);
     if (!importedRuleRecords(rule)) {
         rule.labels[originLabel] = m_origin.name().toStdString();
     } else if (m_isShadowed) {

@@ -40,7 +40,7 @@ private:
     AlertRuleGroup &groupFor(const RuleFolders::Folder &folder, const Imported<ImportedGroup> &from, std::chrono::seconds interval);
     void setSources(AlertRule &rule, const ImportLocation &place);
     void setUidAndTitle(AlertRule &rule, const ImportedGroup &from);
-    void chooseLabels(AlertRule &rule, const ImportLocation &place);
+    void chooseLabels(AlertRule &rule);
     void recordAlertsReader(const AlertRule &rule, const ImportLocation &place);
     void add(AlertRuleGroup &group, const ImportedGroup &from, const Imported<AlertRule> &imported);
     Result<void> write(AlertRuleGroup group);
@@ -51,7 +51,6 @@ private:
     ImportedAlerting &m_all;
     ImportOrigin &m_origin;
     bool m_isShadowed = false;
-    QStringList m_olderNodes; // live nodes that would not give alerts Prometheus's labels
     std::vector<DataSource> m_sources;
     QString m_sourceUid;
     std::map<QString, AlertRule> m_present; // by uid

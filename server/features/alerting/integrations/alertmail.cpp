@@ -150,7 +150,7 @@ UserText mailConfigError(const IntegrationSettings &settings, bool hasMailServer
                : mailAddressOf(addresses.first()).error().detail;
 }
 
-void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behaviour behaviour, std::function<bool()> mayBegin,
+void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, std::function<bool()> mayBegin,
                     std::function<void(SendOutcome)> done, std::optional<Millis> timeout)
 {
     // Longer than greylisting lasts. While a notification is pending, the other addresses get no reminder.
@@ -163,7 +163,7 @@ void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behavio
                                .id = fromUtf8(message.claim.idempotencyKey),
                                .picture = message.image},
                       .reached = fromUtf8(message.receipt).split(u' ', Qt::SkipEmptyParts),
-                      .isForAll = settings.isSet("singleEmail") ? settings.isOn("singleEmail") : behaviour == Behaviour::Legacy,
+                      .isForAll = settings.isOn("singleEmail"),
                       .isAtMostOnce = message.claim.isAtMostOnce,
                       .isLastAttempt = message.claim.claimedAt - message.claim.decidedAt > maxDeferral,
                       .mayBegin = std::move(mayBegin),

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "features/alerting/integrations/outgoingnotification.h"
-#include "features/operations/compatibility/behaviour.h"
 #include "platform/net/mailer.h"
 
 namespace mdash {
@@ -11,9 +10,9 @@ namespace mdash {
 
 /// Sends one e-mail to all addresses, or one after another to each address that no earlier attempt reached. Every attempt uses the same
 /// message id, so that mail clients merge duplicates. A rejected address does not block the others: the result is then Delivered, and its
-/// detail names that address. @p mayBegin is called as in MailHooks, by one thread at a time. @p done is called once, on any thread. With
-/// Behaviour::Legacy, `singleEmail` defaults to on. @p timeout limits the whole attempt, in addition to the timeouts of the mailer.
-void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behaviour behaviour, std::function<bool()> mayBegin,
+/// detail names that address. @p mayBegin is called as in MailHooks, by one thread at a time. @p done is called once, on any thread.
+/// @p timeout limits the whole attempt, in addition to the timeouts of the mailer.
+void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, std::function<bool()> mayBegin,
                     std::function<void(SendOutcome)> done, std::optional<Millis> timeout = {});
 
 } // namespace mdash

@@ -143,7 +143,7 @@ void ReceiverTests::send(const ClaimedNotification &claim, const Integration &in
         return done({.result = DeliveryResult::Rejected, .detail = problem});
     if (integrationTypeOf(integration.type).isMail())
         return sendAlertMails(
-            m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; },
+            m_node.mailer, *message, [] { return true; },
             [done](SendOutcome outcome) {
                 if (outcome.report.result == DeliveryResult::Delivered && !outcome.report.detail.isEmpty())
                     outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is rejected

@@ -12,7 +12,6 @@
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/privatesettings.h"
 #include "features/alerting/routing/routingproblems.h"
-#include "platform/cluster/featurelevel.h"
 #include "platform/storage/schemastore.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -97,21 +96,12 @@ void followShadowMode(NotificationDocument &document, const AlertOrigins &origin
     }
 }
 
-/// An older node takes a named tree for a part of the default one, and would delete it with the next write of that.
-Result<void> checkNewTrees(Database &database, const QStringList &previous, const NotificationPolicy &root)
+Result<void> checkNewTrees(const QStringList &previous, const NotificationPolicy &root)
 {
     for (const NotificationPolicy &child : root.routes) {
         const QString name = treeNameOf(child);
-        if (name.isEmpty() || previous.contains(name))
-            continue;
-        if (isDefaultTreeName(name))
+        if (!name.isEmpty() && !previous.contains(name) && isDefaultTreeName(name))
             return checkTreeName(name);
-        const QStringList older = TRY(nodesBelow(database, FeatureLevel::AllReceivers));
-        if (!older.isEmpty())
-            return fail(ErrorCode::Conflict,
-                        userText("routing.treesAwaitUpgrade", u"named policy trees can be created once these nodes are upgraded: %1"_s,
-                                 older.join(u", "_s)),
-                        u"compatibility.olderNodes"_s);
     }
     return {};
 }
@@ -255,7 +245,7 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
         const QStringList previousTrees = treeNamesIn(document->policies);
         TRY(edit(*document));
-        TRY(checkNewTrees(m_database, previousTrees, document->policies));
+        TRY(checkNewTrees(previousTrees, document->policies));
         const AlertOrigins origins = TRY(AlertOriginStore(m_database).find(orgId));
         followShadowMode(*document, origins);
         arrangeNamedTrees(*document);

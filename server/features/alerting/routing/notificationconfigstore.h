@@ -2,7 +2,6 @@
 
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/routing/notificationdocument.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/secretbox.h"
 #include "platform/storage/database.h"
 
@@ -48,7 +47,6 @@ public:
     /// The organisations that have saved a configuration.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
     /// The compatibility switch, on which the default of `singleEmail` depends.
-    [[nodiscard]] Result<Behaviour> behaviour() { return CompatibilityStore(m_database).behaviour(); }
 
 private:
     using StoredText = std::optional<std::pair<qint64, std::string>>; // with its version

@@ -55,13 +55,9 @@ StoredIntegration readIntegration(const JsonValue &object)
     return integration;
 }
 
-/// Nodes of schema release 3 read only `intervals`, and drop `intervalsAsWritten` when they save.
 void writeStoredMuteTiming(JsonWriter &json, const MuteTiming &muteTiming)
 {
-    const std::string compatible = withSplitWeekdayRanges(muteTiming.intervals);
-    json.beginObject().member("name", muteTiming.name).rawMember("intervals", compatible);
-    if (compatible != muteTiming.intervals)
-        json.rawMember("intervalsAsWritten", muteTiming.intervals);
+    json.beginObject().member("name", muteTiming.name).rawMember("intervals", muteTiming.intervals);
     json.member("provenance", muteTiming.provenance).endObject();
 }
 

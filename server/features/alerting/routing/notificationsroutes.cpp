@@ -197,16 +197,7 @@ void NotificationsRoutes::declare(Router &router)
 
 Result<Response> NotificationsRoutes::types(const Request &, const Principal &)
 {
-    return m_notifications.behaviour().map([](Behaviour behaviour) {
-        std::vector<IntegrationType> types = integrationTypes();
-        for (IntegrationType &type : types) {
-            for (IntegrationOption &option : type.options) {
-                if (option.name == "singleEmail" && behaviour == Behaviour::Legacy)
-                    option.standard = "true"; // forms show it as the effective value
-            }
-        }
-        return listResponse(types, writeType);
-    });
+    return listResponse(integrationTypes(), writeType);
 }
 
 Result<Response> NotificationsRoutes::listContactPoints(const Request &request, const Principal &caller)

@@ -37,7 +37,6 @@ public:
     /// The organisations that have saved a configuration.
     Result<void> unseal(OrgId orgId, NotificationDocument &earlier) { return m_store.unseal(orgId, earlier); }
     [[nodiscard]] Result<std::vector<OrgId>> organisations() { return m_store.organisations(); }
-    [[nodiscard]] Result<Behaviour> behaviour() { return m_store.behaviour(); }
 
     /// Adds an integration to the named contact point, which is created if necessary. Returns the integration's UID.
     Result<QString> addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy changedBy,

@@ -190,17 +190,6 @@ bool TimeInterval::contains(TimePoint timestamp) const
            holds(days, date.day()) && holds(m_months, date.month()) && holds(m_years, date.year());
 }
 
-bool TimeInterval::splitWeekdayRanges()
-{
-    constexpr int sunday = 0, saturday = 6;
-    const std::size_t count = m_weekdays.size();
-    for (std::size_t i = 0; i < count; ++i) {
-        if (m_weekdays[i].first > m_weekdays[i].last)
-            m_weekdays.push_back({sunday, std::exchange(m_weekdays[i].last, saturday)});
-    }
-    return m_weekdays.size() > count;
-}
-
 void TimeInterval::write(JsonWriter &json) const
 {
     const auto writeRanges = [&](std::string_view name, const Ranges &ranges, const auto &textOf) {
@@ -249,25 +238,6 @@ std::string normalizedTimeIntervals(const std::string &intervals)
     }
     json.endArray();
     return text;
-}
-
-std::string withSplitWeekdayRanges(const std::string &intervals)
-{
-    const auto document = JsonDocument::parse(intervals);
-    bool isChanged = false;
-    std::string text;
-    JsonWriter json(text);
-    json.beginArray();
-    for (const JsonValue &each : document ? document->root().elements() : std::vector<JsonValue>()) {
-        if (auto interval = TimeInterval::readStored(each); interval && interval->splitWeekdayRanges()) {
-            interval->write(json);
-            isChanged = true;
-        } else {
-            json.raw(each.json());
-        }
-    }
-    json.endArray();
-    return isChanged ? text : intervals;
 }
 
 } // namespace mdash

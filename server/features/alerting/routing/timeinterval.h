@@ -23,8 +23,6 @@ public:
     /// As Grafana returns it: months as numbers, weekdays in lower case, no empty fields.
     void write(JsonWriter &json) const;
     [[nodiscard]] bool contains(TimePoint timestamp) const;
-    /// Replaces "friday:monday" with "friday:saturday" and "sunday:monday". Returns false if there is no such range.
-    bool splitWeekdayRanges();
 
 private:
     struct Range
@@ -49,8 +47,5 @@ private:
 [[nodiscard]] Result<void> checkTimeIntervals(const std::string &intervals);
 /// The JSON list @p intervals as the API returns it. An invalid interval stays as it is.
 [[nodiscard]] std::string normalizedTimeIntervals(const std::string &intervals);
-/// The same intervals without weekday ranges that wrap around the end of the week, which nodes of schema release 3 cannot read. Returns
-/// @p intervals unchanged if it has none.
-[[nodiscard]] std::string withSplitWeekdayRanges(const std::string &intervals);
 
 } // namespace mdash

@@ -1,12 +1,11 @@
 #pragma once
 
-#include "base/clock.h"
-#include "platform/cluster/finding.h"
+#include "base/usertext.h"
+
+#include <string>
 
 // The durations of rules and routes. Unlike time ranges, they have no unit for months, so `5M` is a typing mistake.
 namespace mdash {
-
-struct NotificationPolicy;
 
 /// The names of a route's waits.
 inline constexpr const char *routeWaitNames[] = {"group_wait", "group_interval", "repeat_interval"};
@@ -15,11 +14,5 @@ inline constexpr const char *routeWaitNames[] = {"group_wait", "group_interval",
 [[nodiscard]] UserText problemWithMonths(const QString &text);
 /// @p json with the waits of its routes in days instead of months. Releases up to 0.4.0 stored a rule's routes as they were written.
 [[nodiscard]] std::string withoutWaitsInMonths(std::string json);
-
-/// Whether a stored wait was probably written in months. Only its length is known.
-[[nodiscard]] bool looksLikeMonths(Millis wait);
-/// The same for the waits of @p policy and its children.
-[[nodiscard]] bool hasWaitInMonths(const NotificationPolicy &policy);
-[[nodiscard]] Finding waitInMonthsWarning(const QString &key, const UserText &text);
 
 } // namespace mdash

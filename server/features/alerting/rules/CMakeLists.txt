@@ -3,4 +3,4 @@ mdash_add_feature(
     SERVICE alertgroupsservice.cpp alertrulecheck.cpp alertrulefolders.cpp alertrulejson.cpp alertrulesservice.cpp bulkedit.cpp
         metriccheck.cpp metricuse.cpp placeholderuse.cpp routingwarnings.cpp unknownmetricsstore.cpp
         folderpath.cpp prometheusrule.cpp rulefolders.cpp rulereceivers.cpp rulerestorer.cpp rulesettings.cpp selectedmetrics.cpp
-    ROUTES compatibilityroutes.cpp provisionedrulesroutes.cpp rulerroutes.cpp)
+    ROUTES provisionedrulesroutes.cpp rulerroutes.cpp)

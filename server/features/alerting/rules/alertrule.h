@@ -2,7 +2,6 @@
 
 #include "base/clock.h"
 #include "base/id.h"
-#include "features/operations/compatibility/behaviour.h"
 #include "frames/frame.h"
 
 #include <QStringList>
@@ -53,15 +52,10 @@ struct AlertRule
     TimePoint updatedAt{};
     std::string otherSettings = "{}"; // API fields as received; settingsOf() parses them
     // Loaded with the rule, but not stored in it:
-    Behaviour behaviour = Behaviour::Current;
     QStringList folderPath{}; // titles from the top folder down to its own; empty in General
-    bool ignoresPending = false; // no data and errors fire without the pending period
 
     /// The label grafana_folder, and the folder's name in the ruler and Prometheus APIs.
-    [[nodiscard]] QString folderName() const
-    {
-        return behaviour == Behaviour::Legacy || folderPath.size() < 2 ? folderTitle : folderPath.join(u'/');
-    }
+    [[nodiscard]] QString folderName() const { return folderPath.size() < 2 ? folderTitle : folderPath.join(u'/'); }
 };
 
 } // namespace mdash

@@ -77,7 +77,7 @@ std::vector<std::string> queriesOfValue(const AlertRule &rule)
 {
     std::vector<std::string> refIds;
     for (const AlertQuery &query : rule.data) {
-        if (rule.behaviour == Behaviour::Current && query.datasourceUid != "__expr__")
+        if (query.datasourceUid != "__expr__")
             refIds.push_back(query.refId);
     }
     return refIds;

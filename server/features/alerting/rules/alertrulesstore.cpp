@@ -7,7 +7,6 @@
 #include "features/alerting/rules/ruleversionsstore.h"
 #include "features/alerting/states/uidcondition.h"
 #include "features/dashboards/content/foldersstore.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
@@ -90,15 +89,12 @@ std::pair<QString, SqlValues> conditionsOfRules(OrgId orgId, const AlertRulesSto
 
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
-    static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, ''), "_s + CompatibilityStore::column + u", "_s +
-                                                  CompatibilityStore::ignoresPendingColumn);
-    constexpr int parentUidColumn = ruleColumns.size(), behaviourColumn = parentUidColumn + 1, ignoresPendingColumn = behaviourColumn + 1;
+    static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, '')"_s);
+    constexpr int parentUidColumn = ruleColumns.size();
     std::map<std::pair<OrgId, QString>, std::vector<std::size_t>> byParent; // indexes of the rules in subfolders
     std::vector<AlertRule> rules;
     TRY(m_database.forEach(columns + conditions + inOrder, values, [&](const Row &row) {
         AlertRule &rule = rules.emplace_back(readRuleRow(row));
-        rule.behaviour = CompatibilityStore::behaviourIn(row, behaviourColumn);
-        rule.ignoresPending = row.integer(ignoresPendingColumn) != 0;
         if (rule.folderUid != generalRuleFolder)
             rule.folderPath = {rule.folderTitle};
         if (const QString parentUid = row.text(parentUidColumn); !parentUid.isEmpty())

@@ -4,7 +4,6 @@
 #include "base/try.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policytrees.h"
-#include "features/alerting/routing/waits.h"
 #include "features/alerting/rules/rulesettings.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -91,8 +90,6 @@ Result<RoutingWarnings> findRoutingWarnings(const NotificationDocument &document
                          .key = placeholder.warning.key,
                          .text = broken.text(orgId),
                          .advice = userText("routing.brokenRouteAdvice", u"Complete the contact point or the tree, or choose another."_s)});
-    const UserText months = userText("cluster.policyWaitsMonths", u"A policy of organisation %1 waits for months."_s, orgId.value);
-    found.all.push_back(waitInMonthsWarning(placeholder.warning.key, hasWaitInMonths(document.policies) ? months : UserText()));
     return found;
 }
 

@@ -77,13 +77,8 @@ std::optional<RuleFolders::Folder> ruleFolderOf(const OrgContent &content, const
 
 Result<FolderPlace> RuleFolders::placeOf(OrgId orgId, const QString &name)
 {
-    Behaviour present = TRY(behaviour());
     return m_catalogue.read(m_content, orgId, [&](const OrgContent &content) {
         const FolderEntry *byUid = content.folder(name);
-        if (present == Behaviour::Legacy) {
-            const FolderEntry *found = byUid ? byUid : folderTitled(content, name);
-            return found ? FolderPlace{found->uid, {}} : FolderPlace{{}, {name}};
-        }
         const FolderPlace place = placeOfPath(content, name);
         return !place.missing.isEmpty() && byUid && byUid->title != name ? FolderPlace{name, {}} : place;
     });

@@ -4,7 +4,6 @@
 #include "features/alerting/rules/ruleversionsstore.h"
 #include "features/dashboards/content/contentcatalogue.h"
 #include "features/identity/permissions/permissionsservice.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 
 namespace mdash {
 
@@ -12,8 +11,8 @@ namespace mdash {
 class RuleFolders
 {
 public:
-    RuleFolders(Database &database, ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
-        : m_compatibility(database), m_content(content), m_catalogue(catalogue), m_permissions(permissions)
+    RuleFolders(ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
+        : m_content(content), m_catalogue(catalogue), m_permissions(permissions)
     {}
 
     struct Folder
@@ -21,9 +20,7 @@ public:
         QString uid, title;
         QStringList path{}; // as AlertRule::folderPath
     };
-    [[nodiscard]] Result<Behaviour> behaviour() { return m_compatibility.behaviour(); }
-    /// Resolves `folder: name` in a file: as a path from the top, or with the legacy behaviour as a title at any depth, and otherwise as a
-    /// UID.
+    /// Resolves `folder: name` in a file: as a path from the top, or else as a UID.
     [[nodiscard]] Result<FolderPlace> placeOf(OrgId orgId, const QString &name);
     /// Looks up by UID, then by path, then by title. Fails with NotFound, or with Forbidden if the caller lacks @p minPermission.
     [[nodiscard]] Result<Folder> find(const Principal &caller, const QString &uidOrTitle, Right minPermission);
@@ -56,7 +53,6 @@ public:
 
 private:
     Result<std::vector<Right>> permissionsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
-    CompatibilityStore m_compatibility;
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;

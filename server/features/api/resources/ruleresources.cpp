@@ -47,8 +47,7 @@ struct RuleResources
     [[nodiscard]] Result<AlertingKind::Save> read(const AlertingWrite &write, const ResourceBody &body, const YamlValue &spec) const
     {
         const QString uid = body.name.isEmpty() ? randomUid() : body.name;
-        AlertRule rule =
-            TRY(readRuleSpec(spec, uid, body.labels.value(ruleGroupLabel, write.present ? write.present->group : uid), Behaviour::Current));
+        AlertRule rule = TRY(readRuleSpec(spec, uid, body.labels.value(ruleGroupLabel, write.present ? write.present->group : uid)));
         const Millis interval = TRY(readYamlDuration(spec["trigger"]["interval"], std::chrono::minutes(1)));
         rule.folderUid = body.folder.isEmpty() ? body.labels.value(folderAnnotation) : body.folder;
         if (rule.folderUid.isEmpty())

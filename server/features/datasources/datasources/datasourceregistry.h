@@ -35,7 +35,6 @@ struct DataSourceSettings
     SessionId session{};
     Secret accessToken{}, idToken{};
 
-    QString olderNodes{}; // the live nodes that cannot query its type; while there are any, it is neither queried nor cached
     std::shared_ptr<const DataSourceSettings> serviceMapSource{}; // the one that jsonData.serviceMap names, if it exists
 };
 

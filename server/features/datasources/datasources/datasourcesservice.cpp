@@ -12,7 +12,6 @@
 #include "features/datasources/datasources/settingwarnings.h"
 #include "features/datasources/datasources/sourceorigins.h"
 #include "panels/sourcetypes/sourcetype.h"
-#include "platform/cluster/featurelevel.h"
 #include "platform/crypto/random.h"
 
 #include <QLoggingCategory>
@@ -340,13 +339,8 @@ Result<DataSourceRegistry::Settings> DataSourcesService::open(OrgId orgId, const
     DataSourceSettings settings = settingsOf(orgId, **source);
     for (auto it = secrets->begin(); it != secrets->end(); ++it)
         settings.secureJsonData.emplace(it.key().toStdString(), it.value());
-    if (const int level = sourceTypeOf(settings.type).featureLevel; level > 0) {
-        const QStringList older = TRY(nodesBelow(m_database, static_cast<FeatureLevel>(level)));
-        settings.olderNodes = older.join(u", "_s);
-    }
     auto shared = std::make_shared<const DataSourceSettings>(std::move(settings));
-    if (shared->olderNodes.isEmpty())
-        m_cache.put(shared);
+    m_cache.put(shared);
     return shared;
 }
 

@@ -41,8 +41,6 @@ struct DataQuery
     std::shared_ptr<const std::atomic<bool>> isUnwanted;
     /// Who asks has no use for more: a backend may fail with TooLarge before they cost memory.
     std::size_t mostSeries = SIZE_MAX;
-    /// Of an alert rule while the compatibility switch is on: its series keep the labels that release 2 gave them.
-    bool isOfLegacyRule = false;
     bool feedsExpression = false; // which tells series apart by their labels only
     /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
     MemoryCharge memory{};

@@ -69,12 +69,4 @@ Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonVa
     return options;
 }
 
-bool hasSeriesWithEqualLabels(const Frames &frames)
-{
-    std::set<Labels> seen;
-    return std::ranges::any_of(frames, [&seen](const Frame &frame) {
-        return !frame.fields.empty() && frame.fields.back().labels && !seen.insert(*frame.fields.back().labels).second;
-    });
-}
-
 } // namespace mdash

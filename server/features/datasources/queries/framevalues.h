@@ -12,7 +12,4 @@ namespace mdash {
 /// and `__value`, otherwise all cells. Fails with InvalidInput if @p table has none of the columns that @p meta names.
 [[nodiscard]] Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonValue &meta);
 
-/// Whether the last fields of any two frames have the same labels, so that an alert rule cannot distinguish them.
-[[nodiscard]] bool hasSeriesWithEqualLabels(const Frames &frames);
-
 } // namespace mdash

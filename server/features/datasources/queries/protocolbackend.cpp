@@ -19,11 +19,6 @@ namespace {
 
 Result<QueryStep> firstStep(SourceProtocol::Begin begin, const DataSourceSettings &source, const DataQuery &query)
 {
-    if (!source.olderNodes.isEmpty())
-        return fail(ErrorCode::NotImplemented,
-                    userText("queries.olderNodes", u"Data sources of type %1 work once these nodes are upgraded or stopped: %2"_s,
-                             source.type, source.olderNodes),
-                    u"query.unsupportedType"_s);
     const JsonDocument settings = jsonOrEmpty(source.jsonData), model = jsonOrEmpty(query.model);
     return begin({source, query, settings.root(), model.root()});
 }

@@ -54,7 +54,7 @@ Result<bool> receivesHeartbeats(const RestartHost &host, qint64 lastHeartbeat)
     for (const QDeadlineTimer deadline(overdueHeartbeat); !deadline.hasExpired();) {
         std::this_thread::sleep_for(2s);
         const auto later = TRY(host.describeInstalled());
-        if (later && later->heartbeatAt > lastHeartbeat)
+        if (later.heartbeatAt > lastHeartbeat)
             return true;
     }
     return false;
@@ -113,28 +113,22 @@ Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan
     plan.nodeId = running.nodeId;
     plan.running = running.program;
     const auto installed = TRY(host.describeInstalled());
-    if (!installed) {
-        plan.digest = restartDigestOf({});
-        plan.risks.append(
-            userText("restart.olderProgram", u"The installed program is of an older version, which cannot report its settings."_s));
-        return {};
-    }
-    plan.installed = installed->program;
-    plan.findings = installed->findings;
-    plan.settings = changedSettingsOf(running, *installed);
-    QStringList parts{installed->program.path, installed->program.version, installed->program.commit};
-    for (const StartSetting &setting : installed->settings)
+    plan.installed = installed.program;
+    plan.findings = installed.findings;
+    plan.settings = changedSettingsOf(running, installed);
+    QStringList parts{installed.program.path, installed.program.version, installed.program.commit};
+    for (const StartSetting &setting : installed.settings)
         parts += {setting.section, setting.key, setting.value, setting.print};
     plan.digest = restartDigestOf(parts);
-    plan.addedConnections = installed->workerThreads > 0 ? installed->workerThreads - running.workerThreads : 0;
-    addListenerRisks(plan, running, *installed);
+    plan.addedConnections = installed.workerThreads > 0 ? installed.workerThreads - running.workerThreads : 0;
+    addListenerRisks(plan, running, installed);
     addSignInRisks(plan);
-    if (installed->refusesPublicHost && !running.refusesPublicHost)
+    if (installed.refusesPublicHost && !running.refusesPublicHost)
         return fail(ErrorCode::Conflict, userText("restart.otherDomain",
                                                   u"enforce_domain would turn users away, because domain is not the host of root_url."_s));
-    if (installed->listener != running.listener)
-        TRY(host.tryListener(installed->listener));
-    return requireRejoin(host, plan, *installed);
+    if (installed.listener != running.listener)
+        TRY(host.tryListener(installed.listener));
+    return requireRejoin(host, plan, installed);
 }
 
 } // namespace

@@ -11,8 +11,8 @@ namespace mdash {
 struct RestartHost
 {
     std::function<Result<StartDescription>()> describeRunning;
-    /// Asks the program on disk, with the configuration on disk. Empty if that would start, but is too old to say more. Blocks.
-    std::function<Result<std::optional<StartDescription>>()> describeInstalled;
+    /// Asks the program on disk, with the configuration on disk. Blocks.
+    std::function<Result<StartDescription>()> describeInstalled;
     /// Whether the address would be free once this process has ended.
     std::function<Result<void>(const StartListener &)> tryListener;
     std::function<void(bool)> setDraining;

@@ -61,7 +61,7 @@ Reply RestartRoutes::plan(const Request &request, const Principal &)
     return afterPlan(request, [](const ClusterState &, const RestartPlan &made) { return Response::json(jsonOf(made)); });
 }
 
-/// As in version 0.3.0, the request needs no body, and a node that would not start is reported by a failed job.
+/// The request needs no body, and a node that would not start is reported by a failed job.
 Reply RestartRoutes::start(const Request &request, const Principal &caller)
 {
     const auto body = request.json();

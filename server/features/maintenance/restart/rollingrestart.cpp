@@ -11,20 +11,6 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
-namespace {
-
-/// For a step that version 0.3.0 has begun without a plan. The peers remember for 50 s whom they have met there.
-QString urlThatLedTo(const QString &nodeId, const ClusterState &cluster)
-{
-    for (const CheckedNode &peer : checkedNodesOf(cluster)) {
-        if (peer.network && peer.network->behindPublicUrl.contains(nodeId))
-            return peer.publicUrl;
-    }
-    return {};
-}
-
-} // namespace
-
 void RollingRestart::setDraining(bool isWanted)
 {
     if (std::exchange(m_isDraining, isWanted) != isWanted)
@@ -77,8 +63,6 @@ Result<RestartStep> RollingRestart::nextOwnStep(const ClusterTask &task, Restart
             !loss.isEmpty())
             step.findings.append(loss.english());
     }
-    if (step.phase == RestartPhase::Restarting && step.digest.isEmpty())
-        step.publicUrl = urlThatLedTo(step.nodeId, cluster);
     RestartingNode self{m_node.drainDelay, checked != nullptr, m_isDraining};
     if (!step.publicUrl.isEmpty() && (step.phase == RestartPhase::Drained || step.phase == RestartPhase::Settling)) {
         if (const QString url = m_monitor.publicUrl(); !url.isEmpty()) // the restart may have changed it

@@ -37,7 +37,7 @@ struct StartDescription
     QStringList findings{};
     QString nodeId{}; // in its data directory
     qint64 heartbeatAt = 0; // with --connect, if that node is running in its database
-    int workerThreads = 0; // each has a database connection; version 0.4.0 omits it
+    int workerThreads = 0; // each has a database connection
 };
 template<>
 inline constexpr auto members<StartDescription> = MemberList{member("program", &StartDescription::program),

@@ -1,7 +1,6 @@
 #include "features/operations/health/healthfeature.h"
 
 #include "base/try.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "features/operations/health/healthroutes.h"
 #include "platform/config/protections.h"
 #include "platform/feature/buildinfo.h"
@@ -10,22 +9,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-HealthNode::HealthNode(NodeBase &node)
-    : m_health(node.health), m_registry(*node.registry), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString()),
-      m_visibility(*node.settings)
+HealthNode::HealthNode(NodeBase &node) : m_health(node.health), m_visibility(*node.settings)
 {
-    setReportedVersion(m_version.empty() ? currentGrafanaVersion : m_version);
-}
-
-Result<void> HealthNode::onSchema(Database &database)
-{
-    if (m_version.empty()) {
-        const bool reportsVersion10 = TRY(CompatibilityStore(database).reportsVersion10());
-        if (reportsVersion10)
-            setReportedVersion(earlierGrafanaVersion);
-    }
-    registerBuildInfo(m_registry, reportedVersion(), productCommit);
-    return {};
+    const std::string version = node.settings->text(u"server"_s, u"reported_version"_s).toStdString();
+    setReportedVersion(version.empty() ? currentGrafanaVersion : version);
+    registerBuildInfo(*node.registry, reportedVersion(), productCommit);
 }
 
 void HealthNode::declare(DirectRoutes &routes)

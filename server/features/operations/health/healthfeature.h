@@ -12,15 +12,12 @@ class DirectRoutes;
 struct HealthNode final : NodePart
 {
     explicit HealthNode(NodeBase &node);
-    Result<void> onSchema(Database &database) override;
     void declare(DirectRoutes &routes) override;
 
     ReadinessExtension readinessExtension; // set before declare()
 
 private:
     const HealthService &m_health;
-    prometheus::Registry &m_registry;
-    const std::string m_version; // as configured
     const VersionVisibility m_visibility;
 };
 

@@ -80,7 +80,7 @@ struct DashboardProvider
 /// The files of @p folder that are read, as absolute paths.
 [[nodiscard]] QStringList yamlFilesIn(const QString &folder);
 
-/// Whether a file has the key that version 0.4.0 ignores.
+/// Whether a file has the key `policyTrees`.
 [[nodiscard]] bool mayHaveNamedTrees(const QString &root);
 
 } // namespace mdash

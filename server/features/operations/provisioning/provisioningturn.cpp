@@ -1,10 +1,9 @@
 #include "features/operations/provisioning/provisioningturn.h"
 
 #include "base/try.h"
-#include "features/operations/compatibility/compatibilitystore.h"
 #include "features/operations/provisioning/provisioningfiles.h"
-#include "platform/cluster/featurelevel.h"
 #include "platform/cluster/mustmatch.h"
+#include "platform/cluster/previousrelease.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/affectedobjects.h"
 
@@ -62,33 +61,26 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
     return resume(again);
 }
 
-/// Of the print, since the files may name secrets. The compatibility switch changes what files mean, so it is part of the hash. So does
-/// the end of an upgrade from 0.4.0, which records files as applied without their named trees.
-Result<QString> ProvisioningTurn::hashToKeep(const QString &print)
+/// Hashes the fingerprint instead of the files, because they may contain secrets.
+QString ProvisioningTurn::hashToKeep(const QString &print) const
 {
-    const Behaviour behaviour = TRY(CompatibilityStore(m_database).behaviour());
-    QByteArray text = print.toUtf8() + (behaviour == Behaviour::Legacy ? "" : " current");
-    if (mayHaveNamedTrees(m_provisioning.root())) {
-        const QStringList older = TRY(nodesBelow(m_database, FeatureLevel::TreesInFiles));
-        text += older.isEmpty() ? " with trees" : "";
-    }
-    return QString::fromLatin1(sha256Hex(text));
+    return QString::fromLatin1(sha256Hex(print.toUtf8() + provisioningHashSuffix(mayHaveNamedTrees(m_provisioning.root()))));
 }
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
 {
     const QString print = m_print(m_hash.value());
-    const auto kept = hashToKeep(print);
-    const auto applied = kept.and_then([&](const QString &) { return m_store.applied(); });
+    const QString kept = hashToKeep(print);
+    const auto applied = m_store.applied();
     const auto isDeletionDue = applied.and_then([&](const auto &) { return m_provisioning.isDeletionDue(); });
     if (!isDeletionDue)
         return tl::unexpected(isDeletionDue.error());
     // Each node tries files with faults once, so that each logs them and raises the cluster warning.
     // A directory that returns empty leaves the hash as it is.
     const ProvisioningHash::Faults faults = m_hash.faults();
-    const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == faults.settledHash &&
+    const bool isSettled = applied->hash == hashWithFaults(kept) && applied->hash == faults.settledHash &&
                            std::ranges::none_of(faults.directories, isReadableDirectory);
-    const bool isDone = !again && (applied->hash == *kept || isSettled);
+    const bool isDone = !again && (applied->hash == kept || isSettled);
     if (isDone && !isSettled)
         m_hash.setFaults({});
     if (isDone && applied->hasDeleted && !*isDeletionDue)
@@ -104,7 +96,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const auto lease = m_leases.take(m_database, leaseName, leaseTime);
     if (!lease || !*lease)
         return lease.map([](const auto &) { return Outcome::Busy; });
-    auto outcome = apply({*kept, mayDelete}, **lease);
+    auto outcome = apply({kept, mayDelete}, **lease);
     const auto released = m_leases.release(m_database, **lease);
     return outcome && !released ? tl::unexpected(released.error()) : outcome;
 }

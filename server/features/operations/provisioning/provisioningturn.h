@@ -118,7 +118,7 @@ private:
         int all = 1;  // live nodes
     };
     [[nodiscard]] Result<Votes> votes(const QString &print);
-    [[nodiscard]] Result<QString> hashToKeep(const QString &print);
+    [[nodiscard]] QString hashToKeep(const QString &print) const;
     Result<Outcome> catchUp();
     Result<Outcome> apply(const ProvisioningStore::Applied &wanted, const Lease &lease);
     Result<void> record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited);

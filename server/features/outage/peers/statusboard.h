@@ -36,7 +36,6 @@ public:
     /// What this node, which is @p self, and its peers find. That of a peer is unknown unless it has just responded to a poll.
     [[nodiscard]] std::vector<NodeOutageReadiness> findings(NodeOutageReadiness self) const;
 
-    /// Nodes of earlier releases do not name the @p caller.
     [[nodiscard]] PeerStatus statusFor(const std::optional<PeerStatus> &caller);
     /// A ReadinessExtension.
     bool extendReadiness(const RequestParser::Header &header, JsonWriter &json);

@@ -126,7 +126,7 @@ Reply SignInAdminWorker::testProxy(const std::map<QString, QString> &headers)
     for (const auto &[name, value] : headers)
         request.headers.emplace_back(name.toLower().toStdString(), value.toStdString());
     ExternalUser user{proxy.settings().method()};
-    auto read = proxy.read(request, m_worker.database, m_options.defaultOrg(), user);
+    auto read = proxy.read(request, m_options.defaultOrg(), user);
     if (read && user.subject.isEmpty())
         read = refuseSignIn(userText("signIn.missingHeader", u"The header %1 is missing."_s, proxy.settings().text("header_name")));
     return read ? testLdap(user.subject, user) : Reply(report(user, read));

@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE headerusersstore.cpp
-    SERVICE authproxy.cpp groupsheader.cpp
+    SERVICE authproxy.cpp
     ROUTES headersfeature.cpp jwtmethod.cpp)

@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-AuthProxy::AuthProxy(MethodSettings settings, OwnFindings &warnings) : m_settings(std::move(settings)), m_groups(m_settings, warnings)
+AuthProxy::AuthProxy(MethodSettings settings) : m_settings(std::move(settings))
 {
     for (const QString &entry : m_settings.list("headers")) {
         if (const QString field = entry.section(u':', 0, 0); authProxyFields().contains(field))
@@ -47,7 +47,22 @@ Result<QString> AuthProxy::valueOf(const Request &request, const std::string &he
     return (value.isValidUtf8() ? QString::fromUtf8(value) : QString::fromLatin1(value)).trimmed();
 }
 
-Result<void> AuthProxy::read(const Request &request, Database &database, OrgId defaultOrg, ExternalUser &user) const
+/// Also accepts a JSON array.
+QStringList AuthProxy::groupsIn(QString header) const
+{
+    if (header.startsWith(u'[') && JsonDocument::parse(header.toStdString()))
+        return MethodSettings{.values = {{u"groups"_s, header}}}.list("groups");
+    if (m_settings.text("groups_separator") == "comma_or_space"_L1)
+        header = header.simplified().replace(u' ', u',');
+    QStringList groups;
+    for (const QString &part : header.split(u',')) {
+        if (!part.trimmed().isEmpty())
+            groups.append(part.trimmed());
+    }
+    return groups;
+}
+
+Result<void> AuthProxy::read(const Request &request, OrgId defaultOrg, ExternalUser &user) const
 {
     QMap<QString, QString> values;
     std::map<QString, QString> shown;
@@ -71,7 +86,7 @@ Result<void> AuthProxy::read(const Request &request, Database &database, OrgId d
         user.steps.push_back(
             {u"headers"_s, userText("signIn.step.noRoleHeader", u"No header gives a valid role, so roles are not synchronised."_s)});
     if (m_headers.contains(u"groups"_s))
-        user.groups = TRY(m_groups.split(values.value(u"groups"_s), database));
+        user.groups = groupsIn(values.value(u"groups"_s));
     return {};
 }
 

@@ -2,7 +2,7 @@
 
 #include "base/network.h"
 #include "features/signin/accounts/claimreader.h"
-#include "features/signin/headers/groupsheader.h"
+#include "features/signin/settings/methodsettings.h"
 #include "platform/http/request.h"
 
 namespace mdash {
@@ -11,7 +11,7 @@ namespace mdash {
 class AuthProxy
 {
 public:
-    AuthProxy(MethodSettings settings, OwnFindings &warnings);
+    explicit AuthProxy(MethodSettings settings);
 
     [[nodiscard]] const MethodSettings &settings() const { return m_settings; }
     /// False while the method is not usable.
@@ -19,14 +19,14 @@ public:
     /// Only the TCP peer counts. A load balancer passes on whatever a client sends.
     [[nodiscard]] Result<void> checkPeer(const Request &request) const;
     /// The subject stays empty if the header is.
-    [[nodiscard]] Result<void> read(const Request &request, Database &database, OrgId defaultOrg, ExternalUser &user) const;
+    [[nodiscard]] Result<void> read(const Request &request, OrgId defaultOrg, ExternalUser &user) const;
     void strip(Request &request) const;
 
 private:
     Result<QString> valueOf(const Request &request, const std::string &header) const;
+    [[nodiscard]] QStringList groupsIn(QString header) const;
 
     const MethodSettings m_settings;
-    const GroupsHeader m_groups;
     const bool m_isEnabled = m_settings.boolean("enabled"), m_isUsable = m_settings.isUsable();
     const std::string m_userHeader = m_settings.text("header_name").toLower().toStdString();
     std::map<QString, std::string> m_headers; // by field, both in lower case; the field "user" is `header_name`

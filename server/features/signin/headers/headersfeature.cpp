@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 namespace mdash {
 namespace {
 
-/// Covers everything that decides the result of a sync. Release 3 must get the same hash, or a mixed cluster would sync on every request.
+/// Covers everything that decides the result of a sync. All nodes must get the same hash, or they would sync on every request.
 QString syncHashOf(const ClaimedUser &user, const MethodSettings &settings)
 {
     QStringList fields{user.login,
@@ -60,7 +60,7 @@ struct HeaderSignInWorker::Caller
 };
 
 HeaderSignInNode::HeaderSignInNode(NodeBase &node, Dependencies deps)
-    : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s), node.warnings),
+    : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s)),
       jwt(*deps.get<SignInSettingsNode>().current()->find(u"jwt"_s), deps.get<OAuthNode>().connections)
 {}
 
@@ -120,7 +120,7 @@ Result<HeaderAuthentication> HeaderSignInWorker::byProxy(const Request &request,
 Result<HeaderAuthentication> HeaderSignInWorker::authenticateProxy(const Request &request, Caller &caller)
 {
     const MethodSettings &settings = m_node.proxy.settings();
-    TRY(m_node.proxy.read(request, m_worker.database, m_options.defaultOrg(), caller.user));
+    TRY(m_node.proxy.read(request, m_options.defaultOrg(), caller.user));
     if (caller.user.subject.isEmpty())
         return {};
     const bool usesLdap = m_deps.get<SignInSettingsNode>().current()->usable(u"ldap"_s) != nullptr;

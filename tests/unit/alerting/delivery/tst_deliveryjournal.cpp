@@ -109,18 +109,6 @@ private Q_SLOTS:
         QCOMPARE(journal.recordOf("99"), "record of\n99"_ba);
         QVERIFY(journal.entriesAfter(0).size() <= 20);
     }
-
-    void keysOfRelease3_areReadAndWritten()
-    {
-        const QTemporaryDir folder;
-        const QString path = folder.filePath(u"notify.journal"_s);
-        const TestClock clock;
-        replaceFile(path, "old 1 1700000000000\ntorn 1");
-        DeliveryJournal journal(folder.path(), clock);
-        QVERIFY(journal.has("old") && !journal.has("torn"));
-        QVERIFY(addKey(journal, "new") && addKey(journal, "unsure", false));
-        QCOMPARE(contentOf(path).trimmed(), "old 1 1700000000000\ntorn 1\nnew 2 1700000000000"_ba);
-    }
 };
 
 QTEST_APPLESS_MAIN(tst_DeliveryJournal)

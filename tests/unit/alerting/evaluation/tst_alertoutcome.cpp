@@ -34,11 +34,10 @@ class tst_alertoutcome : public QObject
         return AlertTemplate(text).expand({{"host", "a"}, {"job", "node"}}, values);
     }
 
-    static AlertRule ruleWith(const std::string &condition, Behaviour behaviour = Behaviour::Current)
+    static AlertRule ruleWith(const std::string &condition)
     {
         AlertRule rule = loadRule();
         rule.data[2].model = condition;
-        rule.behaviour = behaviour;
         return rule;
     }
 
@@ -134,8 +133,6 @@ private Q_SLOTS:
         QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("team"));
         QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("zone"));
         QVERIFY(PreparedRule(rule).annotationsFor({}, {}).empty());
-        rule.behaviour = Behaviour::Legacy; // the fingerprint does not change
-        QVERIFY(PreparedRule(rule).labelsFor({}, {}).contains("team"));
     }
 
     void annotations_seeTheLabelsOfTheSeries()
@@ -149,8 +146,6 @@ private Q_SLOTS:
             return prepared.annotationsFor(one.labels, one.values, one.replaced).at("summary");
         };
         QCOMPARE(summary(), "High load a [no value]");
-        rule.behaviour = Behaviour::Legacy;
-        QCOMPARE(summary(), "High load a web");
     }
 
     void labelsThatCannotBeStored_areRepairedAndStayDistinct()
@@ -169,14 +164,13 @@ private Q_SLOTS:
     {
         const std::string classic = R"({"type":"classic_conditions","conditions":[{"query":{"params":["A"]},"reducer":{"type":"last"},)"
                                     R"("evaluator":{"type":"gt","params":[5]}}]})";
-        const auto values = [&](Behaviour behaviour) {
-            const PreparedRule rule(ruleWith(classic, behaviour));
+        const auto values = [&] {
+            const PreparedRule rule(ruleWith(classic));
             return writeAlertValues(
                 evaluateResults(rule, fromEpochMillis(10'000), onResult({series("a", {7}), series("b", {1})})).series.at(0).values);
         };
-        QCOMPARE(values(Behaviour::Current), "[ var='C0' metric='Value' labels={host=a} value=7 ]");
-        QCOMPARE(readAlertValues(values(Behaviour::Current)).at("C0"), 7.0);
-        QCOMPARE(values(Behaviour::Legacy), "[ var='C' labels={} value=1 ], [ var='C0' labels={host=a} value=7 ]");
+        QCOMPARE(values(), "[ var='C0' metric='Value' labels={host=a} value=7 ]");
+        QCOMPARE(readAlertValues(values()).at("C0"), 7.0);
     }
 
     void storedRule_keepsADefaultThatANewOneMayNotHave()
@@ -193,14 +187,6 @@ private Q_SLOTS:
                     .error()
                     .detail.endsWith(u"data[2].model.conditions[0].evaluator.params[0]: expected a number, got null"));
         QVERIFY(checkRuleExpressions(rule, &rule));
-    }
-
-    void functionOfNull_staysNoDataUnderTheCompatibilitySwitch()
-    {
-        Frame gap = series("a", {1});
-        gap.fields[1].values.setNull(0);
-        const PreparedRule rule(ruleWith(R"({"type":"math","expression":"abs($B) > 2"})", Behaviour::Legacy));
-        QCOMPARE(evaluateResults(rule, fromEpochMillis(10'000), onResult({gap})).series.at(0).condition, AlertOutcome::Condition::NoData);
     }
 
     void queries_requestNoExemplars()

@@ -64,22 +64,6 @@ private Q_SLOTS:
         QCOMPARE(instanceOf("host", "a")->startsAt, fromEpochMillis(10'000));
     }
 
-    void alertOfMetricsInsights_keepsItsFormerLabelsUntilItEnds()
-    {
-        const auto evaluate = [this](qint64 second, const Labels &labels, AlertOutcome::Condition condition) {
-            return without(
-                {fromEpochMillis(second * 1'000), {{.labelsHash = labelsHashOf(labels), .labels = labels, .condition = condition}}});
-        };
-        const Labels former{{"Series", "pay"}}, grouped{{"Series", "pay"}, {"Queue", "pay"}};
-        evaluate(10, former, AlertOutcome::Condition::Alerting);
-        for (const qint64 second : {20, 30, 40})
-            QVERIFY(evaluate(second, grouped, AlertOutcome::Condition::Alerting).transitions.empty());
-        QVERIFY(!instanceOf("Queue", "pay"));
-        QCOMPARE(evaluate(50, grouped, AlertOutcome::Condition::Normal).transitions.size(), 1u);
-        evaluate(60, grouped, AlertOutcome::Condition::Alerting);
-        QCOMPARE(instanceOf("Queue", "pay")->startsAt, fromEpochMillis(60'000));
-    }
-
     void withFor_isPendingUntilTheTimeHasPassed()
     {
         m_rule.pendingFor = 20s;
@@ -166,7 +150,6 @@ private Q_SLOTS:
         at(10, {"a"});
         AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(20'000), {"a"});
         outcome.series[0].condition = AlertOutcome::Condition::NoData;
-        const AlertInstances before = m_instances;
         without(outcome);
         QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Normal);
         const AlertInstance *own = instanceOf("alertname", "DatasourceNoData");
@@ -175,12 +158,6 @@ private Q_SLOTS:
                  (Labels{{"alertname", "DatasourceNoData"}, {"grafana_folder", "Ops"}, {"host", "a"}, {"rulename", "High load"}}));
         at(30, {}, {"a"});
         QCOMPARE(instanceOf("alertname", "DatasourceNoData")->state, AlertState::Normal);
-
-        m_rule.behaviour = Behaviour::Legacy; // the alert keeps its fingerprint
-        m_instances = before;
-        without(outcome);
-        QCOMPARE(m_instances.size(), 1u);
-        QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::NoData);
     }
 
     void noDataAndErrors_shareThePendingPeriod()
@@ -195,30 +172,16 @@ private Q_SLOTS:
         QCOMPARE(instanceOf("alertname", "DatasourceError")->state, AlertState::Error);
     }
 
-    void ignoredPendingPeriod_firesAtOnce_andSwitchingResolvesNothing()
-    {
-        m_rule.pendingFor = 1h;
-        m_rule.ignoresPending = true;
-        without(foundNoData(fromEpochMillis(10'000)));
-        QCOMPARE(instanceOf("alertname", "DatasourceNoData")->state, AlertState::NoData);
-        m_rule.ignoresPending = false;
-        QVERIFY(without(foundNoData(fromEpochMillis(20'000))).transitions.empty());
-    }
-
     void seriesThatLosesItsValue_keepsItsPendingPeriod()
     {
         m_rule.pendingFor = 20s;
-        for (const Behaviour behaviour : {Behaviour::Current, Behaviour::Legacy}) {
-            m_rule.behaviour = behaviour;
-            m_instances.clear();
-            at(10, {"a"});
-            AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(20'000), {"a"});
-            outcome.series[0].condition = AlertOutcome::Condition::NoData;
-            without(outcome);
-            QVERIFY(std::ranges::none_of(m_instances, [](const auto &each) { return each.second.isFiring(); }));
-            at(30, {"a"});
-            QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Alerting);
-        }
+        at(10, {"a"});
+        AlertOutcome outcome = found(PreparedRule(m_rule), fromEpochMillis(20'000), {"a"});
+        outcome.series[0].condition = AlertOutcome::Condition::NoData;
+        without(outcome);
+        QVERIFY(std::ranges::none_of(m_instances, [](const auto &each) { return each.second.isFiring(); }));
+        at(30, {"a"});
+        QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Alerting);
     }
 
     void stateReason_isAnAnnotationWhileItApplies()

@@ -82,7 +82,6 @@ private Q_SLOTS:
     void labels_areThoseOfPrometheus()
     {
         setPrometheusLabels(m_rule);
-        m_rule.behaviour = Behaviour::Legacy;
         m_rule.labels = {{"job", ""}, {"alertname", "other"}};
         at(10, returned({{{"__name__", "up"}, {"host", "a"}, {"job", "node"}}}));
         QCOMPARE(first().labels, (Labels{{"alertname", "Down"}, {"host", "a"}}));

@@ -66,12 +66,11 @@ private Q_SLOTS:
         }
     }
 
-    void weekdayRanges_areStoredReadablyForOlderNodes()
+    void weekdayRanges_areStoredAsWritten()
     {
         NotificationDocument document = defaultNotifications();
         document.muteTimings.push_back({QStringLiteral("weekend"), R"([{"weekdays":["friday:monday"]}])", {}});
         const std::string stored = notificationsText(document);
-        QVERIFY(stored.find(R"("intervals":[{"weekdays":["friday:saturday","sunday:monday"]}])") != std::string::npos);
         QCOMPARE(readNotifications(stored, 1)->muteTimings.at(0).intervals, document.muteTimings.at(0).intervals);
     }
 

@@ -52,9 +52,8 @@ ExpressionCommand readMath(const ExpressionField &model)
         return {};
     }
     const auto expression = std::make_shared<const MathExpression>(*std::move(parsed));
-    return {expression->variables, [expression](const CommandContext &context) {
-                return evaluateMath(*expression, context.inputs, context.budget, context.nulls);
-            }};
+    return {expression->variables,
+            [expression](const CommandContext &context) { return evaluateMath(*expression, context.inputs, context.budget); }};
 }
 
 ReduceOptions readReduceOptions(const ExpressionField &model)

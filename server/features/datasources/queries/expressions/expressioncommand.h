@@ -15,7 +15,6 @@ struct ExpressionCommand
         const std::map<std::string, ValueSet> &inputs; // all of its inputs, by refId
         TimeRange range;
         const MemoryBudget &budget;
-        FunctionsOfNull nulls;
     };
 
     std::set<std::string> needs; // refIds

@@ -13,7 +13,6 @@ struct PreparedExpressions::Step
     std::string refId;
     Result<ExpressionCommand> command;
     TimeRange range;
-    FunctionsOfNull nulls;
 };
 
 namespace {
@@ -87,7 +86,7 @@ private:
         std::map<std::string, ValueSet> inputs;
         for (const std::string &need : step.command->needs)
             inputs.emplace(need, *std::move(m_values.at(need)));
-        auto result = step.command->run({inputs, {step.range.from + m_shift, step.range.to + m_shift}, m_budget, step.nulls});
+        auto result = step.command->run({inputs, {step.range.from + m_shift, step.range.to + m_shift}, m_budget});
         for (auto &[need, input] : inputs)
             m_values.at(need) = std::move(input);
         return result;
@@ -160,8 +159,7 @@ PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressio
                            userText("expressions.parseFailed", u"failed to parse expression '%1': %2"_s, query.refId, problem));
         else if (!tolerated.isEmpty() && m_warning.isEmpty())
             m_warning = userText("evaluation.expressionFailed", u"expression %1: %2"_s, query.refId, tolerated);
-        m_steps.push_back(
-            {query.refId, std::move(command), query.range, options.keepsNull ? FunctionsOfNull::Legacy : FunctionsOfNull::NotANumber});
+        m_steps.push_back({query.refId, std::move(command), query.range});
     }
 }
 

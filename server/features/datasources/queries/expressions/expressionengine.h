@@ -15,7 +15,6 @@ namespace mdash {
 struct ExpressionOptions
 {
     bool isStored = false; // a value that schema release 2 replaced by a default still is; else it is an error
-    bool keepsNull = false; // see FunctionsOfNull::Legacy
 };
 
 /// Expressions that are read once and evaluated again and again, as those of alert rules. Immutable, thread-safe.

@@ -43,13 +43,13 @@ Maybe calculate(std::string_view operation, const Maybe &left, const Maybe &righ
     }
 }
 
-Maybe applyFunction(std::string_view name, const Maybe &value, FunctionsOfNull nulls)
+Maybe applyFunction(std::string_view name, const Maybe &value)
 {
     if (name == "is_null")
         return value ? 0 : 1;
     if (name == "is_number")
         return value && std::isfinite(*value) ? 1 : 0;
-    if (!value && nulls == FunctionsOfNull::NotANumber && name != "-" && name != "!")
+    if (!value && name != "-" && name != "!")
         return notANumber;
     if (name == "is_nan")
         return value && std::isnan(*value) ? 1 : 0;
@@ -174,9 +174,7 @@ struct DroppedSeries
 class Evaluator
 {
 public:
-    Evaluator(const std::map<std::string, ValueSet> &variables, const MemoryBudget &budget, FunctionsOfNull nulls)
-        : m_variables(variables), m_budget(budget), m_nulls(nulls)
-    {}
+    Evaluator(const std::map<std::string, ValueSet> &variables, const MemoryBudget &budget) : m_variables(variables), m_budget(budget) {}
 
     Result<ValueSet> run(const MathNode &node)
     {
@@ -193,7 +191,7 @@ public:
         auto set = run(*node.arguments.front());
         if (set) {
             for (MathValue &value : set->values)
-                value = mapped(std::move(value), [&](const Maybe &point) { return applyFunction(node.name, point, m_nulls); });
+                value = mapped(std::move(value), [&](const Maybe &point) { return applyFunction(node.name, point); });
         }
         return set;
     }
@@ -260,16 +258,15 @@ private:
 
     const std::map<std::string, ValueSet> &m_variables;
     const MemoryBudget &m_budget;
-    const FunctionsOfNull m_nulls;
     DroppedSeries m_dropped;
 };
 
 } // namespace
 
 Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables,
-                              const MemoryBudget &budget, FunctionsOfNull nulls)
+                              const MemoryBudget &budget)
 {
-    Evaluator evaluator(variables, budget, nulls);
+    Evaluator evaluator(variables, budget);
     auto set = evaluator.run(*expression.root);
     if (const DroppedSeries &dropped = evaluator.dropped(); set && dropped.count > 0) {
         const UserText text =

@@ -10,16 +10,10 @@ namespace mdash {
 
 // Operations of server-side expressions on value sets: pure functions.
 
-/// What abs(), log(), round(), ceil(), floor(), is_nan() and is_inf() return for a missing value.
-enum class FunctionsOfNull {
-    NotANumber, // as in Grafana
-    Legacy, // null, and 0 for the two tests: for alert rules under the compatibility switch
-};
-
 /// Evaluates @p expression; every variable of it is in @p variables. Fails with TooLarge if two sides have too many
 /// combinations of labels, and over @p budget.
 [[nodiscard]] Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables,
-                                            const MemoryBudget &budget = {}, FunctionsOfNull nulls = FunctionsOfNull::NotANumber);
+                                            const MemoryBudget &budget = {});
 
 /// 1 or 0 for every value that is not missing.
 [[nodiscard]] ValueSet threshold(const ValueSet &set, const Comparison &comparison);

@@ -68,11 +68,10 @@ Frame graphiteFrame(const JsonValue &series)
     return frame;
 }
 
-/// The tag `name` is the path before aliasing, and is the same for all series after groupByNode(). A legacy rule keeps the tag if its
-/// series are distinct with it.
+/// The tag `name` is the path before aliasing, and is the same for all series after groupByNode().
 void labelByGraphiteTarget(Frames &frames, const DataQuery &query)
 {
-    if (!needsCompleteResponse(query) || (query.isOfLegacyRule && !hasSeriesWithEqualLabels(frames)))
+    if (!needsCompleteResponse(query))
         return;
     for (Frame &frame : frames)
         frame.fields.back().labels->insert_or_assign("name", frame.name);

@@ -134,34 +134,11 @@ FluxTable fluxTableOf(const FluxHeader &header, const Row &row)
     return table;
 }
 
-/// As release 2 read it: the labels of alerts follow from that.
-FluxTable legacyFluxTableOf(const FluxHeader &header, const Row &row)
-{
-    const bool isSeries = header.has("_time") && header.has("_value");
-    FluxTable table;
-    Labels labels;
-    for (std::size_t i = 0; i < header.names.size(); ++i) {
-        const std::string &name = header.names[i];
-        if (name.empty() || name == "result" || name == "table" || header.isBound(i))
-            continue;
-        table.columns.push_back(i);
-        if (header.isGroup(i) && !name.starts_with('_'))
-            labels.emplace(name, header.valueAt(row, i));
-    }
-    if (isSeries)
-        table.columns = {header.indexOf("_time"), header.indexOf("_value")};
-    table.addFields(header);
-    if (isSeries)
-        table.frame.fields.back().labels = std::move(labels);
-    return table;
-}
-
 /// Reads tables one after the other. Annotations hold until the next ones.
 class FluxReader
 {
 public:
-    using TableOf = FluxTable (*)(const FluxHeader &, const Row &);
-    FluxReader(std::string_view text, const InfluxTarget &target, TableOf tableOf) : m_text(text), m_target(target), m_tableOf(tableOf) {}
+    FluxReader(std::string_view text, const InfluxTarget &target) : m_text(text), m_target(target) {}
 
     Result<Frames> read()
     {
@@ -203,7 +180,7 @@ private:
         const std::string id = FluxHeader::cell(row, m_header.indexOf("result")) + '/' + FluxHeader::cell(row, m_header.indexOf("table"));
         if (id != m_tableId) {
             m_tableId = id;
-            FluxTable table = m_tableOf(m_header, row);
+            FluxTable table = fluxTableOf(m_header, row);
             table.frame.refId = m_target.refId;
             table.frame.meta.executedQueryString = m_target.text;
             m_frames.push_back(std::move(table.frame));
@@ -215,30 +192,18 @@ private:
 
     std::string_view m_text;
     const InfluxTarget &m_target;
-    TableOf m_tableOf;
     FluxHeader m_header;
     std::string m_tableId;
     std::vector<std::size_t> m_columns;
     Frames m_frames;
 };
 
-/// A legacy rule whose series had equal labels never worked, so it gets the current ones.
-Result<Frames> fluxFrames(std::string_view text, const InfluxTarget &target)
-{
-    if (target.isOfLegacyRule) {
-        auto frames = FluxReader(text, target, legacyFluxTableOf).read();
-        if (!frames || !hasSeriesWithEqualLabels(*frames))
-            return frames;
-    }
-    return FluxReader(text, target, fluxTableOf).read();
-}
-
 } // namespace
 
 Result<Frames> parseFluxAnswer(const std::string &body, int status, const InfluxTarget &target)
 {
     if (status < 300)
-        return fluxFrames(repairedUtf8(body), target);
+        return FluxReader(repairedUtf8(body), target).read();
     const auto document = JsonDocument::parse(body);
     const std::string_view words = document ? document->root()["message"].string(document->root()["error"].string()) : std::string_view{};
     if (status == 401 || status == 403)

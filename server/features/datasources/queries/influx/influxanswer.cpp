@@ -369,7 +369,7 @@ Result<Frames> parseInfluxAnswer(const std::string &body, int status, const Infl
     const UserText cut = userText("influxdb.partialResult", u"InfluxDB returned a partial result because of its max-row-limit."_s);
     auto frames = influxSeriesFrames(all, target);
     if (frames && isPartial)
-        addWarning(*frames, target.isOfLegacyRule ? cut : missingDataNotice(cut));
+        addWarning(*frames, missingDataNotice(cut));
     return frames;
 }
 

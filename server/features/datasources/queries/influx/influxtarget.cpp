@@ -91,7 +91,6 @@ Result<InfluxTarget> readInfluxTarget(const DataQuery &query, const InfluxOption
     InfluxTarget target;
     target.refId = query.refId;
     target.mostSeries = query.mostSeries;
-    target.isOfLegacyRule = query.isOfLegacyRule;
     target.isFlux = options.usesFlux || isFluxText(model["query"].string());
     target.lacksFilters = model["labelFilters"].size() > 0;
     if (target.isFlux) {

@@ -25,7 +25,6 @@ struct InfluxTarget
     bool isTable = false;
     std::string alias;
     std::size_t mostSeries = SIZE_MAX;
-    bool isOfLegacyRule = false;
     bool lacksFilters = false; // the dashboard has ad-hoc filters, and the query has no place for them
 };
 /// From raw text or from the parts of the query builder. Fails with InvalidInput if there is neither, or a part cannot be read.

@@ -46,9 +46,9 @@ bool isLokiInstant(ModelReader &reader, const DataQuery &query, const JsonValue 
     const JsonValue given = model["queryType"];
     const std::string_view type =
         isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"range", "instant", "stream"});
-    if (type == "instant" || (query.queryType == "instant" && (type.empty() || query.isOfLegacyRule)))
+    if (type == "instant" || (query.queryType == "instant" && type.empty()))
         return true;
-    return reader.flag("instant", model["instant"]) && (type.empty() || query.isOfLegacyRule);
+    return reader.flag("instant", model["instant"]) && type.empty();
 }
 
 qint64 lokiLines(ModelReader &reader, const JsonValue &model, const DataSourceSettings &source)

@@ -21,7 +21,6 @@ const ALERTING_PAGES: AreaTab[] = [
   { path: 'alerting/bin', name: msg('palette.deletedRules'), needs: ['alert.rules:write'] },
   { path: 'alerting/import', name: msg('alerting.import'), needs: IMPORTS },
   { path: 'alerting/trial', name: msg('alerting.shadow'), needs: IMPORTS },
-  { path: 'alerting/compatibility', name: msg('alerting.compatibility'), needs: ['orgs:delete'] },
 ]
 const SINGLE_SIGN_ON: AreaTab = { path: 'admin/authentication', name: msg('auth.search'), needs: ['settings:write'] }
 

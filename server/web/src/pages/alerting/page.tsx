@@ -10,7 +10,6 @@ import { NotPermitted } from '../notpermitted'
 import { AlertPage } from './active/alertpage'
 import { ActiveAlerts } from './active/list'
 import { AsOf } from './asof'
-import { Compatibility } from './compatibility'
 import { EditRule, NewRule } from './editor/start'
 import { History } from './history'
 import { Freshness } from './loading'
@@ -41,8 +40,6 @@ const TABS: { id: string; name: PlainId; component: Subpage; needs?: string }[] 
   { id: 'templates', name: msg('alerting.templates'), component: Templates },
   { id: 'import', name: msg('alerting.import'), component: ImportPage, needs: 'alert.provisioning:write' },
   { id: 'trial', name: msg('alerting.shadow'), component: ShadowMode, needs: 'alert.provisioning:write' },
-  // Only server administrators have this permission.
-  { id: 'compatibility', name: msg('alerting.compatibility'), component: Compatibility, needs: 'orgs:delete' },
 ]
 
 type SubpageRoute = { pattern: string; tab: string; component: Subpage; needs?: string }

@@ -1,1 +1,0 @@
-mdash_add_feature(STORE compatibilitystore.cpp SERVICE compatibilityswitches.cpp)

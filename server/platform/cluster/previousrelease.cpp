@@ -1,0 +1,37 @@
+#include "platform/cluster/previousrelease.h"
+
+#include "base/try.h"
+#include "platform/cluster/nodemembership.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+constexpr int previousSchemaRelease = 4, previousFeatureLevel = 3;
+constexpr std::string_view featureLevelField = "featureLevel";
+
+void reportFeatureLevel(JsonWriter &heartbeat)
+{
+    heartbeat.member(featureLevelField, previousFeatureLevel);
+}
+
+Result<QStringList> nodesBeforePreviousRelease(Database &database, const QString &exceptId)
+{
+    QStringList names;
+    const auto read = [&names](const Row &row) {
+        const auto detail = JsonDocument::parse(row.utf8(1)); // empty before the first heartbeat
+        if (detail && detail->root().size() > 0 && detail->root()[featureLevelField].integer() < previousFeatureLevel)
+            names.append(u"%1 (0.3.0 or 0.4.0, expected 0.5.0)"_s.arg(row.text(0)));
+    };
+    TRY(database.forEach(u"SELECT name, detail FROM cluster_node WHERE release_no = ? AND state <> 'gone' AND heartbeat_at >= DBNOW - ?"
+                         " AND node_id <> ? ORDER BY name"_s,
+                         {previousSchemaRelease, static_cast<qint64>(NodeMembership::goneAfter.count()), exceptId}, read));
+    return names;
+}
+
+QByteArray provisioningHashSuffix(bool mayHaveNamedTrees)
+{
+    return mayHaveNamedTrees ? " current with trees" : " current";
+}
+
+} // namespace mdash

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "base/json.h"
+#include "platform/storage/database.h"
+
+// What only a node-by-node upgrade from 0.5.0 and its rollback need. The release after 0.6.0 deletes it.
+namespace mdash {
+
+/// For the heartbeat. Without it, 0.5.0 takes a node for an older one, and stops 14 contact point types and eight data source types.
+void reportFeatureLevel(JsonWriter &heartbeat);
+
+/// The live nodes of 0.3.0 and 0.4.0, which have the same schema release as 0.5.0 but cannot run beside this release.
+[[nodiscard]] Result<QStringList> nodesBeforePreviousRelease(Database &database, const QString &exceptId);
+
+/// What 0.5.0 appends to the fingerprint of the provisioning files. With another hash, the releases would apply the files in turns.
+[[nodiscard]] QByteArray provisioningHashSuffix(bool mayHaveNamedTrees);
+
+} // namespace mdash
