@@ -124,7 +124,7 @@ def test_an_upgrade_that_changes_labels_stops_before_it_changes_anything(make_no
 
 
 def test_an_upgrade_stops_beside_a_node_of_0_4_0_although_it_has_the_schema_of_0_5_0(make_node):
-    node = make_node(**{"database.locking_attempt_timeout_sec": "1"})
+    node = make_node()
     restore(node, RELEASES / "4-ffa9b4e6")
     live = f"UPDATE cluster_node SET state = 'ready', heartbeat_at = {int(time.time() + 3600) * 1000}, detail = "
     steps = node.run("migrate", "--dry-run").stdout
