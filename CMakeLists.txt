@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4) # the first is that of Debian 12
 project(MetricsDashboard VERSION 0.5.0 LANGUAGES CXX)
 
 option(MDASH_TESTS "Build the unit tests" OFF)

@@ -25,10 +25,10 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   upgrade         nodes of 0.5.0 upgraded, downgraded and upgraded again while alerts fire; builds that release
   prometheus      three nodes, which are killed and frozen, must notify as Prometheus and Alertmanager do
   replicas        a pair of Prometheus servers that fail in turn, beside Alertmanager; and the unknown metrics of public rules
-  prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.26
-  thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.26
-  sources         VictoriaLogs, ClickHouse, Jaeger and moto themselves, instead of their recordings; needs Debian 12 and Go 1.26
-  receivers       requests compared with those of Alertmanager 0.35, and SNS on moto; builds the first, so needs Go 1.26
+  prometheus3     histograms, exemplars, UTF-8 names, variables and time comparison on Prometheus 3.16; builds it, so needs Go 1.27
+  thanos          rules on a Thanos 0.41 that loses a store; builds it, so needs Go 1.27
+  sources         VictoriaLogs, ClickHouse, Jaeger and moto themselves, instead of their recordings; needs Debian 12 and Go 1.27
+  receivers       requests compared with those of Alertmanager 0.35, and SNS on moto; builds the first, so needs Go 1.27
   backup          backs up each kind of database under load, and restores the file into each kind
   commits         a fault at each commit, on Debian's databases and on MySQL 8.4 and PostgreSQL 18; needs micromamba
   standbys        the survival checks against real PostgreSQL, MariaDB and MySQL standbys; needs micromamba

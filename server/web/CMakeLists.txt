@@ -1,6 +1,6 @@
 # Builds the browser UI with npm into ${MDASH_WEB_DIST}; the target mdash_web is up to date when the folder is, and the
 # library mdash_webfiles holds the files, plain and compressed (features/api/frontend/webfiles.h).
-# Nothing built is committed. Node too old for Vite (Debian 12 has 18)? Then the pinned one of node/package.json is used.
+# Nothing built is committed. Node older than 26 (Debian 12 has 18)? Then the pinned one of node/package.json is used.
 # npm is looked for during the build, so that it can be installed while C++ compiles.
 set(MDASH_WEB_DIST ${CMAKE_CURRENT_BINARY_DIR}/dist CACHE INTERNAL "Folder of the built browser UI")
 set(MDASH_WEB_FILES "" CACHE FILEPATH "webfiles.cpp of another build directory, to embed its browser UI instead of building one")

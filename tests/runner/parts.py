@@ -117,7 +117,7 @@ def node_test_jobs(plan: Plan, part: str, directory: str) -> list[Job]:
     reporters = ["--test-reporter=spec", "--test-reporter-destination=stdout", f"--test-reporter={ROOT}/tests/web/reporter.mjs",
                  "--test-reporter-destination={job}.jsonl"]
     variables = {"MDASH_WEB_DIST": os.environ.get("MDASH_WEB_DIST", f"{plan.mode.build}/server/web/dist"),
-                 "NODE_COMPILE_CACHE": f"{ROOT}/build/node-cache"}  # Node.js 22 then compiles Playwright only once
+                 "NODE_COMPILE_CACHE": f"{ROOT}/build/node-cache"}  # Node.js then compiles Playwright only once
     jobs = [test_job(plan, part, pathlib.PurePath(file).name, [file], ["node", *reporters, str(ROOT / file)], variables,
                      read=read_json_lines, directory=ROOT / directory, seconds=size_of(file) / 150)
             for file in filter(changed.part_of, files_of(changed.TEST_FILES[part][0]))

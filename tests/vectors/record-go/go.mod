@@ -1,5 +1,5 @@
 module record-go
 
-go 1.26.0
+go 1.27
 
 require golang.org/x/text v0.45.0
