@@ -7491,9 +7491,8 @@
         <extra-other>The data source “%1” does not exist. %n panels will show no data until you choose another.</extra-other>
     </message>
     <message id="import.encoding">
-        <source>The file uses a legacy encoding such as Windows-1252. Save it as UTF-8.</source>
-        <oldsource>The encoding of the file is a code page such as Windows-1252, and it does not tell which. Save it as UTF-8.</oldsource>
-        <translation>Die Datei ist in einer Codepage wie Windows-1252 kodiert und verrät nicht, in welcher. Speichern Sie sie als UTF-8.</translation>
+        <source>The file is not valid UTF-8, and may use a code page such as Windows-1252. Save it as UTF-8.</source>
+        <translation>Die Datei ist kein gültiges UTF-8 und verwendet vielleicht eine Codepage wie Windows-1252. Speichern Sie sie als UTF-8.</translation>
     </message>
     <message id="import.inputMissing">
         <source>Choose a value for %1 first.</source>
@@ -10335,73 +10334,9 @@
         <source>or else</source>
         <translation>oder sonst</translation>
     </message>
-    <message id="alerting.compatibility">
-        <source>Compatibility</source>
-        <translation>Kompatibilität</translation>
-    </message>
-    <message id="alerting.isLegacy">
-        <source>All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts.</source>
-        <translation>Alle Organisationen verwenden das bisherige Alarmverhalten, damit das Upgrade keinen Alarm verändert.</translation>
-    </message>
-    <message id="alerting.isCurrent">
-        <source>All organisations use the current alerting behaviour.</source>
-        <translation>Alle Organisationen verwenden das aktuelle Alarmverhalten.</translation>
-    </message>
-    <message id="alerting.currentFolderLabel">
-        <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
-        <translation>Das Label grafana_folder ist der Pfad des Ordners, etwa Prod/Database, statt seines Titels.</translation>
-    </message>
-    <message id="alerting.currentValue">
-        <source>In labels and annotations, $value is the query result as a number if a rule has one instant query.</source>
-        <translation>In Labels und Annotationen ist $value die Zahl, die die Abfrage liefert, wenn eine Regel genau eine Zeitpunkt-Abfrage hat.</translation>
-    </message>
-    <message id="alerting.currentFiles">
-        <source>In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded.</source>
-        <translation>In Regeldateien trennt ein Schrägstrich im Ordner Unterordner. In ihren Labels ist $$ ein Dollarzeichen, und Umgebungsvariablen werden eingesetzt.</translation>
-    </message>
-    <message id="alerting.currentEmail">
-        <source>An e-mail contact point without the setting singleEmail sends one e-mail to each address.</source>
-        <translation>Ein E-Mail-Kontaktpunkt ohne die Einstellung singleEmail sendet an jede Adresse eine eigene E-Mail.</translation>
-    </message>
-    <message id="alerting.useCurrent">
-        <source>Use the current behaviour</source>
-        <translation>Aktuelles Verhalten verwenden</translation>
-    </message>
-    <message id="alerting.useLegacy">
-        <source>Use the legacy behaviour</source>
-        <translation>Bisheriges Verhalten verwenden</translation>
-    </message>
-    <message id="alerting.switchEffect">
-        <source>Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again.</source>
-        <translation>Alarme, deren Labels sich ändern, werden behoben und erneut ausgelöst. Prüfen Sie zuerst die Richtlinien und Stummschaltungen, die auf diese Labels passen. Provisionierungsdateien werden erneut angewendet.</translation>
-    </message>
-    <message id="alerting.olderNodes">
-        <source>Upgrade or stop these nodes before you change the behaviour: %1</source>
-        <translation>Aktualisieren oder beenden Sie diese Knoten, bevor Sie das Verhalten ändern: %1</translation>
-    </message>
     <message id="datasources.warningWord">
         <source>Warning.</source>
         <translation>Warnung.</translation>
-    </message>
-    <message id="alerting.currentNoData">
-        <source>A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null.</source>
-        <translation>Eine Serie ohne Wert löst einen Alarm DatasourceNoData aus. Funktionen wie abs und round liefern NaN für null.</translation>
-    </message>
-    <message id="alerting.currentLabels">
-        <source>Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule.</source>
-        <translation>Alarme haben keine leeren Labels. In Annotationen enthält $labels nicht die Labels der Regel.</translation>
-    </message>
-    <message id="alerting.currentClassic">
-        <source>For a classic condition, $values contains only the series that match.</source>
-        <translation>Bei einer klassischen Bedingung enthält $values nur die Serien, die sie erfüllen.</translation>
-    </message>
-    <message id="alerting.currentSeries">
-        <source>Alerts from Graphite and Flux queries have the same labels as in Grafana.</source>
-        <translation>Alarme aus Graphite- und Flux-Abfragen haben dieselben Labels wie in Grafana.</translation>
-    </message>
-    <message id="alerting.currentQueries">
-        <source>The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error.</source>
-        <translation>Der Abfragetyp einer Loki-Abfrage hat Vorrang vor ihrer Einstellung instant. Ein unvollständiges InfluxQL-Ergebnis ist ein Fehler.</translation>
     </message>
     <message id="status.forMinutes">
         <source>%1 for %2 min</source>
@@ -12238,10 +12173,6 @@
         <source>Who would be notified</source>
         <translation>Wer benachrichtigt würde</translation>
     </message>
-    <message id="alerting.currentAbout">
-        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
-        <translation>Das aktuelle Verhalten folgt Grafana. Es unterscheidet sich so vom bisherigen:</translation>
-    </message>
     <message id="alerting.runBacktest">
         <source>Backtest</source>
         <translation>Backtest</translation>
@@ -12359,22 +12290,6 @@
     <message id="login.sessionEnded">
         <source>Your session has ended. Sign in again to continue.</source>
         <translation>Ihre Sitzung ist beendet. Melden Sie sich erneut an, um fortzufahren.</translation>
-    </message>
-    <message id="alerting.pendingIgnored">
-        <source>No data and errors fire immediately.</source>
-        <translation>Fehlende Daten und Fehler lösen sofort aus.</translation>
-    </message>
-    <message id="alerting.pendingApplied">
-        <source>No data and errors fire after the rule&apos;s pending period.</source>
-        <translation>Fehlende Daten und Fehler lösen nach der Wartezeit der Regel aus.</translation>
-    </message>
-    <message id="alerting.applyPending">
-        <source>Apply the pending period</source>
-        <translation>Wartezeit anwenden</translation>
-    </message>
-    <message id="alerting.ignorePending">
-        <source>Ignore the pending period</source>
-        <translation>Wartezeit ignorieren</translation>
     </message>
     <message id="alerting.eachSeriesIsAlert">
         <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
@@ -14431,14 +14346,6 @@
         <source>Next error (%1)</source>
         <translation>Nächster Fehler (%1)</translation>
     </message>
-    <message id="alerting.switchOn">
-        <source>In effect:</source>
-        <translation>Wirksam:</translation>
-    </message>
-    <message id="alerting.switchOff">
-        <source>Not in effect:</source>
-        <translation>Nicht wirksam:</translation>
-    </message>
     <message id="crashes.title">
         <source>Crashes</source>
         <translation>Abstürze</translation>
@@ -14879,6 +14786,18 @@
         <source>Former primary</source>
         <translation>Früherer Primärserver</translation>
     </message>
+    <message id="query.encoding">
+        <source>Encoding</source>
+        <translation>Kodierung</translation>
+    </message>
+    <message id="query.declaredEncoding">
+        <source>As the server says</source>
+        <translation>Wie vom Server angegeben</translation>
+    </message>
+    <message id="query.wrongEncoding">
+        <source>The file is not valid %1. Choose its encoding, and load it again.</source>
+        <translation>Die Datei ist kein gültiges %1. Wählen Sie ihre Kodierung, und laden Sie sie erneut.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15040,10 +14959,6 @@
     <message>
         <source>Add the token %1</source>
         <translation>Token %1 hinzufügen</translation>
-    </message>
-    <message>
-        <source>Line %1: a quotation mark is never closed.</source>
-        <translation>Zeile %1: Ein Anführungszeichen wird nicht geschlossen.</translation>
     </message>
     <message>
         <source>Add to the team %1</source>
@@ -19947,11 +19862,6 @@ Browser: %3</translation>
         <translation>der Start wurde abgebrochen</translation>
     </message>
     <message>
-        <source>upgrade or stop these nodes first: %1</source>
-        <comment>cluster.upgradeNodesFirst</comment>
-        <translation>aktualisieren oder beenden Sie zuerst diese Knoten: %1</translation>
-    </message>
-    <message>
         <source>Resolved: %1</source>
         <comment>cluster.warningResolved</comment>
         <translation>Behoben: %1</translation>
@@ -20095,11 +20005,6 @@ Browser: %3</translation>
         <source>There are %1 %2; only the first %3 are used</source>
         <comment>dashboards.itemsLimited</comment>
         <translation>Es sind %1 %2; die ersten %3 werden gelesen</translation>
-    </message>
-    <message>
-        <source>%1 (line %2; JSON does not allow comments or trailing commas)</source>
-        <comment>dashboards.jsonSyntaxHint</comment>
-        <translation>%1 (Zeile %2; JSON kennt keine Kommentare und kein Komma vor einer schließenden Klammer)</translation>
     </message>
     <message>
         <source>Dashboard must be set</source>
@@ -20295,11 +20200,6 @@ Browser: %3</translation>
         <source>text must not contain the character U+0000</source>
         <comment>database.nulCharacter</comment>
         <translation>Text darf das Zeichen U+0000 nicht enthalten</translation>
-    </message>
-    <message>
-        <source>%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
-        <comment>database.oldNodeRunning</comment>
-        <translation>%1 läuft noch; aktualisieren Sie den Knoten auf Release %2, oder halten Sie ihn an, bevor Release %3 das Schema ändert</translation>
     </message>
     <message>
         <source>The data is too large for the database; increase its max_allowed_packet setting</source>
@@ -20797,24 +20697,9 @@ Browser: %3</translation>
         <translation>ein Wahrheitswert</translation>
     </message>
     <message>
-        <source>a closing double quote, or an escaped control character</source>
-        <comment>expected.closingDoubleQuote</comment>
-        <translation>ein schließendes doppeltes Anführungszeichen oder ein maskiertes Steuerzeichen</translation>
-    </message>
-    <message>
         <source>the closing quote</source>
         <comment>expected.closingQuote</comment>
         <translation>das schließende Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>a colon</source>
-        <comment>expected.colon</comment>
-        <translation>ein Doppelpunkt</translation>
-    </message>
-    <message>
-        <source>a comma or %1</source>
-        <comment>expected.commaOr</comment>
-        <translation>ein Komma oder %1</translation>
     </message>
     <message>
         <source>query or external</source>
@@ -20835,11 +20720,6 @@ Browser: %3</translation>
         <source>last, or the day of startDate</source>
         <comment>expected.dayOfMonth</comment>
         <translation>last oder der Tag von startDate</translation>
-    </message>
-    <message>
-        <source>a digit</source>
-        <comment>expected.digit</comment>
-        <translation>eine Ziffer</translation>
     </message>
     <message>
         <source>a duration</source>
@@ -20902,19 +20782,9 @@ Browser: %3</translation>
         <translation>eine E-Mail-Adresse wie ada@example.org</translation>
     </message>
     <message>
-        <source>the end of the input</source>
-        <comment>expected.endOfInput</comment>
-        <translation>das Ende des Textes</translation>
-    </message>
-    <message>
         <source>one of Error, Alerting, OK, KeepLast</source>
         <comment>expected.errorState</comment>
         <translation>Error, Alerting, OK oder KeepLast</translation>
-    </message>
-    <message>
-        <source>a valid escape sequence</source>
-        <comment>expected.escapeSequence</comment>
-        <translation>eine gültige Escape-Sequenz</translation>
     </message>
     <message>
         <source>a time that is not skipped by daylight saving time on that day</source>
@@ -20925,11 +20795,6 @@ Browser: %3</translation>
         <source>seconds, or 0 for never</source>
         <comment>expected.expirySeconds</comment>
         <translation>eine Zahl von Sekunden oder 0 für nie</translation>
-    </message>
-    <message>
-        <source>a number below 1.8e308</source>
-        <comment>expected.finiteNumber</comment>
-        <translation>eine Zahl unter 1.8e308</translation>
     </message>
     <message>
         <source>a formula such as $A &gt; 1</source>
@@ -21247,11 +21112,6 @@ Browser: %3</translation>
         <translation>eine ganze Zahl ab 0 oder -1 für unbegrenzt</translation>
     </message>
     <message>
-        <source>a field name in double quotes</source>
-        <comment>expected.quotedFieldName</comment>
-        <translation>ein Feldname in doppelten Anführungszeichen</translation>
-    </message>
-    <message>
         <source>a quoted string</source>
         <comment>expected.quotedString</comment>
         <translation>ein Text in Anführungszeichen</translation>
@@ -21397,11 +21257,6 @@ Browser: %3</translation>
         <translation>eine Zeit in Sekunden oder Millisekunden seit 1970</translation>
     </message>
     <message>
-        <source>valid UTF-8</source>
-        <comment>expected.utf8</comment>
-        <translation>Text in UTF-8</translation>
-    </message>
-    <message>
         <source>a value</source>
         <comment>expected.value</comment>
         <translation>ein Wert</translation>
@@ -21540,16 +21395,6 @@ Browser: %3</translation>
         <source>&apos;%1&apos; is not a recognized expression type: %2</source>
         <comment>expressions.unknownType</comment>
         <translation>„%1“ ist kein bekannter Ausdruckstyp: %2</translation>
-    </message>
-    <message>
-        <source>the text starts as %1 but is not valid in that encoding: save it as UTF-8</source>
-        <comment>files.inconsistentEncoding</comment>
-        <translation>der Text beginnt als %1 und geht nicht so weiter: Speichern Sie ihn als UTF-8</translation>
-    </message>
-    <message>
-        <source>line %1 is not valid UTF-8 and may use a code page such as Windows-1252: save the file as UTF-8</source>
-        <comment>files.notUtf8</comment>
-        <translation>Zeile %1 ist nicht in UTF-8 kodiert, sondern in einer Codepage wie Windows-1252, ohne zu sagen, in welcher: Speichern Sie die Datei als UTF-8</translation>
     </message>
     <message>
         <source>%1 is larger than %2 MiB</source>
@@ -23305,11 +23150,6 @@ Browser: %3</translation>
         <source>expected a JSON object</source>
         <comment>json.notObject</comment>
         <translation>erwartet wird ein JSON-Objekt</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: expected %3</source>
-        <comment>json.syntaxError</comment>
-        <translation>Zeile %1, Spalte %2: Erwartet wird %3</translation>
     </message>
     <message>
         <source>JSON of %1 bytes: at most %2 are accepted</source>
@@ -26357,11 +26197,6 @@ Browser: %3</translation>
         <translation>Der CSV-Text hat mehr als %1 Zeilen</translation>
     </message>
     <message>
-        <source>the CSV text has a double quote that is never closed</source>
-        <comment>testData.unclosedQuote</comment>
-        <translation>der CSV-Text hat ein doppeltes Anführungszeichen, das nicht geschlossen wird</translation>
-    </message>
-    <message>
         <source>%1 and %2</source>
         <comment>text.and</comment>
         <translation>%1 und %2</translation>
@@ -27987,11 +27822,6 @@ Browser: %3</translation>
         <translation>Noch nicht gemeldet: Die Prüfung seiner Gruppe ist überfällig (siehe Cluster-Warnungen)</translation>
     </message>
     <message>
-        <source>alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1</source>
-        <comment>import.olderNodesAddFolder</comment>
-        <translation>Alarme neuer Regeln erhalten das Label grafana_folder, sofern Sie diese Knoten nicht vor dem Import aktualisieren: %1</translation>
-    </message>
-    <message>
         <source>the rule &quot;%1&quot; reads ALERTS, which is written only if you turn on writeAlertsSeries for its data source, and never in shadow mode</source>
         <comment>import.readsAlerts</comment>
         <translation>die Regel „%1“ liest ALERTS, das nur geschrieben wird, wenn Sie writeAlertsSeries für ihre Datenquelle einschalten, und nie im Schattenmodus</translation>
@@ -28550,16 +28380,6 @@ Browser: %3</translation>
         <source>Make the provider return the claims. Until then, open sessions keep their access.</source>
         <comment>signIn.claimsUnknownAdvice</comment>
         <translation>Sorgen Sie dafür, dass der Anbieter die Claims liefert. Bis dahin behalten offene Sitzungen ihren Zugriff.</translation>
-    </message>
-    <message>
-        <source>The auth proxy sent the group &quot;%1&quot;, which is split at its spaces.</source>
-        <comment>signIn.groupsHeaderSplit</comment>
-        <translation>Der Auth-Proxy hat die Gruppe „%1“ gesendet, die an ihren Leerzeichen getrennt wird.</translation>
-    </message>
-    <message>
-        <source>Set [auth.proxy] groups_separator to comma, or to comma_or_space if this is intended.</source>
-        <comment>signIn.groupsHeaderSplitAdvice</comment>
-        <translation>Setzen Sie [auth.proxy] groups_separator auf comma, oder auf comma_or_space, wenn dies beabsichtigt ist.</translation>
     </message>
     <message>
         <source>The identity provider sent no ID token with the refresh.</source>
@@ -29982,11 +29802,6 @@ Browser: %3</translation>
         <translation>Seine Version prüft nur, ob er starten würde, und erst, wenn er an der Reihe ist.</translation>
     </message>
     <message>
-        <source>The installed program is of an older version, which cannot report its settings.</source>
-        <comment>restart.olderProgram</comment>
-        <translation>Das installierte Programm hat eine ältere Version, die ihre Einstellungen nicht melden kann.</translation>
-    </message>
-    <message>
         <source>It would use another data directory, and so be another node. Check [paths] data.</source>
         <comment>restart.otherDataDirectory</comment>
         <translation>Er würde ein anderes Datenverzeichnis verwenden und wäre damit ein anderer Knoten. Prüfen Sie [paths] data.</translation>
@@ -31167,11 +30982,6 @@ Browser: %3</translation>
         <translation>diese Empfänger wurden nicht erreicht: %1</translation>
     </message>
     <message>
-        <source>notifications of type &quot;%1&quot; are sent once these nodes are upgraded: %2</source>
-        <comment>notifications.awaitsUpgrade</comment>
-        <translation>Benachrichtigungen vom Typ „%1“ werden gesendet, sobald diese Knoten aktualisiert sind: %2</translation>
-    </message>
-    <message>
         <source>A sign-in provider sets this user&apos;s organisations. The next sign-in removes this membership unless the provider&apos;s mapping grants it.</source>
         <comment>orgs.membershipIsSynced</comment>
         <translation>Ein Anmeldeanbieter legt die Organisationen dieses Benutzers fest. Die nächste Anmeldung entfernt diese Mitgliedschaft, sofern die Zuordnung des Anbieters sie nicht gewährt.</translation>
@@ -31240,11 +31050,6 @@ Browser: %3</translation>
         <source>there is no policy tree &quot;%1&quot;</source>
         <comment>routing.treeNotFound</comment>
         <translation>es gibt keinen Richtlinienbaum „%1“</translation>
-    </message>
-    <message>
-        <source>named policy trees can be created once these nodes are upgraded: %1</source>
-        <comment>routing.treesAwaitUpgrade</comment>
-        <translation>benannte Richtlinienbäume lassen sich anlegen, sobald diese Knoten aktualisiert sind: %1</translation>
     </message>
     <message>
         <source>expected either policy or receiver, got both</source>
@@ -31387,11 +31192,6 @@ Browser: %3</translation>
         <translation>eine Trace-ID aus bis zu 32 Hexadezimalziffern</translation>
     </message>
     <message>
-        <source>CSV row %1 has an unclosed quote, or not %2 cells: check csv_options</source>
-        <comment>infinity.csvRow</comment>
-        <translation>CSV-Zeile %1 hat ein offenes Anführungszeichen oder nicht %2 Zellen: Prüfen Sie csv_options</translation>
-    </message>
-    <message>
         <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
         <comment>infinity.noHosts</comment>
         <translation>Die Datenquelle darf keine Adresse abfragen: Setzen Sie ihre URL oder jsonData.allowedHosts</translation>
@@ -31475,11 +31275,6 @@ Browser: %3</translation>
         <source>There may be more results: the query&apos;s %1 is %2.</source>
         <comment>queries.limitReached</comment>
         <translation>Es gibt möglicherweise weitere Ergebnisse: %1 der Abfrage ist %2.</translation>
-    </message>
-    <message>
-        <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
-        <comment>queries.olderNodes</comment>
-        <translation>Datenquellen des Typs %1 funktionieren, sobald diese Knoten aktualisiert oder beendet sind: %2</translation>
     </message>
     <message>
         <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
@@ -31737,36 +31532,6 @@ Browser: %3</translation>
         <translation>Liste von Objekten erwartet; alles andere wird nicht gesendet</translation>
     </message>
     <message>
-        <source>Upgrade all nodes, then set %1 to false with PUT /api/admin/compatibility.</source>
-        <comment>compatibility.byRequest</comment>
-        <translation>Aktualisieren Sie alle Knoten und setzen Sie dann %1 mit PUT /api/admin/compatibility auf false.</translation>
-    </message>
-    <message>
-        <source>To turn this off, set %1 on every node and restart it.</source>
-        <comment>compatibility.bySetting</comment>
-        <translation>Zum Ausschalten setzen Sie auf jedem Knoten %1 und starten ihn neu.</translation>
-    </message>
-    <message>
-        <source>No data and errors fire without waiting for the pending period.</source>
-        <comment>compatibility.ignorePending</comment>
-        <translation>Fehlende Daten und Fehler lösen ohne Wartezeit aus.</translation>
-    </message>
-    <message>
-        <source>Alerts keep the labels, template values and defaults of version 0.1.0.</source>
-        <comment>compatibility.legacyAlerting</comment>
-        <translation>Alarme behalten die Labels, Vorlagenwerte und Voreinstellungen von Version 0.1.0.</translation>
-    </message>
-    <message>
-        <source>Clients are told that this is Grafana 10, so some of them do not use the newer APIs.</source>
-        <comment>compatibility.reportVersion</comment>
-        <translation>Clients wird Grafana 10 gemeldet, daher nutzen manche die neueren APIs nicht.</translation>
-    </message>
-    <message>
-        <source>Groups from an auth proxy are split at spaces as well as at commas.</source>
-        <comment>compatibility.splitGroups</comment>
-        <translation>Gruppen von einem Auth-Proxy werden außer an Kommas auch an Leerzeichen getrennt.</translation>
-    </message>
-    <message>
         <source>there may be more pages than pagination_max_pages allows</source>
         <comment>infinity.morePages</comment>
         <translation>es gibt möglicherweise mehr Seiten, als pagination_max_pages erlaubt</translation>
@@ -32020,21 +31785,6 @@ Browser: %3</translation>
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
         <translation>Eine Wiederherstellung lädt möglicherweise noch Zeilen. Die Knoten treten bei, sobald eine Minute lang keine hinzugekommen sind</translation>
-    </message>
-    <message>
-        <source>A policy of organisation %1 waits for months.</source>
-        <comment>cluster.policyWaitsMonths</comment>
-        <translation>Eine Richtlinie der Organisation %1 wartet Monate.</translation>
-    </message>
-    <message>
-        <source>These rules wait for months: %1.</source>
-        <comment>cluster.rulesWaitMonths</comment>
-        <translation>Diese Regeln warten Monate: %1.</translation>
-    </message>
-    <message>
-        <source>Earlier releases read 5M as five months. Write 5m for minutes. If the length is intended, add a day.</source>
-        <comment>cluster.waitInMonthsAdvice</comment>
-        <translation>Frühere Versionen lasen 5M als fünf Monate. Schreiben Sie 5m für Minuten. Wenn die Dauer beabsichtigt ist, fügen Sie einen Tag hinzu.</translation>
     </message>
     <message>
         <source>the file is not read: put the value itself in %1, or run import-alerts --read-files</source>
@@ -33005,6 +32755,81 @@ Browser: %3</translation>
         <source>etcd does not work on %1, so it would lack a majority without the primary&apos;s machine, and nothing would be promoted.</source>
         <comment>checks.etcdWithoutSpare</comment>
         <translation>etcd funktioniert auf %1 nicht. Ohne den Rechner des Primärservers fehlte ihm daher die Mehrheit, und nichts würde hochgestuft.</translation>
+    </message>
+    <message>
+        <source>the CSV row in line %1 has a double quote that is never closed</source>
+        <comment>csv.unclosedQuote</comment>
+        <translation>der CSV-Datensatz in Zeile %1 hat ein Anführungszeichen, das nie geschlossen wird</translation>
+    </message>
+    <message>
+        <source>%1 (JSON does not allow comments or trailing commas)</source>
+        <comment>dashboards.jsonSyntaxHint</comment>
+        <translation>%1 (JSON erlaubt weder Kommentare noch abschließende Kommas)</translation>
+    </message>
+    <message>
+        <source>%1 is still running; upgrade it to the last version of release %2, or stop it, before release %3 changes the schema</source>
+        <comment>database.oldNodeRunning</comment>
+        <translation>%1 läuft noch; aktualisieren Sie den Knoten auf die letzte Version von Release %2, oder halten Sie ihn an, bevor Release %3 das Schema ändert</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <comment>files.inLine</comment>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>the text is not valid UTF-8, and may use a code page such as Windows-1252: save it as UTF-8</source>
+        <comment>files.notUtf8</comment>
+        <translation>der Text ist kein gültiges UTF-8 und verwendet vielleicht eine Codepage wie Windows-1252: speichern Sie ihn als UTF-8</translation>
+    </message>
+    <message>
+        <source>the encoding %1 is unknown: expected one such as UTF-8 or windows-1252</source>
+        <comment>files.unknownEncoding</comment>
+        <translation>die Kodierung %1 ist unbekannt: erwartet wird etwa UTF-8 oder windows-1252</translation>
+    </message>
+    <message>
+        <source>the text has zero bytes, as UTF-16 without a byte order mark does: save it as UTF-8</source>
+        <comment>files.unmarkedUtf16</comment>
+        <translation>der Text enthält Nullbytes wie UTF-16 ohne Byte-Order-Mark: speichern Sie ihn als UTF-8</translation>
+    </message>
+    <message>
+        <source>the text is not valid %1: save it as UTF-8</source>
+        <comment>files.wrongEncoding</comment>
+        <translation>der Text ist kein gültiges %1: speichern Sie ihn als UTF-8</translation>
+    </message>
+    <message>
+        <source>CSV row %1 does not have %2 cells: check csv_options</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV-Zeile %1 hat nicht %2 Zellen: prüfen Sie csv_options</translation>
+    </message>
+    <message>
+        <source>%1, or choose the encoding in the query</source>
+        <comment>infinity.encoding</comment>
+        <translation>%1, oder wählen Sie die Kodierung in der Abfrage</translation>
+    </message>
+    <message>
+        <source>the text ends too early</source>
+        <comment>json.incomplete</comment>
+        <translation>der Text endet zu früh</translation>
+    </message>
+    <message>
+        <source>expected a number below 1.8e308</source>
+        <comment>json.numberTooLarge</comment>
+        <translation>erwartet wird eine Zahl unter 1.8e308</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: %3</source>
+        <comment>json.syntaxError</comment>
+        <translation>Zeile %1, Spalte %2: %3</translation>
+    </message>
+    <message>
+        <source>expected at most %1 levels of nesting</source>
+        <comment>json.tooDeep</comment>
+        <translation>erwartet werden höchstens %1 Verschachtelungsebenen</translation>
+    </message>
+    <message>
+        <source>unexpected character</source>
+        <comment>json.unexpected</comment>
+        <translation>unerwartetes Zeichen</translation>
     </message>
 </context>
 <context>
@@ -42008,6 +41833,54 @@ Browser: %3</translation>
     <message>
         <source>Nothing can be imported.</source>
         <translation>Es kann nichts importiert werden.</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>Kodierung</translation>
+    </message>
+    <message>
+        <source>Western European</source>
+        <translation>Westeuropäisch</translation>
+    </message>
+    <message>
+        <source>Central European</source>
+        <translation>Mitteleuropäisch</translation>
+    </message>
+    <message>
+        <source>Cyrillic</source>
+        <translation>Kyrillisch</translation>
+    </message>
+    <message>
+        <source>Greek</source>
+        <translation>Griechisch</translation>
+    </message>
+    <message>
+        <source>Turkish</source>
+        <translation>Türkisch</translation>
+    </message>
+    <message>
+        <source>Baltic</source>
+        <translation>Baltisch</translation>
+    </message>
+    <message>
+        <source>Simplified Chinese</source>
+        <translation>Vereinfachtes Chinesisch</translation>
+    </message>
+    <message>
+        <source>Traditional Chinese</source>
+        <translation>Traditionelles Chinesisch</translation>
+    </message>
+    <message>
+        <source>Japanese</source>
+        <translation>Japanisch</translation>
+    </message>
+    <message>
+        <source>Korean</source>
+        <translation>Koreanisch</translation>
+    </message>
+    <message>
+        <source>Choose another if the file is refused, or if letters look wrong.</source>
+        <translation>Wählen Sie eine andere, wenn die Datei abgelehnt wird oder Buchstaben falsch aussehen.</translation>
     </message>
 </context>
 <context>

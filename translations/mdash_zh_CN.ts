@@ -7435,9 +7435,8 @@
         <extra-other>The data source “%1” does not exist. %n panels will show no data until you choose another.</extra-other>
     </message>
     <message id="import.encoding">
-        <source>The file uses a legacy encoding such as Windows-1252. Save it as UTF-8.</source>
-        <oldsource>The encoding of the file is a code page such as Windows-1252, and it does not tell which. Save it as UTF-8.</oldsource>
-        <translation>文件使用了 Windows-1252 之类的代码页编码，但未指明是哪一种。请将其另存为 UTF-8。</translation>
+        <source>The file is not valid UTF-8, and may use a code page such as Windows-1252. Save it as UTF-8.</source>
+        <translation>该文件不是有效的 UTF-8，可能使用了 Windows-1252 等代码页。请将其保存为 UTF-8。</translation>
     </message>
     <message id="import.inputMissing">
         <source>Choose a value for %1 first.</source>
@@ -10275,73 +10274,9 @@
         <source>or else</source>
         <translation>否则</translation>
     </message>
-    <message id="alerting.compatibility">
-        <source>Compatibility</source>
-        <translation>兼容性</translation>
-    </message>
-    <message id="alerting.isLegacy">
-        <source>All organisations use the legacy alerting behaviour, so the upgrade did not change any alerts.</source>
-        <translation>所有组织都使用旧版告警行为，因此升级没有改变任何告警。</translation>
-    </message>
-    <message id="alerting.isCurrent">
-        <source>All organisations use the current alerting behaviour.</source>
-        <translation>所有组织都使用新版告警行为。</translation>
-    </message>
-    <message id="alerting.currentFolderLabel">
-        <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
-        <translation>标签 grafana_folder 是文件夹的路径（如 Prod/Database），而不是其标题。</translation>
-    </message>
-    <message id="alerting.currentValue">
-        <source>In labels and annotations, $value is the query result as a number if a rule has one instant query.</source>
-        <translation>如果规则只有一个瞬时查询，标签和注解中的 $value 就是该查询返回的数值。</translation>
-    </message>
-    <message id="alerting.currentFiles">
-        <source>In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded.</source>
-        <translation>在规则文件中，文件夹名称里的斜杠用于分隔子文件夹。在其标签中，$$ 表示美元符号，环境变量会被展开。</translation>
-    </message>
-    <message id="alerting.currentEmail">
-        <source>An e-mail contact point without the setting singleEmail sends one e-mail to each address.</source>
-        <translation>未设置 singleEmail 的电子邮件联络点会向每个地址各发送一封邮件。</translation>
-    </message>
-    <message id="alerting.useCurrent">
-        <source>Use the current behaviour</source>
-        <translation>使用新版行为</translation>
-    </message>
-    <message id="alerting.useLegacy">
-        <source>Use the legacy behaviour</source>
-        <translation>使用旧版行为</translation>
-    </message>
-    <message id="alerting.switchEffect">
-        <source>Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again.</source>
-        <translation>标签发生变化的告警会先恢复再重新触发。请先检查匹配这些标签的策略和静默。预配文件将重新应用。</translation>
-    </message>
-    <message id="alerting.olderNodes">
-        <source>Upgrade or stop these nodes before you change the behaviour: %1</source>
-        <translation>更改行为前，请先升级或停止这些节点：%1</translation>
-    </message>
     <message id="datasources.warningWord">
         <source>Warning.</source>
         <translation>警告。</translation>
-    </message>
-    <message id="alerting.currentNoData">
-        <source>A series without a value raises a DatasourceNoData alert. Functions such as abs and round return NaN for null.</source>
-        <translation>没有值的序列会触发 DatasourceNoData 告警。abs、round 等函数对 null 返回 NaN。</translation>
-    </message>
-    <message id="alerting.currentLabels">
-        <source>Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule.</source>
-        <translation>告警不含空标签。在注解中，$labels 不包含规则的标签。</translation>
-    </message>
-    <message id="alerting.currentClassic">
-        <source>For a classic condition, $values contains only the series that match.</source>
-        <translation>对于经典条件，$values 只包含满足条件的序列。</translation>
-    </message>
-    <message id="alerting.currentSeries">
-        <source>Alerts from Graphite and Flux queries have the same labels as in Grafana.</source>
-        <translation>来自 Graphite 和 Flux 查询的告警，其标签与 Grafana 中的相同。</translation>
-    </message>
-    <message id="alerting.currentQueries">
-        <source>The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error.</source>
-        <translation>Loki 查询的查询类型优先于其 instant 设置。不完整的 InfluxQL 结果视为错误。</translation>
     </message>
     <message id="status.forMinutes">
         <source>%1 for %2 min</source>
@@ -12177,10 +12112,6 @@
         <source>Who would be notified</source>
         <translation>将通知谁</translation>
     </message>
-    <message id="alerting.currentAbout">
-        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
-        <translation>新版行为与 Grafana 一致。它与旧版行为的区别如下：</translation>
-    </message>
     <message id="alerting.runBacktest">
         <source>Backtest</source>
         <translation>回测</translation>
@@ -12298,22 +12229,6 @@
     <message id="login.sessionEnded">
         <source>Your session has ended. Sign in again to continue.</source>
         <translation>您的会话已结束。请重新登录以继续。</translation>
-    </message>
-    <message id="alerting.pendingIgnored">
-        <source>No data and errors fire immediately.</source>
-        <translation>无数据和错误会立即触发告警。</translation>
-    </message>
-    <message id="alerting.pendingApplied">
-        <source>No data and errors fire after the rule&apos;s pending period.</source>
-        <translation>无数据和错误在规则的等待期结束后触发告警。</translation>
-    </message>
-    <message id="alerting.applyPending">
-        <source>Apply the pending period</source>
-        <translation>应用等待期</translation>
-    </message>
-    <message id="alerting.ignorePending">
-        <source>Ignore the pending period</source>
-        <translation>忽略等待期</translation>
     </message>
     <message id="alerting.eachSeriesIsAlert">
         <source>This is a Prometheus rule. Each series that the query returns is an alert.</source>
@@ -14370,14 +14285,6 @@
         <source>Next error (%1)</source>
         <translation>下一个错误（%1）</translation>
     </message>
-    <message id="alerting.switchOn">
-        <source>In effect:</source>
-        <translation>已生效：</translation>
-    </message>
-    <message id="alerting.switchOff">
-        <source>Not in effect:</source>
-        <translation>未生效：</translation>
-    </message>
     <message id="crashes.title">
         <source>Crashes</source>
         <translation>崩溃</translation>
@@ -14814,6 +14721,18 @@
         <source>Former primary</source>
         <translation>原主库</translation>
     </message>
+    <message id="query.encoding">
+        <source>Encoding</source>
+        <translation>编码</translation>
+    </message>
+    <message id="query.declaredEncoding">
+        <source>As the server says</source>
+        <translation>按服务器声明</translation>
+    </message>
+    <message id="query.wrongEncoding">
+        <source>The file is not valid %1. Choose its encoding, and load it again.</source>
+        <translation>该文件不是有效的 %1。请选择其编码后重新加载。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -14975,10 +14894,6 @@
     <message>
         <source>Add the token %1</source>
         <translation>添加令牌 %1</translation>
-    </message>
-    <message>
-        <source>Line %1: a quotation mark is never closed.</source>
-        <translation>第 %1 行：引号未闭合。</translation>
     </message>
     <message>
         <source>Add to the team %1</source>
@@ -19882,11 +19797,6 @@ IP 地址：%2
         <translation>启动已中止</translation>
     </message>
     <message>
-        <source>upgrade or stop these nodes first: %1</source>
-        <comment>cluster.upgradeNodesFirst</comment>
-        <translation>请先升级或停止这些节点：%1</translation>
-    </message>
-    <message>
         <source>Resolved: %1</source>
         <comment>cluster.warningResolved</comment>
         <translation>已恢复：%1</translation>
@@ -20030,11 +19940,6 @@ IP 地址：%2
         <source>There are %1 %2; only the first %3 are used</source>
         <comment>dashboards.itemsLimited</comment>
         <translation>%2共有 %1 个；仅读取前 %3 个</translation>
-    </message>
-    <message>
-        <source>%1 (line %2; JSON does not allow comments or trailing commas)</source>
-        <comment>dashboards.jsonSyntaxHint</comment>
-        <translation>%1（第 %2 行；JSON 不允许注释，右括号前也不能有逗号）</translation>
     </message>
     <message>
         <source>Dashboard must be set</source>
@@ -20230,11 +20135,6 @@ IP 地址：%2
         <source>text must not contain the character U+0000</source>
         <comment>database.nulCharacter</comment>
         <translation>文本不能含有字符 U+0000</translation>
-    </message>
-    <message>
-        <source>%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
-        <comment>database.oldNodeRunning</comment>
-        <translation>%1 仍在运行；请在版本 %3 更改表结构之前将其升级到版本 %2 或停止它</translation>
     </message>
     <message>
         <source>The data is too large for the database; increase its max_allowed_packet setting</source>
@@ -20732,24 +20632,9 @@ IP 地址：%2
         <translation>布尔值</translation>
     </message>
     <message>
-        <source>a closing double quote, or an escaped control character</source>
-        <comment>expected.closingDoubleQuote</comment>
-        <translation>闭合的双引号或经过转义的控制字符</translation>
-    </message>
-    <message>
         <source>the closing quote</source>
         <comment>expected.closingQuote</comment>
         <translation>右引号</translation>
-    </message>
-    <message>
-        <source>a colon</source>
-        <comment>expected.colon</comment>
-        <translation>冒号</translation>
-    </message>
-    <message>
-        <source>a comma or %1</source>
-        <comment>expected.commaOr</comment>
-        <translation>逗号或 %1</translation>
     </message>
     <message>
         <source>query or external</source>
@@ -20770,11 +20655,6 @@ IP 地址：%2
         <source>last, or the day of startDate</source>
         <comment>expected.dayOfMonth</comment>
         <translation>last 或 startDate 的日期</translation>
-    </message>
-    <message>
-        <source>a digit</source>
-        <comment>expected.digit</comment>
-        <translation>一位数字</translation>
     </message>
     <message>
         <source>a duration</source>
@@ -20837,19 +20717,9 @@ IP 地址：%2
         <translation>电子邮件地址，例如 ada@example.org</translation>
     </message>
     <message>
-        <source>the end of the input</source>
-        <comment>expected.endOfInput</comment>
-        <translation>文本结尾</translation>
-    </message>
-    <message>
         <source>one of Error, Alerting, OK, KeepLast</source>
         <comment>expected.errorState</comment>
         <translation>Error、Alerting、OK、KeepLast 之一</translation>
-    </message>
-    <message>
-        <source>a valid escape sequence</source>
-        <comment>expected.escapeSequence</comment>
-        <translation>有效的转义序列</translation>
     </message>
     <message>
         <source>a time that is not skipped by daylight saving time on that day</source>
@@ -20860,11 +20730,6 @@ IP 地址：%2
         <source>seconds, or 0 for never</source>
         <comment>expected.expirySeconds</comment>
         <translation>秒数，或表示永不过期的 0</translation>
-    </message>
-    <message>
-        <source>a number below 1.8e308</source>
-        <comment>expected.finiteNumber</comment>
-        <translation>小于 1.8e308 的数字</translation>
     </message>
     <message>
         <source>a formula such as $A &gt; 1</source>
@@ -21182,11 +21047,6 @@ IP 地址：%2
         <translation>不小于 0 的整数，或表示不限的 -1</translation>
     </message>
     <message>
-        <source>a field name in double quotes</source>
-        <comment>expected.quotedFieldName</comment>
-        <translation>用双引号括起的字段名</translation>
-    </message>
-    <message>
         <source>a quoted string</source>
         <comment>expected.quotedString</comment>
         <translation>带引号的文本</translation>
@@ -21332,11 +21192,6 @@ IP 地址：%2
         <translation>自 1970 年起的秒数或毫秒数</translation>
     </message>
     <message>
-        <source>valid UTF-8</source>
-        <comment>expected.utf8</comment>
-        <translation>UTF-8 文本</translation>
-    </message>
-    <message>
         <source>a value</source>
         <comment>expected.value</comment>
         <translation>一个值</translation>
@@ -21475,16 +21330,6 @@ IP 地址：%2
         <source>&apos;%1&apos; is not a recognized expression type: %2</source>
         <comment>expressions.unknownType</comment>
         <translation>“%1”不是可识别的表达式类型：%2</translation>
-    </message>
-    <message>
-        <source>the text starts as %1 but is not valid in that encoding: save it as UTF-8</source>
-        <comment>files.inconsistentEncoding</comment>
-        <translation>文本以 %1 编码开头，但后面并非如此：应保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>line %1 is not valid UTF-8 and may use a code page such as Windows-1252: save the file as UTF-8</source>
-        <comment>files.notUtf8</comment>
-        <translation>第 %1 行不是 UTF-8 编码，而是某种未注明的代码页（如 Windows-1252）：应保存为 UTF-8</translation>
     </message>
     <message>
         <source>%1 is larger than %2 MiB</source>
@@ -23240,11 +23085,6 @@ IP 地址：%2
         <source>expected a JSON object</source>
         <comment>json.notObject</comment>
         <translation>应为 JSON 对象</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: expected %3</source>
-        <comment>json.syntaxError</comment>
-        <translation>第 %1 行第 %2 列：应为 %3</translation>
     </message>
     <message>
         <source>JSON of %1 bytes: at most %2 are accepted</source>
@@ -26292,11 +26132,6 @@ IP 地址：%2
         <translation>CSV 文本超过 %1 行</translation>
     </message>
     <message>
-        <source>the CSV text has a double quote that is never closed</source>
-        <comment>testData.unclosedQuote</comment>
-        <translation>CSV 文本中有未闭合的双引号</translation>
-    </message>
-    <message>
         <source>%1 and %2</source>
         <comment>text.and</comment>
         <translation>%1和%2</translation>
@@ -27922,11 +27757,6 @@ IP 地址：%2
         <translation>尚未通知：其分组的刷新已逾期（请参阅集群警告）</translation>
     </message>
     <message>
-        <source>alerts of new rules get the label grafana_folder, unless you upgrade these nodes before the import: %1</source>
-        <comment>import.olderNodesAddFolder</comment>
-        <translation>除非在导入前升级以下节点，否则新规则的告警会带有 grafana_folder 标签：%1</translation>
-    </message>
-    <message>
         <source>the rule &quot;%1&quot; reads ALERTS, which is written only if you turn on writeAlertsSeries for its data source, and never in shadow mode</source>
         <comment>import.readsAlerts</comment>
         <translation>规则“%1”读取 ALERTS；只有为其数据源开启 writeAlertsSeries 后才会写入该序列，影子模式下从不写入</translation>
@@ -28485,16 +28315,6 @@ IP 地址：%2
         <source>Make the provider return the claims. Until then, open sessions keep their access.</source>
         <comment>signIn.claimsUnknownAdvice</comment>
         <translation>请让提供商返回这些声明。在此之前，现有会话将保留其访问权限。</translation>
-    </message>
-    <message>
-        <source>The auth proxy sent the group &quot;%1&quot;, which is split at its spaces.</source>
-        <comment>signIn.groupsHeaderSplit</comment>
-        <translation>认证代理发送了组“%1”，该名称会在空格处被拆分。</translation>
-    </message>
-    <message>
-        <source>Set [auth.proxy] groups_separator to comma, or to comma_or_space if this is intended.</source>
-        <comment>signIn.groupsHeaderSplitAdvice</comment>
-        <translation>请将 [auth.proxy] groups_separator 设为 comma；如果确需如此拆分，请设为 comma_or_space。</translation>
     </message>
     <message>
         <source>The identity provider sent no ID token with the refresh.</source>
@@ -29917,11 +29737,6 @@ IP 地址：%2
         <translation>其版本只检查能否启动，且仅在轮到它时检查。</translation>
     </message>
     <message>
-        <source>The installed program is of an older version, which cannot report its settings.</source>
-        <comment>restart.olderProgram</comment>
-        <translation>已安装的程序版本较旧，无法报告其设置。</translation>
-    </message>
-    <message>
         <source>It would use another data directory, and so be another node. Check [paths] data.</source>
         <comment>restart.otherDataDirectory</comment>
         <translation>它将使用另一个数据目录，从而成为另一个节点。请检查 [paths] data。</translation>
@@ -31102,11 +30917,6 @@ IP 地址：%2
         <translation>未送达以下收件人：%1</translation>
     </message>
     <message>
-        <source>notifications of type &quot;%1&quot; are sent once these nodes are upgraded: %2</source>
-        <comment>notifications.awaitsUpgrade</comment>
-        <translation>升级以下节点后才会发送“%1”类型的通知：%2</translation>
-    </message>
-    <message>
         <source>A sign-in provider sets this user&apos;s organisations. The next sign-in removes this membership unless the provider&apos;s mapping grants it.</source>
         <comment>orgs.membershipIsSynced</comment>
         <translation>此用户的组织由登录提供方设置。除非提供方的映射授予此成员资格，否则下次登录时会将其移除。</translation>
@@ -31175,11 +30985,6 @@ IP 地址：%2
         <source>there is no policy tree &quot;%1&quot;</source>
         <comment>routing.treeNotFound</comment>
         <translation>不存在策略树“%1”</translation>
-    </message>
-    <message>
-        <source>named policy trees can be created once these nodes are upgraded: %1</source>
-        <comment>routing.treesAwaitUpgrade</comment>
-        <translation>升级以下节点后才能创建命名策略树：%1</translation>
     </message>
     <message>
         <source>expected either policy or receiver, got both</source>
@@ -31322,11 +31127,6 @@ IP 地址：%2
         <translation>最多 32 位十六进制数字的追踪 ID</translation>
     </message>
     <message>
-        <source>CSV row %1 has an unclosed quote, or not %2 cells: check csv_options</source>
-        <comment>infinity.csvRow</comment>
-        <translation>CSV 第 %1 行有未闭合的引号，或单元格数不是 %2：请检查 csv_options</translation>
-    </message>
-    <message>
         <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
         <comment>infinity.noHosts</comment>
         <translation>数据源不能请求任何地址：请设置其 URL 或 jsonData.allowedHosts</translation>
@@ -31410,11 +31210,6 @@ IP 地址：%2
         <source>There may be more results: the query&apos;s %1 is %2.</source>
         <comment>queries.limitReached</comment>
         <translation>可能还有更多结果：查询的 %1 为 %2。</translation>
-    </message>
-    <message>
-        <source>Data sources of type %1 work once these nodes are upgraded or stopped: %2</source>
-        <comment>queries.olderNodes</comment>
-        <translation>升级或停止以下节点后，%1 类型的数据源即可使用：%2</translation>
     </message>
     <message>
         <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
@@ -31672,36 +31467,6 @@ IP 地址：%2
         <translation>应为对象列表；其他内容不会发送</translation>
     </message>
     <message>
-        <source>Upgrade all nodes, then set %1 to false with PUT /api/admin/compatibility.</source>
-        <comment>compatibility.byRequest</comment>
-        <translation>升级所有节点，然后通过 PUT /api/admin/compatibility 将 %1 设为 false。</translation>
-    </message>
-    <message>
-        <source>To turn this off, set %1 on every node and restart it.</source>
-        <comment>compatibility.bySetting</comment>
-        <translation>如需关闭，请在每个节点上设置 %1 并重启该节点。</translation>
-    </message>
-    <message>
-        <source>No data and errors fire without waiting for the pending period.</source>
-        <comment>compatibility.ignorePending</comment>
-        <translation>无数据和错误会立即触发，不等待待定期。</translation>
-    </message>
-    <message>
-        <source>Alerts keep the labels, template values and defaults of version 0.1.0.</source>
-        <comment>compatibility.legacyAlerting</comment>
-        <translation>告警保留 0.1.0 版的标签、模板值和默认值。</translation>
-    </message>
-    <message>
-        <source>Clients are told that this is Grafana 10, so some of them do not use the newer APIs.</source>
-        <comment>compatibility.reportVersion</comment>
-        <translation>向客户端报告的版本为 Grafana 10，因此部分客户端不会使用较新的 API。</translation>
-    </message>
-    <message>
-        <source>Groups from an auth proxy are split at spaces as well as at commas.</source>
-        <comment>compatibility.splitGroups</comment>
-        <translation>来自认证代理的组除按逗号外还会按空格拆分。</translation>
-    </message>
-    <message>
         <source>there may be more pages than pagination_max_pages allows</source>
         <comment>infinity.morePages</comment>
         <translation>页数可能超过 pagination_max_pages 的限制</translation>
@@ -31955,21 +31720,6 @@ IP 地址：%2
         <source>A restore may still be loading rows. The nodes join when none have arrived for a minute</source>
         <comment>outage.restoreMayGoOn</comment>
         <translation>恢复操作可能仍在加载数据行。一分钟内没有新数据行后，节点即会加入</translation>
-    </message>
-    <message>
-        <source>A policy of organisation %1 waits for months.</source>
-        <comment>cluster.policyWaitsMonths</comment>
-        <translation>组织 %1 的一条策略的等待时间长达数月。</translation>
-    </message>
-    <message>
-        <source>These rules wait for months: %1.</source>
-        <comment>cluster.rulesWaitMonths</comment>
-        <translation>这些规则的等待时间长达数月：%1。</translation>
-    </message>
-    <message>
-        <source>Earlier releases read 5M as five months. Write 5m for minutes. If the length is intended, add a day.</source>
-        <comment>cluster.waitInMonthsAdvice</comment>
-        <translation>早期版本将 5M 读作五个月。分钟请写作 5m。如果确实需要这个时长，请增加一天。</translation>
     </message>
     <message>
         <source>the file is not read: put the value itself in %1, or run import-alerts --read-files</source>
@@ -32940,6 +32690,81 @@ IP 地址：%2
         <source>etcd does not work on %1, so it would lack a majority without the primary&apos;s machine, and nothing would be promoted.</source>
         <comment>checks.etcdWithoutSpare</comment>
         <translation>etcd 在 %1 上无法工作，因此一旦失去主服务器所在的机器，它将缺少多数，也就不会提升任何服务器。</translation>
+    </message>
+    <message>
+        <source>the CSV row in line %1 has a double quote that is never closed</source>
+        <comment>csv.unclosedQuote</comment>
+        <translation>第 %1 行的 CSV 记录有未闭合的双引号</translation>
+    </message>
+    <message>
+        <source>%1 (JSON does not allow comments or trailing commas)</source>
+        <comment>dashboards.jsonSyntaxHint</comment>
+        <translation>%1（JSON 不允许注释或末尾的逗号）</translation>
+    </message>
+    <message>
+        <source>%1 is still running; upgrade it to the last version of release %2, or stop it, before release %3 changes the schema</source>
+        <comment>database.oldNodeRunning</comment>
+        <translation>%1 仍在运行；请在版本 %3 更改表结构之前将其升级到版本 %2 的最后一个发行版或停止它</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <comment>files.inLine</comment>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>the text is not valid UTF-8, and may use a code page such as Windows-1252: save it as UTF-8</source>
+        <comment>files.notUtf8</comment>
+        <translation>文本不是有效的 UTF-8，可能使用了 Windows-1252 等代码页：请保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>the encoding %1 is unknown: expected one such as UTF-8 or windows-1252</source>
+        <comment>files.unknownEncoding</comment>
+        <translation>未知编码 %1：应为 UTF-8 或 windows-1252 等</translation>
+    </message>
+    <message>
+        <source>the text has zero bytes, as UTF-16 without a byte order mark does: save it as UTF-8</source>
+        <comment>files.unmarkedUtf16</comment>
+        <translation>文本含有零字节，类似没有字节顺序标记的 UTF-16：请保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>the text is not valid %1: save it as UTF-8</source>
+        <comment>files.wrongEncoding</comment>
+        <translation>文本不是有效的 %1：请保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>CSV row %1 does not have %2 cells: check csv_options</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV 第 %1 行不是 %2 个单元格：请检查 csv_options</translation>
+    </message>
+    <message>
+        <source>%1, or choose the encoding in the query</source>
+        <comment>infinity.encoding</comment>
+        <translation>%1，或在查询中选择编码</translation>
+    </message>
+    <message>
+        <source>the text ends too early</source>
+        <comment>json.incomplete</comment>
+        <translation>文本过早结束</translation>
+    </message>
+    <message>
+        <source>expected a number below 1.8e308</source>
+        <comment>json.numberTooLarge</comment>
+        <translation>应为小于 1.8e308 的数字</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: %3</source>
+        <comment>json.syntaxError</comment>
+        <translation>第 %1 行，第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>expected at most %1 levels of nesting</source>
+        <comment>json.tooDeep</comment>
+        <translation>嵌套最多应为 %1 层</translation>
+    </message>
+    <message>
+        <source>unexpected character</source>
+        <comment>json.unexpected</comment>
+        <translation>意外的字符</translation>
     </message>
 </context>
 <context>
@@ -41943,6 +41768,54 @@ IP 地址：%2
     <message>
         <source>Nothing can be imported.</source>
         <translation>无法导入任何内容。</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>编码</translation>
+    </message>
+    <message>
+        <source>Western European</source>
+        <translation>西欧</translation>
+    </message>
+    <message>
+        <source>Central European</source>
+        <translation>中欧</translation>
+    </message>
+    <message>
+        <source>Cyrillic</source>
+        <translation>西里尔文</translation>
+    </message>
+    <message>
+        <source>Greek</source>
+        <translation>希腊文</translation>
+    </message>
+    <message>
+        <source>Turkish</source>
+        <translation>土耳其文</translation>
+    </message>
+    <message>
+        <source>Baltic</source>
+        <translation>波罗的海语言</translation>
+    </message>
+    <message>
+        <source>Simplified Chinese</source>
+        <translation>简体中文</translation>
+    </message>
+    <message>
+        <source>Traditional Chinese</source>
+        <translation>繁体中文</translation>
+    </message>
+    <message>
+        <source>Japanese</source>
+        <translation>日文</translation>
+    </message>
+    <message>
+        <source>Korean</source>
+        <translation>韩文</translation>
+    </message>
+    <message>
+        <source>Choose another if the file is refused, or if letters look wrong.</source>
+        <translation>如果文件被拒绝或文字显示不正确，请选择其他编码。</translation>
     </message>
 </context>
 <context>
