@@ -2,7 +2,8 @@
 if(MDASH_SANITIZE OR MDASH_TEST_LABEL)
     return()
 endif()
-find_package(SQLite3 REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)
 mdash_batches(sources mdash-simulator alertingfeatures.cpp databaseserver.cpp duplicates.cpp faults.cpp fibers.cpp knowledge.cpp main.cpp
               nodecopy.cpp oracle.cpp outcome.cpp outlet.cpp paging.cpp randomschedule.cpp rowfaults.cpp schedule.cpp simulatednode.cpp
               users.cpp world.cpp)
@@ -10,7 +11,7 @@ add_executable(mdash-simulator ${sources})
 set_target_properties(mdash-simulator PROPERTIES UNITY_BUILD OFF)
 add_dependencies(unit-tests mdash-simulator)
 target_include_directories(mdash-simulator PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(mdash-simulator PRIVATE mdash_options mdash_outage SQLite::SQLite3)
+target_link_libraries(mdash-simulator PRIVATE mdash_options mdash_outage PkgConfig::sqlite3)
 set_source_files_properties(${sources} PROPERTIES COMPILE_DEFINITIONS SQLITE_ENABLE_PREUPDATE_HOOK)
 target_precompile_headers(mdash-simulator REUSE_FROM mdash_base) # optimised, unlike other tests
 

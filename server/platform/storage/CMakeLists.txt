@@ -8,11 +8,11 @@ endforeach()
 file(CONFIGURE OUTPUT migrations.qrc CONTENT "${resource}</qresource>\n</RCC>\n")
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc PROPERTIES AUTORCC_OPTIONS "--no-compress")
 
-find_package(SQLite3 REQUIRED)
 find_package(PostgreSQL REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
+pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)
 # Stands alone, so that a program can be linked with another release number (tests/support/nextrelease).
 set_source_files_properties(schemarelease.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 mdash_add_library(mdash_storage HOT
@@ -26,7 +26,7 @@ mdash_add_library(mdash_storage HOT
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp idletimeout.cpp affectedobjects.cpp tabledeclaration.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc
     LINKS mdash_base Qt6::Core Qt6::Sql
-    PRIVATE_LINKS mdash_crypto SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb OpenSSL::SSL ${CMAKE_DL_LIBS})
+    PRIVATE_LINKS mdash_crypto PkgConfig::sqlite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb OpenSSL::SSL ${CMAKE_DL_LIBS})
 target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=mysql_real_connect) # see drivers/mysqltls.cpp
 target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=PQconnectdb) # see drivers/postgresdriver.cpp
 set_target_properties(mdash_storage PROPERTIES AUTORCC ON)

@@ -59,7 +59,7 @@ struct HeaderSignInWorker::Caller
     std::optional<HeaderUsersStore::Linked> linked;
 };
 
-HeaderSignInNode::HeaderSignInNode(NodeBase &node, Dependencies deps)
+HeaderSignInNode::HeaderSignInNode(NodeBase &, Dependencies deps)
     : proxy(*deps.get<SignInSettingsNode>().current()->find(u"proxy"_s)),
       jwt(*deps.get<SignInSettingsNode>().current()->find(u"jwt"_s), deps.get<OAuthNode>().connections)
 {}
