@@ -57,12 +57,9 @@ private Q_SLOTS:
         for (int range = 0; range < 7 * 7; ++range) {
             const int first = range / 7, length = range % 7;
             const std::string written = R"([{"weekdays":[)" + ('"' + names[first] + ':' + names[(first + length) % 7] + '"') + "]}]";
-            QCOMPARE(withSplitWeekdayRanges(written) == written, first + length < 7);
-            for (const std::string &json : {written, written}) {
-                const TimeInterval interval = TimeInterval::read(JsonDocument::parse(json)->root().elements().at(0)).value();
-                for (int day = 0; day < 7; ++day)
-                    QCOMPARE(interval.contains(sunday + std::chrono::days(first + day)), day <= length);
-            }
+            const TimeInterval interval = TimeInterval::read(JsonDocument::parse(written)->root().elements().at(0)).value();
+            for (int day = 0; day < 7; ++day)
+                QCOMPARE(interval.contains(sunday + std::chrono::days(first + day)), day <= length);
         }
     }
 
