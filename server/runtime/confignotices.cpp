@@ -1,14 +1,18 @@
 #include "runtime/confignotices.h"
 
+#include "base/textfile.h"
 #include "features/alerting/files/filecheck.h"
 #include "features/alerting/legacy/notifierfiles.h"
 #include "features/datasources/datasources/settingwarnings.h"
+#include "features/dashboards/dashboards/dashboardtext.h"
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "features/operations/provisioning/unusedfiles.h"
 #include "panels/capabilities.h"
 #include "platform/config/protections.h"
 #include "platform/config/unsupportedsettings.h"
 #include "platform/crypto/truststore.h"
+
+#include <QDir>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -120,6 +124,20 @@ void addProvisioningNotices(ConfigNotices &notices, ConfigNotices &loggedElsewhe
     addUnsupportedKind(u"/access-control"_s, "roles", Level::Error, u"roles are not created or changed"_s);
 }
 
+/// A running node reports these when it applies the files.
+void addDashboardFileNotices(ConfigNotices &notices, const Settings &settings)
+{
+    UnreadItems unreported;
+    const QString root = settings.path(u"paths"_s, u"provisioning"_s);
+    for (const DashboardProvider &provider : readDashboardProviders(root, settings.environment(), unreported)) {
+        for (const QString &name : dashboardFilesOf(provider)) {
+            const QString path = QDir(provider.path).filePath(name);
+            if (const auto dashboard = readCommentedFile(path, 16).and_then(dashboardInText); !dashboard)
+                notices.push_back({ConfigNotice::Level::LostFunction, path, dashboard.error().detail});
+        }
+    }
+}
+
 /// Notices that provisioning logs itself go to @p loggedElsewhere.
 ConfigNotices startupNoticesOf(const Settings &settings, ConfigNotices &loggedElsewhere)
 {
@@ -153,6 +171,7 @@ ConfigNotices configNoticesOf(const Settings &settings, std::optional<Database *
     ConfigNotices others = brokenProtectionsOf(settings);
     ConfigNotices notices = startupNoticesOf(settings, others);
     addAlertingFileNotices(others, settings, database);
+    addDashboardFileNotices(others, settings);
     std::ranges::move(others, std::back_inserter(notices));
     return notices;
 }

@@ -141,7 +141,8 @@ def test_a_value_is_not_guessed(source, text, kind):
     ("", "windows-1252", "Søren"), ("; charset=windows-1252", "", "Søren"), ("; charset=utf-8", "windows-1252", "Søren"),
     ("", "", "or choose the encoding in the query")])
 def test_the_csv_of_excel_is_read_in_the_declared_or_chosen_encoding(node, charset, chosen, words):
-    with HttpMock(lambda _: (200, "name;n\nSøren;1\n".encode("cp1252"), ("Content-Type", "text/csv" + charset))) as mock:
+    body = "name;n\nSøren;1\n".encode("cp1252").decode(errors="surrogateescape")
+    with HttpMock(lambda _: (200, body, ("Content-Type", "text/csv" + charset))) as mock:
         assert words in str(SourceClient(node, KIND, mock.url).query(type="csv", url="/people", encoding=chosen))
 
 

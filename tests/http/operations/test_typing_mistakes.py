@@ -106,8 +106,8 @@ def test_the_import_names_a_mistake(scenario, text, right, wrong, message):
 def test_a_list_item_may_continue_on_a_second_line_however_short(scenario):
     text = ROUTES.replace("group_wait: 30s", "mute_time_intervals:\n      - long weekend\n        and holidays")
     text += "time_intervals:\n  - {name: long weekend and holidays, time_intervals: [{weekdays: [sunday]}]}\n"
-    result = json.dumps(imported(scenario, text))
-    assert "long weekend and holidays" in result and "line 8" not in result
+    result = imported(scenario, text)
+    assert (result["timings"], result["files"][0]["notes"]) == (1, [])
 
 
 def test_the_api_refuses_waits_in_months_but_not_time_ranges(scenario):

@@ -88,6 +88,8 @@ def test_all_responses_are_unchanged(make_node, release):
     api = node.start().api()
     for path, then in recorded["answers"].items():
         now = api("GET", urllib.parse.urljoin("/api/", path)).json()
+        if path.startswith("ruler/") and schema_release < 3:  # an accepted change: folders are named by their path
+            then = {"Top/" + title: groups for title, groups in then.items()}
         assert in_old_format(without_milliseconds(now) if path.endswith("/silences") and schema_release < 4 else now, then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200

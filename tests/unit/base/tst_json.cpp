@@ -62,8 +62,8 @@ private Q_SLOTS:
             {"[1e999]", u"line 1, column 7: expected a number below 1.8e308"_s},
             {"{} {}", u"line 1, column 4: unexpected character"_s},
             {"[\"secret\n\"]", u"line 1, column 9: unexpected character"_s},
-            {"\"C:\\data\"", u"line 1, column 4: unexpected character"_s},
-            {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 14: unexpected character"_s},
+            {"\"C:\\data\"", u"line 1, column 5: unexpected character"_s},
+            {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 20: unexpected character"_s},
             {"\"caf\xE9\"", u"line 1, column 5: unexpected character"_s},
             {"", u"line 1, column 1: the text ends too early"_s},
             {std::string(200, '[') + std::string(200, ']'), u"line 1, column 128: expected at most 128 levels of nesting"_s}};

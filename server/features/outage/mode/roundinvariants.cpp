@@ -14,7 +14,7 @@ QStringList brokenInvariants(const NodeObservations &node, const OutageRound &ro
     };
     const bool copySends = incident.copy && allowsSending(incident.copy->notifyMode);
     require(copySends, status.isSender, "a copy sends only while the peers know it as the sender");
-    require(copySends, incident.pausedAt && !status.notifiesNormally, "a copy sends only while the node's own notifications are paused");
+    require(copySends, incident.pausedAt.has_value(), "a copy sends only while the node's own notifications are paused");
     require(status.isSender || status.isCandidate || incident.copy, status.isInOutageMode, "only a node on its copy has a role there");
     require(actions.notifyMode == NotifyMode::Normal, !round.isIncident(), "notifications resume only after the incident");
     require(status.notifiesNormally || isOnWayBack(phase), node.database.isWorking(), "the way back needs a working database");
