@@ -64,7 +64,7 @@ private Q_SLOTS:
             {"[\"secret\n\"]", u"line 1, column 9: unexpected character"_s},
             {"\"C:\\data\"", u"line 1, column 5: unexpected character"_s},
             {"\"\\ud83d\\ude00\\ud83d\"", u"line 1, column 20: unexpected character"_s},
-            {"\"caf\xE9\"", u"line 1, column 5: unexpected character"_s},
+            {"\"caf\xE9 au lait\"", u"line 1, column 5: unexpected character"_s},
             {"", u"line 1, column 1: the text ends too early"_s},
             {std::string(200, '[') + std::string(200, ']'), u"line 1, column 128: expected at most 128 levels of nesting"_s}};
         for (const auto &[text, mistake] : cases)
