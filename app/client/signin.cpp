@@ -111,7 +111,7 @@ void endSession(HttpClient &http, const QUrl &node, const Secret &authorization,
 {
     http.send({.method = "POST",
                .node = node,
-               .path = u"/api/login/console/end"_s,
+               .path = u"/api/login/console/logout"_s,
                .body = "{}",
                .authorization = authorization,
                .deadline = std::chrono::seconds(1)},

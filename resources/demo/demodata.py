@@ -196,7 +196,7 @@ def main() -> None:
     add_routing(api, arguments.receiver, arguments.dead_receiver or urllib.parse.urljoin(arguments.receiver, "/unavailable"))
     add_silences(api)
     add_rules(api, arguments.interval)
-    api.ask("POST", "/api/login/console/end")
+    api.ask("POST", "/api/login/console/logout")
     print(f"Done. The first alerts fire within {arguments.interval} seconds.")
 
 

@@ -1,23 +1,6 @@
 #include "runtime/workergraph.h"
 
 namespace mdash {
-namespace {
-
-/// Released paths and their standard names. The browser UI and the console call the older paths, which all releases serve.
-/// A longer path comes before its prefix.
-constexpr std::pair<std::string_view, std::string_view> routeAliases[] = {
-    {"/api/admin/database/move", "/api/admin/database/migration"},
-    {"/api/alerting/bin", "/api/alerting/trash"},
-    {"/api/alerting/integrations/:uid/reach", "/api/alerting/integrations/:uid/connectivity"},
-    {"/api/alerting/notifications/:nkey/settle", "/api/alerting/notifications/:nkey/resolve"},
-    {"/api/alerting/rehearse", "/api/alerting/backtest"},
-    {"/api/alerting/trial/:code/told", "/api/alerting/shadow/:code/notifications"},
-    {"/api/alerting/trial", "/api/alerting/shadow"},
-    {"/api/cluster/reach", "/api/cluster/connectivity"},
-    {"/api/login/console/end", "/api/login/console/logout"},
-};
-
-} // namespace
 
 WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::unique_ptr<Database> database, std::shared_ptr<void> isWatched,
                          Worker &worker)
@@ -27,8 +10,6 @@ WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::uniqu
         part->declare(m_router);
         part->declareReferences(m_parts.get<ReferencesWorker>().references);
     }
-    for (const auto &[older, standard] : routeAliases)
-        m_router.addAlias(older, standard);
 }
 
 Auditor *WorkerGraph::auditor()

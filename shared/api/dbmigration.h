@@ -20,7 +20,7 @@ template<>
 inline constexpr auto members<MigratedTable> =
     MemberList{member("name", &MigratedTable::name), member("rows", &MigratedTable::rows), member("checksum", &MigratedTable::checksum)};
 
-/// An online database migration. Also the response of POST /api/admin/database/move.
+/// An online database migration. Also the response of POST /api/admin/database/migration.
 struct DbMigrationReport
 {
     QString state; // "possible" in the response to a dry run
@@ -80,7 +80,7 @@ inline constexpr auto members<DatabaseInUse> =
     MemberList{member("name", &DatabaseInUse::name), member("allowsMove", &DatabaseInUse::allowsMigration),
                member("move", &DatabaseInUse::migration), member("usage", &DatabaseInUse::usage)};
 
-/// POST /api/admin/database/move.
+/// POST /api/admin/database/migration.
 struct DbMigrationBody
 {
     Secret url; // same format as `[database] url`

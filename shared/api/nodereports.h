@@ -68,7 +68,7 @@ template<>
 inline constexpr auto members<ConnectivityAtNode> = MemberList{
     member("id", &ConnectivityAtNode::id), member("name", &ConnectivityAtNode::name), member("answer", &ConnectivityAtNode::result)};
 
-/// GET /api/cluster/reach.
+/// GET /api/cluster/connectivity.
 struct ClusterConnectivity
 {
     std::vector<ConnectivityAtNode> nodes;

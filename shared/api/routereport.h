@@ -15,7 +15,6 @@ struct RouteReport
     QString withoutDatabase;
     QString effect = {};
     QString auditKind = {}; // empty if its requests are not recorded
-    QString aliasOf = {}; // the path that metrics and the audit log use instead
     bool mayWidenAccess = false; // a request can let more people read an existing object
 };
 template<>
@@ -25,7 +24,6 @@ inline constexpr auto members<RouteReport> = MemberList{member("method", &RouteR
                                                         member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves"),
                                                         sparse("effect", &RouteReport::effect, "read|write|per-request"),
                                                         sparse("auditKind", &RouteReport::auditKind),
-                                                        sparse("aliasOf", &RouteReport::aliasOf),
                                                         sparse("mayWidenAccess", &RouteReport::mayWidenAccess)};
 
 } // namespace mdash

@@ -99,7 +99,7 @@ def test_changes_in_the_audit_log_are_reverted(populated_node, tmp_path):
     for uid, outcome in [("back", "Reverted."), ("purged", "It is no longer in the trash.")]:
         change("POST", "/api/alerting/rules", {"rule": threshold_rule(uid, folderUID="named", isPaused=True)}, "")
         change("DELETE", f"/api/alerting/rules/{uid}", None, outcome)
-    change("DELETE", "/api/alerting/bin/purged", None, "")
+    change("DELETE", "/api/alerting/trash/purged", None, "")
     finish(begin_step("access", "changesInTheAuditLogAreReverted", populated_node, tmp_path, MDASH_REVERTS="\n".join(reverts)))
 
     def stored(path, *names):

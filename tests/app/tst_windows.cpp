@@ -56,7 +56,7 @@ private Q_SLOTS:
         enter(window.connectPanel(), u"secret"_s, password);
         WAIT_TO_SEE(window, u"kim|"_s);
 
-        console.cluster->client().send(ApiCall::submit("POST", u"/api/login/console/end"_s), this,
+        console.cluster->client().send(ApiCall::submit("POST", u"/api/login/console/logout"_s), this,
                                        [&window](const Result<ApiResponse> &) { window.page(u"users"_s)->refresh(); });
 
         WAIT_TO_SEE(window, u"The session has ended."_s);

@@ -139,7 +139,7 @@ Result<WriteRequest> requestToRestoreRule(const QString &uid, const ApiResponse 
     const RuleTrash trash = TRY(readResponse<RuleTrash>(response.body.toStdString()));
     if (std::ranges::find(trash.rules, uid, &RuleTrashEntry::uid) == trash.rules.end())
         return fail(ErrorCode::NotFound, RevertTexts::tr("It is no longer in the trash."));
-    const QString path = u"/api/alerting/bin/%1/restore"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
+    const QString path = u"/api/alerting/trash/%1/restore"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
     return WriteRequest{.subject = RevertTexts::tr("Revert"),
                         .call = ApiCall::submit("POST", path),
                         .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat};
@@ -151,7 +151,8 @@ std::optional<RevertPlan> revertPlanOfDeletion(const AuditEvent &event)
     static const QRegularExpression ofRule(u"^DELETE /api/(alerting/rules|v1/provisioning/alert-rules)/[^/]+$"_s);
     static const QRegularExpression ofContent(u"^DELETE (/api/dashboards/uid|/api/folders|/apis/.*/(dashboards|folders))/[^/]+$"_s);
     if (event.action.contains(ofRule))
-        return RevertPlan{u"/api/alerting/bin"_s, event.orgId, RevertTexts::tr("The rule is restored from the trash and evaluated again."),
+        return RevertPlan{u"/api/alerting/trash"_s, event.orgId,
+                          RevertTexts::tr("The rule is restored from the trash and evaluated again."),
                           [uid = event.object](const ApiResponse &trash) { return requestToRestoreRule(uid, trash); }};
     if (event.action.contains(ofContent))
         return RevertPlan{{},

@@ -20,7 +20,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-const QString migrationPath = u"/api/admin/database/move"_s;
+const QString migrationPath = u"/api/admin/database/migration"_s;
 
 QString countText(qint64 count)
 {

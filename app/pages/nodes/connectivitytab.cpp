@@ -89,7 +89,8 @@ void ConnectivityTab::refresh(const ClusterReport &cluster, const MemberReport &
     }
     if (std::exchange(m_isFetching, true))
         return;
-    m_client.fetch<ClusterConnectivity>({.path = u"/api/cluster/reach"_s}, this, [this](const Result<ClusterConnectivity> &connectivity) {
+    const ApiCall call{.path = u"/api/cluster/connectivity"_s};
+    m_client.fetch<ClusterConnectivity>(call, this, [this](const Result<ClusterConnectivity> &connectivity) {
         m_isFetching = false;
         if (!connectivity)
             return showProblem(connectivity.error());
@@ -125,7 +126,7 @@ void ConnectivityTab::checkOutside()
         for (const ConnectivityTarget &one : receivers.value_or(Servers()))
             checks.push_back({outsideRowPrefix + "receiver "_L1 + one.uid,
                               {.text = u"%1 (%2)"_s.arg(one.name, one.type), .order = {}, .icon = u"bell"_s},
-                              u"/api/alerting/integrations/%1/reach"_s.arg(encodedUidOf(one))});
+                              u"/api/alerting/integrations/%1/connectivity"_s.arg(encodedUidOf(one))});
         QStringList text{tr("Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.")
                              .arg(timeText(QDateTime::currentMSecsSinceEpoch()))};
         if (!sources)

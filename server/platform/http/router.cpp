@@ -95,19 +95,6 @@ void Router::add(Route route, OnCopy onCopy)
     m_routes.push_back(std::move(route));
 }
 
-void Router::addAlias(std::string_view older, std::string_view standard)
-{
-    for (std::size_t index = 0; index < m_routes.size(); ++index) {
-        Route &route = m_routes[index];
-        if (!route.standardPattern.empty() || !route.pattern.starts_with(older))
-            continue;
-        if (const std::string below = route.pattern.substr(older.size()); below.empty() || below.front() == '/') {
-            route.standardPattern = std::string(standard) + below;
-            insert(route.method, route.standardPattern, index);
-        }
-    }
-}
-
 void Router::insert(Method method, std::string_view pattern, std::size_t index)
 {
     Node *node = m_root.get();

@@ -91,9 +91,6 @@ struct Route
     std::string quota{};
     /// What the handler will likely read for such a caller; it goes to the database with the question who calls. May be empty.
     ReadAhead readAhead{};
-    /// A second path of the route, set by Router::addAlias(); usually empty. The API description prefers it. Metrics and the audit log
-    /// always use `pattern`.
-    std::string standardPattern{};
     OnCopy onCopy = OnCopy::Reads; // set by Router::add()
     bool isForViewers = false; // set by forViewers()
 };
@@ -115,8 +112,6 @@ public:
     Router();
     ~Router();
     void add(Route route, OnCopy onCopy = OnCopy::Reads);
-    /// Serves the routes at or below the pattern @p older under @p standard too. Routes that already have an alias keep it.
-    void addAlias(std::string_view older, std::string_view standard);
 
     struct Match
     {

@@ -16,7 +16,7 @@ struct AlertImportFile
     std::string contentBase64; // alternative to `content`: bytes in any encoding
 };
 
-/// POST /api/alerting/import and /api/alerting/trial
+/// POST /api/alerting/import and /api/alerting/shadow
 struct AlertImportRequest
 {
     std::vector<AlertImportFile> files;
@@ -63,7 +63,7 @@ struct AlertShadowNotification
     std::map<std::string, std::string> labels;
 };
 
-/// GET /api/alerting/trial
+/// GET /api/alerting/shadow
 struct AlertShadowReport
 {
     QString state;

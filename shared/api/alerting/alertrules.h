@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-// Types of /api/alerting/rules, bin, bulk-edit and legacy/import. Times are epoch ms. A `rule` has the format of the provisioning API.
+// Types of /api/alerting/rules, trash, bulk-edit and legacy/import. Times are epoch ms. A `rule` has the format of the provisioning API.
 namespace mdash {
 
 /// A metric that a rule reads, but of which its data source has no recent sample.

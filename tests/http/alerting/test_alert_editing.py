@@ -10,7 +10,7 @@ from test_alert_rules import CONFIG, POINTS, PROVISIONING, RULER, RULES, STATES,
 
 pytestmark = pytest.mark.once_on("sqlite")
 
-FORMS, TRASH, BULK = "/api/alerting/rules", "/api/alerting/bin", "/api/alerting/bulk-edit"
+FORMS, TRASH, BULK = "/api/alerting/rules", "/api/alerting/trash", "/api/alerting/bulk-edit"
 HISTORY = "/api/alertmanager/grafana/config/history"
 users_by_role, api = defined.users_by_role, defined.api
 

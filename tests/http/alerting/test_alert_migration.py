@@ -17,7 +17,7 @@ from receiver import Receiver
 PROVISIONING = "/api/v1/provisioning"
 CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
 ALERTS = "/api/alertmanager/grafana/api/v2/alerts"
-SHADOW_MODE = "/api/alerting/trial"
+SHADOW_MODE = "/api/alerting/shadow"
 
 RULES = """
 groups:

@@ -148,7 +148,7 @@ def test_a_recovery_value_keeps_an_alert_firing_below_its_threshold(scenario):
 def test_a_backtest_matches_the_notification_log_and_writes_nothing(scenario):
     scenario.notified("plain", 3)
     notification_log = scenario.call("GET", "/api/alerting/notifications", rule="plain", **{"from": scenario.turn})["notifications"][::-1]
-    report = scenario.call("POST", "/api/alerting/rehearse", {"from": scenario.turn, "rule": threshold_rule("plain", above=-1)})
+    report = scenario.call("POST", "/api/alerting/backtest", {"from": scenario.turn, "rule": threshold_rule("plain", above=-1)})
     assert [(each["integration"], each["kind"], each["title"]) for each in report["before"]] == [
         (each["integration"], each["kind"], each["title"]) for each in notification_log]
     assert all(0 <= real["decidedAt"] - backtested["at"] < time_limit(10) * 1000
@@ -162,7 +162,7 @@ def test_a_backtest_matches_the_notification_log_and_writes_nothing(scenario):
     lambda _: {"bulk": {"uids": ["plain"], "receiver": "team"}}], ids=["policies", "bulk"])
 def test_other_receivers_are_backtested_from_the_history(scenario, edit):
     scenario.notified("plain", 3)
-    report = scenario.call("POST", "/api/alerting/rehearse", edit(scenario.policies))
+    report = scenario.call("POST", "/api/alerting/backtest", edit(scenario.policies))
     assert report["queries"] == 0
     for side, receiver in (("before", "all"), ("after", "team")):
         assert [each["receiver"] for each in report[side] if "plain" in each["title"] and each["differs"]] == [receiver] * 3
@@ -174,7 +174,7 @@ def test_a_week_is_backtested_with_few_queries(scenario, model):
     scenario.source.expressions["daily"] = lambda at: 10 if 3_600 < (at - start) % 86_400 < 7_200 else 0
     rule = threshold_rule("daily", **{"for": "5m"})
     rule["data"][0]["model"] = {"expr": "daily", **model}
-    report = scenario.call("POST", "/api/alerting/rehearse", {"from": "now-7d", "rule": rule, "intervalSeconds": 60})
+    report = scenario.call("POST", "/api/alerting/backtest", {"from": "now-7d", "rule": rule, "intervalSeconds": 60})
     assert [each["kind"] for each in report["after"]] == ["firing", "resolved"] * 7
     assert report["queries"] <= 3
 
@@ -257,9 +257,9 @@ def test_alerts_are_hidden_from_users_without_access_to_their_folder(scenario):
 
 @pytest.mark.parametrize("method, path, body, words", [
     ("PUT", f"{PROVISIONING}/policies", {"receiver": "all", "routes": [{"group_interval": "10ms"}]}, ["routes[0]", "10ms", "flood"]),
-    ("POST", "/api/alerting/rehearse", {"from": "now-9d", "policies": {"receiver": "all"}}, ["7 days"]),
-    ("POST", "/api/alerting/rehearse", {"policies": {"receiver": "nobody"}}, ["nobody"]),
-    ("POST", "/api/alerting/rehearse", {"rule": threshold_rule("broken")}, ["query A", "500"]),
+    ("POST", "/api/alerting/backtest", {"from": "now-9d", "policies": {"receiver": "all"}}, ["7 days"]),
+    ("POST", "/api/alerting/backtest", {"policies": {"receiver": "nobody"}}, ["nobody"]),
+    ("POST", "/api/alerting/backtest", {"rule": threshold_rule("broken")}, ["query A", "500"]),
     ("POST", "/api/alerting/acknowledge", {"ruleUid": "plain", "fingerprint": "none"}, ["plain", "none"]),
     ("GET", "/api/alerting/as-of?at=now-40d", None, ["30 days"]),
     ("DELETE", f"{PROVISIONING}/contact-points/team-0", None, ["team"])])

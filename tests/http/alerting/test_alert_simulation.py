@@ -43,7 +43,7 @@ def test_a_test_notification_uses_the_stored_secret_and_reports_what_failed(scen
 def test_the_connectivity_check_obeys_the_address_guard_and_sends_nothing(scenario):
     def connectivity(kind, **settings):
         point = scenario.call("POST", "/api/v1/provisioning/contact-points", {"name": "reached", "type": kind, "settings": settings})
-        return scenario.api("GET", f"/api/alerting/integrations/{point['uid']}/reach")
+        return scenario.api("GET", f"/api/alerting/integrations/{point['uid']}/connectivity")
 
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.settimeout(30)
@@ -63,7 +63,7 @@ def test_the_connectivity_check_obeys_the_address_guard_and_sends_nothing(scenar
 
 def test_the_connectivity_check_greets_the_mail_server_and_sends_nothing(make_node):
     def connectivity(node):
-        return node.api()("GET", "/api/alerting/integrations/mail/reach").json()["nodes"][0]
+        return node.api()("GET", "/api/alerting/integrations/mail/connectivity").json()["nodes"][0]
 
     point = {"uid": "mail", "name": "mail", "type": "email", "settings": {"addresses": "ops@example.org"}}
     with Mailbox() as mailbox:
@@ -84,4 +84,4 @@ def test_a_viewer_may_do_neither(scenario):
     viewer = scenario.node.api("kim")
     assert viewer("GET", "/api/alerting/simulate").status_code == 403
     assert viewer("POST", "/api/alerting/integrations/ops-0/test").status_code == 403
-    assert viewer("GET", "/api/alerting/integrations/ops-0/reach").status_code == 403
+    assert viewer("GET", "/api/alerting/integrations/ops-0/connectivity").status_code == 403

@@ -76,7 +76,7 @@ def sent(node, tmp_path_factory):
                           folder).start()
         try:
             shadow = node.api()("POST", "/api/orgs", json={"name": "shadow"}).json()["orgId"]
-            for org, path, mock in (1, "/api/alerting/import", ours), (shadow, "/api/alerting/trial", promoted):
+            for org, path, mock in (1, "/api/alerting/import", ours), (shadow, "/api/alerting/shadow", promoted):
                 post(org, path, {"files": [{"name": "alertmanager.yml", "content": configuration(mock.url)}]})
                 post(org, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts))
             wait_until(lambda: accepts(port), 20, "Alertmanager listens")
@@ -84,7 +84,7 @@ def sent(node, tmp_path_factory):
             wait_until(lambda: min(len(theirs.requests), len(ours.requests), len(shadowed())) == 5 * GROUPS, 30, "all have fired", 0.2)
         finally:
             manager.kill()
-        post(shadow, "/api/alerting/trial/promote")
+        post(shadow, "/api/alerting/shadow/promote")
         post(shadow, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts, moment(1)))
         wait_until(lambda: len(promoted.requests) == 5 * GROUPS, 30, "all have resolved")
     return theirs, ours, promoted

@@ -264,7 +264,7 @@ def test_only_server_administrators_see_why_a_connection_failed(node, users):
     for method, path, body in [
             ("GET", log, None), ("GET", f"/api/alerting/notifications/{nkey}", None), ("GET", RECEIVERS, None),
             ("POST", f"{RECEIVERS}/test", {"receivers": [{"name": "a", INTEGRATIONS: [webhook(closed)]}]}),
-            ("GET", f"/api/alerting/integrations/{name}/reach", None),
+            ("GET", f"/api/alerting/integrations/{name}/connectivity", None),
             ("GET", "/api/datasources/uid/down/health", None), ("GET", "/api/datasources/uid/down/health/nodes", None),
             ("GET", "/api/datasources/proxy/uid/down/api/v1/labels", None),
             ("POST", "/api/ds/query", {"from": "now-1h", "to": "now", "queries": [query]}), ("POST", "/api/dashboards/uid/down/view", {})]:

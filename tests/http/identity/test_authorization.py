@@ -132,7 +132,7 @@ def test_a_viewer_who_may_edit_a_folder_silences_its_rules_and_nothing_else(node
 def test_reusing_the_uid_of_a_deleted_rule_exposes_nothing(admin, editor, scenario):
     rule = threshold_rule("reused", title="Mine", folderUID="open", isPaused=True)
     views = ["/api/alerting/history?rule=reused", "/api/v1/rules/history", "/api/alerting/explain?rule=reused", "/api/alerting/as-of",
-             "/api/alerting/notifications", "/api/alerting/groups", "/api/annotations?alertUID=reused", "/api/alerting/bin",
+             "/api/alerting/notifications", "/api/alerting/groups", "/api/annotations?alertUID=reused", "/api/alerting/trash",
              f"{ALERTMANAGER}/api/v2/alerts", "/api/prometheus/grafana/api/v1/rules"]
 
     def leaks():
@@ -147,9 +147,9 @@ def test_reusing_the_uid_of_a_deleted_rule_exposes_nothing(admin, editor, scenar
            status=404)
 
     editor("DELETE", "/api/alerting/rules/reused")
-    editor("DELETE", "/api/alerting/bin/reused")
-    assert [one["title"] for one in admin("GET", "/api/alerting/bin")["rules"]] == ["Private reused"]
-    admin("DELETE", "/api/alerting/bin/reused")
+    editor("DELETE", "/api/alerting/trash/reused")
+    assert [one["title"] for one in admin("GET", "/api/alerting/trash")["rules"]] == ["Private reused"]
+    admin("DELETE", "/api/alerting/trash/reused")
     editor("POST", "/api/alerting/rules", {"rule": rule})
     assert leaks() == []
 
@@ -159,8 +159,8 @@ def test_a_folder_with_the_uid_of_a_deleted_one_does_not_show_its_rules(admin, e
     admin("POST", f"{PROVISIONING}/alert-rules", threshold_rule("inside", folderUID="gone", isPaused=True), 201)
     admin("DELETE", "/api/folders/gone", forceDeleteRules="true")
     folder(editor, "gone")
-    assert editor("GET", "/api/alerting/bin")["rules"] == []
-    editor("POST", "/api/alerting/bin/inside/restore", {}, 403)
+    assert editor("GET", "/api/alerting/trash")["rules"] == []
+    editor("POST", "/api/alerting/trash/inside/restore", {}, 403)
 
 
 @pytest.mark.on_each_database

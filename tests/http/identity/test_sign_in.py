@@ -91,7 +91,7 @@ def test_the_console_signs_in_where_no_cookie_is_set(make_node):
 def test_the_console_s_session_ends_as_any_other(make_node):
     node = make_node().start()
     ended, signed_out, changed = (console_token(node) for _ in range(3))
-    assert bearer(node, ended)("POST", "/api/login/console/end").status_code == 200
+    assert bearer(node, ended)("POST", "/api/login/console/logout").status_code == 200
     assert bearer(node, ended)("GET", "/api/user").status_code == 401
     sessions = bearer(node, changed)("GET", "/api/user/auth-tokens").json()
     other = next(each["id"] for each in sessions if not each["isActive"])

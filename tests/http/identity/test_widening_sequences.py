@@ -19,7 +19,7 @@ LEFT_OUT = re.compile(r"/log(in|out)|/api/(cluster|admin/database|user/(write-wi
                       r"|/(disable|password|revoke-auth-token)$")
 REMOVES_READER = re.compile(r"/api/(orgs/:\w+|(admin|org|orgs/:\w+)/users/:\w+|teams/:\w+)$")
 OF_CONTENT = re.compile(r"dashboards(/db|/import|/:\w+|/uid/:uid)?(/restore)?$|folders(/:\w+(/move|/restore)?)?$"
-                        r"|library|alerting/(rules|bin)")
+                        r"|library|alerting/(rules|trash)")
 NAMES_READERS = re.compile(r"permissions|access-control|/members|/users")
 DIRECTORIES = ("hr", "hr/pay", "north/prod", "south/prod")
 
@@ -124,8 +124,8 @@ class World:
     def request_for(self, route, deleted):
         """Returns the path, the body and the folder that it names."""
         pattern = route["path"].replace(":resource", self.random.choice(["folders", "dashboards"]))
-        kind = next((kind for word, kind in (("library", "library"), ("rule", "rule"), ("/bin", "rule"), ("folder", "dash-folder"))
-                     if word in pattern.lower()), "dash-db")
+        kind = next((kind for word, kind in (("library", "library"), ("rule", "rule"), ("/alerting/trash", "rule"),
+                                            ("folder", "dash-folder")) if word in pattern.lower()), "dash-db")
         uid, folder = self.pick(kind), self.random.choice(["", "", self.pick("dash-folder")])
         known = self.objects.get((kind, uid), {})
         if re.search("/trash/|/bin/", pattern):
@@ -154,7 +154,7 @@ class World:
 @pytest.mark.parametrize("seed", [1, 2])
 def test_readers_grow_only_on_a_route_that_declares_it(make_node, seed):
     world = World(make_node(**{"dashboards.missing_file_grace_period": "0s"}).start(), seed)
-    routes = [each for each in world.must("GET", "/api/routes") if each["effect"] != "read" and "aliasOf" not in each
+    routes = [each for each in world.must("GET", "/api/routes") if each["effect"] != "read"
               and not LEFT_OUT.search(each["path"]) and not (each["method"] == "DELETE" and REMOVES_READER.match(each["path"]))]
     routes.sort(key=lambda each: (each["path"], each["method"]))
     steps = routes[seed % 2::2] + 4 * [each for each in routes if OF_CONTENT.search(each["path"])] + 40 * [None]

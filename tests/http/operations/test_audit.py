@@ -202,7 +202,7 @@ def test_a_guarded_session_writes_only_with_a_reason(node, admin):
 
     session("DELETE", "/api/user/write-window")
     assert session("POST", "/api/teams", json={"name": "Closed"}).status_code == 403
-    assert session("POST", "/api/login/console/end").status_code == 200
+    assert session("POST", "/api/login/console/logout").status_code == 200
     assert admin("DELETE", "/api/user/write-window").json()["messageId"] == "session.needed"
 
 

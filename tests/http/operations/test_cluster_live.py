@@ -156,7 +156,7 @@ def test_alert_states_reach_on_each_node_those_who_may_read_the_rule(cluster):
 
 def test_any_node_tells_the_log_and_the_reach_of_the_others(cluster):
     api = cluster.nodes[0].api()
-    nodes = api("GET", "/api/cluster/reach").json()["nodes"]
+    nodes = api("GET", "/api/cluster/connectivity").json()["nodes"]
     ids = {node["name"]: node["id"] for node in nodes}
     assert len(nodes) == 3
     for node in nodes:

@@ -18,7 +18,7 @@ from processes import Process, state_of
 pytestmark = [pytest.mark.only_on("postgres", "mysql"), pytest.mark.starts_empty]
 
 OTHER_SERVER = os.environ.get("MD_TEST_MYSQL" if SERVER.startswith("postgres") else "MD_TEST_POSTGRES") or SERVER
-MIGRATION = "/api/admin/database/move"
+MIGRATION = "/api/admin/database/migration"
 
 
 @pytest.fixture

@@ -59,7 +59,7 @@ def test_only_server_administrators_have_access(node):
     created = node.api()("POST", "/api/admin/users", json={"login": "olga", "password": "olga-password-1"}).json()
     node.api()("PATCH", f"/api/org/users/{created['id']}", json={"role": "Admin"})
     olga = node.api("olga", "olga-password-1")
-    for path in ("reach", "live", "nodes/any/log", "nodes/any/diagnostics"):
+    for path in ("connectivity", "live", "nodes/any/log", "nodes/any/diagnostics"):
         assert olga("GET", f"/api/cluster/{path}").status_code == 403
 
 

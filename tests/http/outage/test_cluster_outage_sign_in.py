@@ -68,7 +68,7 @@ def test_a_code_signs_in_once_on_any_node_and_its_session_is_checked_again(make_
     assert ask(third, admin, "POST", "/api/login/code", {}).status_code == 503
 
     left_console, left_browser = (session_of(enter(first, code_of(first), path)) for path in (CONSOLE, BROWSER))
-    assert ask(second, left_console, "POST", "/api/login/console/end", {}).ok
+    assert ask(second, left_console, "POST", "/api/login/console/logout", {}).ok
     assert ask(third, left_browser, "GET", "/logout").ok
     wait_until(lambda: view(first, left_console) == view(first, left_browser) == 401, 20, "the sign-outs reach the other nodes")
     losing_access = [session_of(enter(third, code_of(second, login))) for login in ("dismissed", "deleted", "replaced")]

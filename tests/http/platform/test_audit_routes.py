@@ -18,7 +18,7 @@ SILENCE = {"matchers": [{"name": "a", "value": "b", "isRegex": False}], "startsA
            "createdBy": "operator", "comment": "Maintenance"}
 # What docs/reference/audit-events.md lists. Single sign-on records its own events.
 UNRECORDED = re.compile(r"/api/(user/(stars|using|helpflags|auth-tokens/rotate|password/send-reset-email)|query-history|short-urls|live/"
-                        r"|alertmanager/grafana/api/v2/alerts|alerting/(trial|shadow)/:code)|/login/:provider$")
+                        r"|alertmanager/grafana/api/v2/alerts|alerting/shadow/:code)|/login/:provider$")
 
 
 def respond(request):
@@ -80,7 +80,7 @@ def sessions(call):
     call("DELETE", "/api/user/write-window", by=session)
     call("POST", "/api/user/using/1", by=session)
     call("PUT", "/api/user/write-window", {"reason": "INC-7"}, by=session)
-    call("POST", "/api/login/console/end", by=session)
+    call("POST", "/api/login/console/logout", by=session)
     cookies = call.send("POST", "/login", form, by="").cookies
     for method, path in (("POST", "/api/user/auth-tokens/rotate"), ("GET", "/api/user/auth-tokens/rotate"), ("GET", "/logout")):
         call(method, path, {}, by="", cookies=cookies)
@@ -287,7 +287,7 @@ def rules(call):
     call("POST", "/api/alerting/bulk-edit", bulk)
     for method, action in (("POST", "/restore"), ("DELETE", "")):
         call("DELETE", one)
-        call(method, f"/api/alerting/bin/edited{action}", {})
+        call(method, f"/api/alerting/trash/edited{action}", {})
     for uids in (["kept", "dropped"], ["kept", "added"]):
         call("PUT", f"{PROVISIONING}/folder/ops/rule-groups/all", {"interval": 60, "rules": [rule(uid) for uid in uids]})
     call("PUT", f"{PROVISIONING}/alert-rules/kept", rule("kept", title="Still there"))
@@ -367,14 +367,14 @@ def notifications(call):
 
 
 def imports(call):
-    for path, name in (("/api/alerting/import", "Imported"), ("/api/alerting/trial", "Shadowed")):
+    for path, name in (("/api/alerting/import", "Imported"), ("/api/alerting/shadow", "Shadowed")):
         files = {"rules": f"groups: [{{name: {name}, rules: [{{alert: {name}Disk, expr: up}}]}}]",
                  "routes": f"{{route: {{receiver: {name}Team}}, receivers: [{{name: {name}Team}}]}}"}
         body = {"datasourceUid": "prom", "files": [{"name": f"{name}-{file}.yml", "content": text} for file, text in files.items()]}
         call.read("POST", path, body | {"dryRun": True})
         started = call("POST", path, body)
     call("POST", f"{path}/{started['token']}/api/v2/alerts", [], by="")
-    call("POST", f"{path}/{started['token']}/told", {"receiver": "ShadowedTeam", "status": "firing", "alerts": []}, by="")
+    call("POST", f"{path}/{started['token']}/notifications", {"receiver": "ShadowedTeam", "status": "firing", "alerts": []}, by="")
     call("POST", f"{path}/promote")
     call("POST", f"{path}/revert")
     call("DELETE", path)
@@ -399,13 +399,13 @@ def refusals(call):
                                        ("POST", "/api/reports/email", {"id": "99", "useEmailsFromReport": True}, 404),
             ("POST", "/api/admin/ldap/reload", None, 400), ("POST", "/api/admin/ldap/sync/1", None, 400),
             ("POST", "/login/generic_oauth/backchannel-logout", None, 400),
-            ("POST", "/api/admin/database/move", {"url": "none"}, 400), ("DELETE", "/api/admin/database/move", None, 404),
+            ("POST", "/api/admin/database/migration", {"url": "none"}, 400), ("DELETE", "/api/admin/database/migration", None, 404),
             ("POST", "/api/cluster/nodes/none/retire", None, 404), ("POST", "/api/cluster/restart", None, 409),
             ("POST", "/api/cluster/nodes/none/restart", None, 404), ("POST", "/api/cluster/tasks/99/confirm", {"sha256": "0"}, 404),
             ("POST", "/api/cluster/tasks/99/cancel", None, 404), ("POST", "/api/admin/database/backup", None, 403),
             ("POST", "/api/cluster/nodes/none/queries/1/cancel", None, 404), ("DELETE", "/api/cluster/refusals/none", None, 404),
             ("POST", "/api/alerting/acknowledge", {"ruleUid": "none", "fingerprint": "0"}, 404),
-            ("POST", "/api/alerting/notifications/none/settle", {"as": "sent"}, 404)):
+            ("POST", "/api/alerting/notifications/none/resolve", {"as": "sent"}, 404)):
         call(method, path, body, status)
 
 
@@ -425,7 +425,7 @@ def test_the_event_of_every_write_route_agrees_with_the_database(make_node, tmp_
             part(call)
         call("DELETE", "/api/licensing/token", {"instance": instance})
 
-    writes = [each for each in call.routes if each["effect"] != "read" and "aliasOf" not in each]
+    writes = [each for each in call.routes if each["effect"] != "read"]
     assert [each for each in writes if (each["method"], each["path"]) not in call.called] == []
     assert [each for each in writes if bool(UNRECORDED.match(each["path"])) == ("auditKind" in each)] == []
     assert [each for each in call.routes if each["effect"] == "read" and each["method"] not in ("GET", "POST")

@@ -206,7 +206,7 @@ def test_no_route_gives_a_marker_to_a_reader_or_writes_to_a_data_source(site, re
     session.auth = ("viewer", PASSWORD) if reader == "Viewer" else None
     planted.mock.requests.clear()
     for route in planted.routes:
-        if "aliasOf" in route or route["path"].startswith("/render/d"):  # an image shows what the view route returns
+        if route["path"].startswith("/render/d"):  # an image shows what the view route returns
             continue
         for path, query, body in requests_of(route, planted.values):
             response = session.request(route["method"], planted.node.url + path, params=query, json=body, stream=True,

@@ -37,7 +37,7 @@ OBJECTS |= {
     "mute-timing": ROUTING.format("value ->> 'name', value ->> 'name', value", "muteTimings"),
     "template": ROUTING.format("value ->> 'name', value ->> 'name', value", "templates"),
 }
-OPEN_TO_READ_ONLY = re.compile(r"/login|/login/:provider|/logout|/api/login/console(/end)?"
+OPEN_TO_READ_ONLY = re.compile(r"/login|/login/:provider|/logout|/api/login/console(/logout)?"
                                r"|/api/user/(write-window|using/.*|auth-tokens/rotate)")
 
 

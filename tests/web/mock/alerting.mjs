@@ -228,7 +228,7 @@ export const ALERTING_ROUTES = [
   ['DELETE', `${V2}/silence/:id`, expireSilence],
   ['GET', 'api/alerting/notifications', notifications],
   ['GET', 'api/alerting/notifications/:nkey', notificationOf(details)],
-  ['POST', 'api/alerting/notifications/:nkey/settle', changing({ state: 'sent' })],
+  ['POST', 'api/alerting/notifications/:nkey/resolve', changing({ state: 'sent' })],
   ['POST', 'api/alerting/notifications/:nkey/retry', changing({ state: 'queued' })],
   ['POST', 'api/alerting/notifications/:nkey/dismiss', changing({ dismissedBy: 'admin' })],
   ['GET', 'api/alerting/delivery-status', deliveryStatus],

@@ -38,7 +38,7 @@ NotificationDetailView::NotificationDetailView(ClusterClient &client, Jobs &jobs
     m_retry = primary(addWriteAction(u"send"_s, tr("Retry"), [this] { retry(); }));
     m_dismiss = addWriteAction(u"x"_s, tr("Dismiss"), [this] { post(tr("Dismiss the notification %1"), u"dismiss"_s); });
     m_arrived = addWriteAction(u"check"_s, tr("Mark as delivered"), [this] {
-        post(tr("Mark the notification %1 as delivered"), u"settle"_s, jsonOf(NotificationResolution{u"sent"_s}));
+        post(tr("Mark the notification %1 as delivered"), u"resolve"_s, jsonOf(NotificationResolution{u"sent"_s}));
     });
     m_rule = addAction(icon(u"bell"_s), tr("Open rule"), this, [this] { Q_EMIT ruleRequested(firstRuleOf(m_message)); });
     for (QAction *action : actions())
@@ -141,9 +141,8 @@ void NotificationDetailView::retry()
     const QString title = tr("Retry the notification %1");
     if (m_message.notification.state != "unknown"_L1)
         return post(title, u"retry"_s);
-    // Uses the settle route, which older nodes also have.
     m_notice->confirm(tr("If the first attempt arrived, a retry sends a duplicate."), tr("Send again"),
-                      [this, title] { post(title, u"settle"_s, jsonOf(NotificationResolution{u"resend"_s})); });
+                      [this, title] { post(title, u"resolve"_s, jsonOf(NotificationResolution{u"resend"_s})); });
 }
 
 /// %1 in @p title is replaced by the notification's title.

@@ -347,7 +347,7 @@ void AlertRulesPage::remove(const std::vector<RuleListEntry> &rules)
         for (std::size_t i = 0; i < results.size(); ++i) {
             if (!results[i])
                 continue;
-            const QString path = u"/api/alerting/bin/"_s + inAlertingPath(rules[i].uid) + u"/restore"_s;
+            const QString path = u"/api/alerting/trash/"_s + inAlertingPath(rules[i].uid) + u"/restore"_s;
             back.push_back({.subject = rules[i].title,
                             .call = ApiCall::submit("POST", path),
                             .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});

@@ -96,7 +96,7 @@ BacktestWorker::BacktestWorker(WorkerBase &worker, Dependencies deps)
 void BacktestWorker::declare(Router &router)
 {
     m_previews.declare(router);
-    router.add(forViewers({Method::Post, "/api/alerting/rehearse", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
+    router.add(forViewers({Method::Post, "/api/alerting/backtest", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
                            handler(this, &BacktestWorker::runBacktest)}));
 }
 

@@ -39,7 +39,7 @@ void NotificationHistoryRoutes::declare(Router &router)
     const Effect changes = Effect::command("notification", "nkey");
     router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)});
     router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes,
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/resolve", writes,
                 changes.worded(userText("auditAction.resolvedNotificationManually", u"{actor} resolved a notification manually"_s)), 1_KiB,
                 handler(this, &NotificationHistoryRoutes::resolve)});
     router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes,

@@ -70,7 +70,7 @@ void RuleEditorRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
     const auto create = Access::to("alert.rules:create"), erase = Access::to("alert.rules:delete");
-    const std::string rules = "/api/alerting/rules", deleted = "/api/alerting/bin";
+    const std::string rules = "/api/alerting/rules", deleted = "/api/alerting/trash";
     const Effect changes = Effect::writes({"alert-rule", "uid", "/api/v1/provisioning/alert-rules/:uid"});
     router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)}, OnCopy::AlertStates);
     router.add({Method::Post, rules, create, changes, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});

@@ -41,7 +41,7 @@ void ClusterReceiverTestsWorker::declare(Router &router)
                 [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverTest, r, c); }},
                OnCopy::Never);
     router.add(
-        {Method::Get, "/api/alerting/integrations/:uid/reach", writes, 0,
+        {Method::Get, "/api/alerting/integrations/:uid/connectivity", writes, 0,
          [this](const Request &r, const Principal &c) { return testFromEachNode(ClusterRequest::Kind::ReceiverConnectivity, r, c); }},
         OnCopy::Never);
 }

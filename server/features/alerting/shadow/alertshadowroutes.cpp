@@ -12,9 +12,9 @@ namespace {
 
 void addShadowUrls(AlertShadowStart &shadowRun, const QUrl &root)
 {
-    const QUrl base = root.resolved(QUrl(u"api/alerting/trial/"_s + shadowRun.token));
+    const QUrl base = root.resolved(QUrl(u"api/alerting/shadow/"_s + shadowRun.token));
     shadowRun.alertsUrl = base.toString(QUrl::FullyEncoded) + u"/api/v2/alerts"_s;
-    shadowRun.webhookUrl = base.toString(QUrl::FullyEncoded) + u"/told"_s;
+    shadowRun.webhookUrl = base.toString(QUrl::FullyEncoded) + u"/notifications"_s;
     shadowRun.prometheusSnippet = u"alerting:\n"
                                   "  alertmanagers: # in addition to the existing ones\n"
                                   "    - scheme: %1\n"
@@ -31,7 +31,7 @@ void addShadowUrls(AlertShadowStart &shadowRun, const QUrl &root)
 void AlertShadowRoutes::declare(Router &router)
 {
     const auto write = Access::to("alert.provisioning:write");
-    const std::string base = "/api/alerting/trial";
+    const std::string base = "/api/alerting/shadow";
     const Effect changes = Effect::writes({"alerting"});
     router.add({Method::Post, base, write,
                 changes.unless(hasDryRunField).worded(userText("auditAction.startedShadowMode", u"{actor} started shadow mode"_s)),
@@ -47,7 +47,7 @@ void AlertShadowRoutes::declare(Router &router)
                 handler(this, &AlertShadowRoutes::revert)});
     router.add({Method::Post, base + "/:code/api/v2/alerts", Access::everyone(), Effect::writesUnrecorded(), 4_MiB,
                 handler(this, &AlertShadowRoutes::alerts)});
-    router.add({Method::Post, base + "/:code/told", Access::everyone(), Effect::writesUnrecorded(), 4_MiB,
+    router.add({Method::Post, base + "/:code/notifications", Access::everyone(), Effect::writesUnrecorded(), 4_MiB,
                 handler(this, &AlertShadowRoutes::notified)});
 }
 

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// `/api/alerting/trial`. One per worker.
+/// `/api/alerting/shadow`. One per worker.
 class AlertShadowRoutes
 {
 public:

@@ -64,10 +64,7 @@ void writeApiOperation(JsonWriter &json, const Route &route, const QString &patt
 {
     json.key(lowered(methodName(route.method))).beginObject().member("operationId", operationIdOf(route));
     json.key("tags").beginArray().value(operation.group).endArray();
-    if (route.standardPattern.empty())
-        json.member("summary", operation.summary);
-    else
-        json.member("summary", "Older alias of " + openApiPathOf(route.standardPattern)).member("deprecated", true);
+    json.member("summary", operation.summary);
     json.member("x-permission", operation.permission.empty() ? requiredAccess(route.access) : fromUtf8(operation.permission));
     if (route.access.kind == Access::Kind::Public)
         json.rawMember("security", "[]");
@@ -95,14 +92,8 @@ void writeApiOperation(JsonWriter &json, const Route &route, const QString &patt
 std::map<std::string, std::vector<Route>> documentedRoutesByShape(const Router &router)
 {
     std::map<std::string, std::vector<Route>> byShape;
-    for (std::size_t i = 0; i < router.size(); ++i) {
-        Route route = router.at(i);
-        byShape[routeShapeOf(route.pattern)].push_back(route);
-        if (!route.standardPattern.empty()) {
-            route.pattern = std::exchange(route.standardPattern, {});
-            byShape[routeShapeOf(route.pattern)].push_back(route);
-        }
-    }
+    for (std::size_t i = 0; i < router.size(); ++i)
+        byShape[routeShapeOf(router.at(i).pattern)].push_back(router.at(i));
     for (const char *page : {"/", "/:", "/public/:"})
         byShape.erase(page);
     std::erase_if(byShape["/apis/:"], [](const Route &route) { return route.method != Method::Get; });
@@ -126,8 +117,7 @@ std::string openApiDocument(const Router &router, const ApiDescription &descript
             const QString pattern = fromUtf8(routes.at(0).pattern);
             json.key(openApiPathOf(routes.at(0).pattern)).beginObject();
             for (const Route &route : routes) {
-                const std::string described = route.standardPattern.empty() ? shape : routeShapeOf(route.standardPattern);
-                const auto found = description.operations.find(std::string(methodName(route.method)) + ' ' + described);
+                const auto found = description.operations.find(std::string(methodName(route.method)) + ' ' + shape);
                 writeApiOperation(json, route, pattern, found == description.operations.end() ? undescribed : found->second);
             }
             json.endObject();

@@ -63,7 +63,7 @@ void LoginRoutes::declare(Router &router)
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }},
                    OnCopy::OwnSession);
     }
-    router.add({Method::Post, "/api/login/console/end", Access::user(),
+    router.add({Method::Post, "/api/login/console/logout", Access::user(),
                 signsOut.worded(userText("auditAction.signedOut", u"{actor} signed out"_s)), 1_KiB,
                 handler(this, &LoginRoutes::endSession)},
                OnCopy::OwnSession);

@@ -59,11 +59,6 @@ void declareRouteList(Router &router)
                         routes.back().mayWidenAccess = route.effect.mayWidenAccess();
                         if (const AuditedObject *object = route.effect.audited())
                             routes.back().auditKind = QString::fromStdString(object->kind);
-                        if (!route.standardPattern.empty()) {
-                            RouteReport alias = routes.back();
-                            alias.aliasOf = std::exchange(alias.path, QString::fromStdString(route.standardPattern));
-                            routes.push_back(std::move(alias));
-                        }
                     }
                     return Result<Response>(Response::json(jsonOf(routes)));
                 },

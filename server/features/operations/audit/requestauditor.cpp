@@ -92,19 +92,10 @@ JsonValue rootOfState(const std::optional<JsonDocument> &state)
     return state ? state->root() : JsonValue();
 }
 
-/// The path to record. It omits secrets, and is the same for both names of a route that has an alias.
+/// The path to record. It omits secrets.
 QString auditedPathOf(const Route &route, const Request &request)
 {
-    if (route.pattern.find("/:code") != std::string::npos)
-        return fromUtf8(route.pattern);
-    if (route.standardPattern.empty())
-        return fromUtf8(request.path);
-    QStringList segments = fromUtf8(route.pattern).split(u'/');
-    for (QString &segment : segments) {
-        if (segment.startsWith(u':'))
-            segment = request.param(segment.mid(1).toStdString());
-    }
-    return segments.join(u'/');
+    return route.pattern.find("/:code") != std::string::npos ? fromUtf8(route.pattern) : fromUtf8(request.path);
 }
 
 AuditEvent auditEventOf(const Route &route, const Request &request, const Principal &caller, const QString &node)

@@ -12,12 +12,12 @@ void DbMigrationRoutes::declare(Router &router)
 {
     const Effect changes = Effect::writes({"database", {}, "/api/admin/database"});
     router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)}, OnCopy::Never);
-    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(),
+    router.add({Method::Post, "/api/admin/database/migration", Access::serverAdmin(),
                 changes.unless(hasDryRunField)
                     .worded(userText("auditAction.testedStartedDatabaseMigration", u"{actor} tested or started a database migration"_s)),
                 4_KiB, handler(this, &DbMigrationRoutes::begin)},
                OnCopy::Never);
-    router.add({Method::Delete, "/api/admin/database/move", Access::serverAdmin(),
+    router.add({Method::Delete, "/api/admin/database/migration", Access::serverAdmin(),
                 changes.worded(userText("auditAction.cancelledDatabaseMigration", u"{actor} cancelled the database migration"_s)), 4_KiB,
                 handler(this, &DbMigrationRoutes::cancel)});
 }

@@ -27,7 +27,7 @@ Result<ClusterRequest> logRequestIn(const Request &request)
 void NodeReportsWorker::declare(Router &router)
 {
     const Access reads = Access::to("cluster:read");
-    router.add({Method::Get, "/api/cluster/reach", reads, 0,
+    router.add({Method::Get, "/api/cluster/connectivity", reads, 0,
                 [this](const Request &, const Principal &) {
                     return m_replies.reportOfAll<ClusterConnectivity>({ClusterRequest::Kind::Connectivity});
                 }},

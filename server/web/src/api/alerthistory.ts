@@ -29,4 +29,4 @@ export const acknowledge = (
   terms: { comment: string; worseByPercent: number; idleMinutes: number },
 ) => post('api/alerting/acknowledge', { ruleUid, fingerprint, ...terms }, ignored)
 export const runBacktest = (edit: BacktestEdit, from: string, signal: AbortSignal) =>
-  post('api/alerting/rehearse', { ...edit, from }, Api.BacktestReport, signal)
+  post('api/alerting/backtest', { ...edit, from }, Api.BacktestReport, signal)

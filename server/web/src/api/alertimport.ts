@@ -17,7 +17,7 @@ export type ImportResult = Api.AlertImportReport
 export type ShadowSetup = Api.AlertShadowStart
 export type UnpairedNotification = Api.AlertShadowNotification
 
-const SHADOW_PATH = 'api/alerting/trial'
+const SHADOW_PATH = 'api/alerting/shadow'
 export const importFiles = (upload: Upload, signal?: AbortSignal) => post('api/alerting/import', upload, Api.AlertImportReport, signal)
 export const importLegacy = () => post('api/alerting/legacy/import', {}, listIn('rules', string))
 export const getShadowComparison = (signal: AbortSignal) => get(SHADOW_PATH, Api.AlertShadowReport, signal)

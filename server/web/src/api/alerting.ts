@@ -132,7 +132,7 @@ export const getNotification = (nkey: string, signal: AbortSignal): Promise<Resu
   request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}`, Api.NotificationDetails, { signal, patient: false })
 /** For a notification whose delivery status is unknown. */
 export const markDelivered = (nkey: string): Promise<Result<null>> =>
-  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as: 'sent' } })
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/resolve`, ignored, { method: 'POST', body: { as: 'sent' } })
 export const retryNotification = (nkey: string): Promise<Result<null>> =>
   request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/retry`, ignored, { method: 'POST' })
 export const dismissNotification = (nkey: string): Promise<Result<null>> =>

@@ -88,7 +88,7 @@ export type BulkEdit = {
 
 const RULES = 'api/alerting/rules'
 const pathOf = (uid: string): string => `${RULES}/${encodeURIComponent(uid)}`
-const deletedRulePath = (uid: string): string => `api/alerting/bin/${encodeURIComponent(uid)}`
+const deletedRulePath = (uid: string): string => `api/alerting/trash/${encodeURIComponent(uid)}`
 
 export const findRules = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal) =>
   get(withQuery(RULES, filter), Api.RuleListPage, signal)
@@ -107,6 +107,6 @@ export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerti
 export const editRules = (edit: BulkEdit, signal?: AbortSignal) => post('api/alerting/bulk-edit', edit, listIn('changed', string), signal)
 export const listVersions = (uid: string, signal: AbortSignal) => get(`${pathOf(uid)}/versions`, listIn('versions', versionDecoder), signal)
 export const restoreVersion = (uid: string, version: number) => post(`${pathOf(uid)}/restore`, { version }, ignored)
-export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/bin', listIn('rules', Api.RuleTrashEntry), signal)
+export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/trash', listIn('rules', Api.RuleTrashEntry), signal)
 export const restoreRule = (uid: string, folderUid = '') => post(`${deletedRulePath(uid)}/restore`, folderUid ? { folderUid } : {}, ignored)
 export const purgeRule = (uid: string) => remove(deletedRulePath(uid))
