@@ -39,8 +39,7 @@ QString helpText(const QStringList &pages)
                            "  --help, --version\n\n"
                            "An mdash:// link opens a saved profile, unless it is a production cluster.\n"
                            "To run without a display, set QT_QPA_PLATFORM=offscreen.\n")
-               .arg(pages.join(u", "_s), Language::tags().join(u", "_s)) +
-           CommandLine::tr("Older aliases: --picture for --screenshot, --look for --theme.") + u'\n';
+        .arg(pages.join(u", "_s), Language::tags().join(u", "_s));
 }
 
 /// Reads the first line of @p path. `-` means standard input.
@@ -150,11 +149,9 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
 
 bool readArguments(QCommandLineParser &parser, const QStringList &arguments)
 {
-    for (const QString &name :
-         {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s, u"size"_s, u"language"_s})
+    for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s,
+                                u"size"_s, u"language"_s, u"screenshot"_s, u"theme"_s})
         parser.addOption(QCommandLineOption(name, {}, u"VALUE"_s));
-    for (const QStringList &standardAndOlder : {QStringList{u"screenshot"_s, u"picture"_s}, QStringList{u"theme"_s, u"look"_s}})
-        parser.addOption(QCommandLineOption(standardAndOlder, {}, u"VALUE"_s));
     parser.addOptions({{u"profile"_s, {}, u"NAME"_s}, QCommandLineOption(u"readonly"_s), QCommandLineOption(u"tray"_s)});
     parser.addOption(QCommandLineOption(QStringList{u"h"_s, u"help"_s}));
     parser.addOption(QCommandLineOption(QStringList{u"v"_s, u"version"_s}));

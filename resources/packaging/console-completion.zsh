@@ -6,5 +6,4 @@ _arguments '(--connect)--profile[cluster profile to open]:name:' '(--profile)--c
     {--password-file,--token-file,--code-file}'[read the credential from a file]:file:_files' '--code[read a sign-in code from standard input]:dash:(-)' \
     "--page[page to open]:page:($pages)" '--screenshot[save a screenshot and exit]:file:_files' \
     '--size[window size]:size:' '--theme[colour theme]:theme:(light dark contrast)' '--language[user interface language]:tag:' --help --version \
-    '--picture[older alias of --screenshot]:file:_files' '--look[older alias of --theme]:theme:(light dark contrast)' \
     '::link, such as mdash\://lab/users:'

@@ -103,8 +103,6 @@ QString helpText(const QString &words)
         for (const Verb &verb : verbs())
             text += u"  %1 %2\n"_s.arg(verb.words, -28).arg(verb.sentence);
     }
-    if (!isOne || asked->kind == Command::Kind::Move)
-        text += u"\nOlder alias: move for migrate-database.\n"_s;
     text += u"\n"
             "Options:\n"
             "  --config FILE          configuration file; default: conf/metrics-dashboard.ini or metrics-dashboard.ini in the home\n"
@@ -303,8 +301,6 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         words.append(u"version"_s);
     for (const QString &argument : parser.positionalArguments())
         (argument.startsWith("cfg:"_L1) ? command.sources.overrides : words).append(argument);
-    if (words.value(0) == "move"_L1) // older alias
-        words.first() = u"migrate-database"_s;
     if (words.value(0) == "import-alerts"_L1)
         command.files = std::exchange(words, words.first(1)).mid(1);
     for (const qsizetype length : {1, 2}) {

@@ -26,7 +26,6 @@ const QString help =
     "  reissue [FILE]         print the licence for an installation's request file: its current licence, for its new URL\n"
     "  show [FILE]            show the contents of a licence or a request; without FILE, read standard input\n"
     "  check --for URL [FILE] exit with status 0 if a server at that URL would accept the licence now, or print why not\n\n"
-    "Older aliases: make-key for create-key, answer for reissue.\n\n"
     "Options:\n"
     "  --key FILE             issue, reissue: the file written by create-key\n"
     "  --for URL              issue, check: root_url of the installation; only the host is used\n"
@@ -204,8 +203,7 @@ Result<QString> runIssuer(const QStringList &arguments)
     const QStringList words = options.positionalArguments();
     if (options.isSet(u"help"_s) || words.value(0) == "help"_L1)
         return help;
-    static const QHash<QString, QString> olderAliases{{u"make-key"_s, u"create-key"_s}, {u"answer"_s, u"reissue"_s}};
-    const QString command = olderAliases.value(words.value(0), words.value(0)), path = words.value(1);
+    const QString command = words.value(0), path = words.value(1);
     if (words.size() > 2)
         return error(u"unexpected \"%1\" after %2. See --help."_s.arg(words.at(2), command));
     if ((command == "create-key"_L1 || command == "public-key"_L1) && path.isEmpty())

@@ -26,7 +26,7 @@ def test_an_unknown_language_is_reported(console):
 
 def test_the_window_is_translated(console, node, tmp_path):
     (tmp_path / "wrong").write_text("not this one")
-    done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture",
+    done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--screenshot",
                    tmp_path / "page.png")
     assert done.stderr == "metrics-dashboard-console: Benutzername oder Passwort ist falsch.\n"
 

@@ -25,7 +25,7 @@ def root(tmp_path_factory):
 
 
 def test_it_shows_a_cluster(root, node, tmp_path):
-    run(root / "usr/bin" / NAME, "--connect", node.url, "--user", "admin", "--password-file", "-", "--picture", "page.png",
+    run(root / "usr/bin" / NAME, "--connect", node.url, "--user", "admin", "--password-file", "-", "--screenshot", "page.png",
         input=PASSWORD, cwd=tmp_path, env=environment_in(tmp_path))
     assert (tmp_path / "page.png").read_bytes().startswith(b"\x89PNG")
 

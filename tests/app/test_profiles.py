@@ -10,7 +10,7 @@ def test_a_profile_supplies_nodes_ca_and_client_certificate(console, node, tmp_p
 
     def error_output(profile):
         done = console("--profile", profile, "--readonly", "--page", "users", "--user", "admin", "--password-file", tmp_path / "password",
-                       "--picture", tmp_path / "page.png")
+                       "--screenshot", tmp_path / "page.png")
         assert done.returncode == (1 if done.stderr else 0)
         return done.stderr
 

@@ -17,7 +17,7 @@ def size_of(png):
 @pytest.mark.parametrize("page", PAGES)
 def test_a_page_is_saved_as_soon_as_its_data_has_loaded(console, node, tmp_path, page):
     image = tmp_path / "page.png"
-    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page, "--picture", image,
+    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page, "--screenshot", image,
                    "--size", "1000x700")
     assert (done.returncode, done.stderr) == (0, "")
     assert size_of(image.read_bytes()) == (1000, 700)
@@ -29,7 +29,7 @@ def test_the_first_page_takes_little_processor_time(console, node, tmp_path):
 
     def took():
         started = spent()
-        done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--picture",
+        done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--screenshot",
                        tmp_path / "page.png")
         assert done.returncode == 0, done.stderr
         return spent() - started
@@ -42,20 +42,20 @@ def test_a_token_signs_in(console, node, tmp_path):
     account = api("POST", "/api/serviceaccounts", json={"name": "pictures", "role": "Viewer"}).json()
     token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "one"}).json()["key"]
     (tmp_path / "token").write_text(token)
-    done = console("--connect", node.url, "--token-file", tmp_path / "token", "--page", "dashboards", "--picture", tmp_path / "page.png")
+    done = console("--connect", node.url, "--token-file", tmp_path / "token", "--page", "dashboards", "--screenshot", tmp_path / "page.png")
     assert (done.returncode, done.stderr) == (0, "")
 
 
 def test_a_wrong_password_is_reported(console, node, tmp_path):
     (tmp_path / "wrong").write_text("not this one")
-    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture", tmp_path / "page.png")
+    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--screenshot", tmp_path / "page.png")
     assert done.returncode == 1
     assert done.stderr == "metrics-dashboard-console: Incorrect user name or password.\n"
     assert not (tmp_path / "page.png").exists()
 
 
 def test_a_refused_connection_is_reported(console, tmp_path):
-    done = console("--connect", f"127.0.0.1:{free_port()}", "--user", "admin", "--password-file", tmp_path / "password", "--picture",
+    done = console("--connect", f"127.0.0.1:{free_port()}", "--user", "admin", "--password-file", tmp_path / "password", "--screenshot",
                    tmp_path / "page.png")
     assert done.returncode == 1
     assert "Connection refused by 127.0.0.1" in done.stderr
@@ -64,7 +64,7 @@ def test_a_refused_connection_is_reported(console, tmp_path):
 @pytest.mark.parametrize("arguments, message", [
     (["--page", "nowhere"], '--page is "nowhere", expected one of overview'),
     (["--connect", "ftp://x"], "--connect: \"ftp://x\" is not a valid node URL"),
-    (["--picture", "x.png"], "--screenshot requires a file name, and --connect"),
+    (["--screenshot", "x.png"], "--screenshot requires a file name, and --connect"),
     (["--password-file", "/missing", "--user", "a"], "--password-file: /missing cannot be read"),
     (["--code", "123"], "--code accepts only -"),
     (["--size", "9"], '--size is "9", expected a size such as 1600x1000'),
@@ -81,10 +81,3 @@ def test_invalid_arguments_are_reported(console, arguments, message):
 def test_help_and_version_need_no_display(console):
     assert "--screenshot FILE" in console("--help").stdout
     assert console("--version").stdout.startswith("Metrics Dashboard Console ")
-
-
-@pytest.mark.parametrize("older, standard", [("--look", "--theme"), ("--picture", "--screenshot")])
-def test_both_names_of_an_option_do_the_same(console, older, standard):
-    assert console(older, "x").stderr == console(standard, "x").stderr
-    assert console(older, "x").stderr.count(standard) == 1
-    assert f"{older} for {standard}" in console("--help").stdout

@@ -116,7 +116,7 @@ def test_settings_are_compared_and_stay_when_their_node_dies(tmp_path):
 def test_a_page_url_is_accepted_as_an_argument(console, own_node, tmp_path):
     write_profiles(tmp_path, {"name": "lab", "nodes": [own_node.url]},
                    {"name": "prod", "environment": "production", "nodes": [own_node.url]})
-    image = ["--user", "admin", "--password-file", tmp_path / "password", "--picture", tmp_path / "page.png"]
+    image = ["--user", "admin", "--password-file", tmp_path / "password", "--screenshot", tmp_path / "page.png"]
     for arguments, message in [(["mdash://prod/audit", *image], "prod is a production cluster"),
                                (["mdash://lab/nowhere"], '"nowhere". Expected one of'),
                                (["mdash://lab", "--connect", own_node.url], "An mdash:// link cannot be used with")]:

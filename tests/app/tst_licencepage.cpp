@@ -130,7 +130,7 @@ private Q_SLOTS:
         QProcess vendor;
         vendor.setStandardOutputFile(fileNamed(u"answer"_s));
         vendor.start(qEnvironmentVariable("MDASH_ISSUER"),
-                     {u"answer"_s, fileNamed(u"request.json"_s), u"--key"_s, qEnvironmentVariable("MDASH_KEY")});
+                     {u"reissue"_s, fileNamed(u"request.json"_s), u"--key"_s, qEnvironmentVariable("MDASH_KEY")});
         QVERIFY(vendor.waitForFinished() && vendor.exitCode() == 0);
         drop(open.page, u"answer"_s);
         WAIT_TO_SEE(open.page, u"URL|http://old.example/|http://new.example/|"_s);

@@ -28,7 +28,7 @@ def test_a_node_needs_no_gui_library(prefix):
 
 
 def test_it_issues_licences(prefix, tmp_path):
-    assert len(run(prefix / "bin/metrics-dashboard-licence", "make-key", tmp_path / "key.pem").strip()) == 43
+    assert len(run(prefix / "bin/metrics-dashboard-licence", "create-key", tmp_path / "key.pem").strip()) == 43
 
 
 def test_it_finds_its_settings_and_dashboards_and_an_upgrade_keeps_local_changes(prefix):

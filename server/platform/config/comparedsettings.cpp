@@ -86,7 +86,7 @@ ComparedSettings comparedSettings(const QString &published)
     for (const JsonValue &one : document->root().elements()) {
         const QString section = one["section"].text();
         const SettingKey *key = keys.find(section.startsWith(namedProviderPrefix) ? u"auth.generic_oauth"_s : section, one["key"].text());
-        if (!key || key->comparison == SettingKey::Comparison::PerNode || !key->aliasOf.isEmpty() || keys.isFreeSection(section) ||
+        if (!key || key->comparison == SettingKey::Comparison::PerNode || keys.isFreeSection(section) ||
             (key->isLenient && unusedMethods.contains(section)))
             continue;
         const QString value = one["print"].text(comparableSettingValue(*key, one["value"].text()));

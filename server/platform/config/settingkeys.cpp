@@ -85,18 +85,6 @@ Result<void> readMark(SettingKey &key, const QString &mark)
     return {};
 }
 
-/// An alias has the type and the default of its standard key, which is declared before it.
-Result<void> readAlias(SettingKey &key, const SettingKey *standard)
-{
-    if (!standard)
-        return fail(ErrorCode::Internal, u"defaults.ini: %1 is an alias of an unknown key"_s.arg(key.key));
-    SettingKey alias = *standard;
-    alias.aliasOf = std::exchange(alias.key, key.key);
-    alias.sentence = key.sentence;
-    key = std::move(alias);
-    return {};
-}
-
 /// How many letters to change, whatever their case.
 bool isSame(const QString &one, const QString &other)
 {
@@ -274,8 +262,7 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
         key.sentence = entry.comments.mid(0, entry.comments.size() - 1).join(u' ');
         const QString annotation = entry.comments.last().mid(1).section(u',', 0, 0).trimmed();
         TRY(readMark(key, entry.comments.last().section(u',', 1).trimmed()));
-        const bool isAlias = annotation.startsWith("alias "_L1);
-        TRY(isAlias ? readAlias(key, keys.find(key.section, annotation.section(u' ', 1))) : readType(key, annotation));
+        TRY(readType(key, annotation));
         keys.m_keys.push_back(std::move(key));
     }
     return keys;

@@ -32,7 +32,6 @@ struct SettingKey
     QString sentence;
     QStringList choices;               // of Enum
     std::optional<qint64> least, most; // of Integer, and of Duration in ms
-    QString aliasOf; // the standard key in the same section, if this key is an older alias
     bool isLenient = false; // an invalid value does not stop the node, because earlier releases ignored the key
     bool isRaised = false; // a duration below `least` is replaced by that
     bool isInheritable = true;

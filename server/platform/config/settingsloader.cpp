@@ -63,7 +63,6 @@ public:
             .and_then([this] { return applyEnvironment(); })
             .and_then([this] { return applyCommandLine(u"cfg:"_s, u"command line"_s); })
             .and_then([this] { return expandAndCheck(); })
-            .and_then([this] { return resolveAliases(); })
             .map([this] { return std::move(m_result); });
     }
 
@@ -386,28 +385,6 @@ private:
         for (ShownSetting &setting : m_result.m_free) {
             if (const auto done = expand(setting); !done)
                 return tl::unexpected(done.error());
-        }
-        return {};
-    }
-
-    /// Gives both names of a setting the value of the one that was set.
-    Result<void> resolveAliases()
-    {
-        for (Setting &older : m_result.m_settings) {
-            const SettingKey &key = *older.key;
-            if (key.aliasOf.isEmpty())
-                continue;
-            Setting &standard = *find(key.section, key.aliasOf);
-            const bool hasOlder = m_result.isConfigured(key.section, key.key);
-            const bool isEqual = key.type == SettingKey::Type::Boolean
-                                     ? m_result.boolean(key.section, key.key) == m_result.boolean(key.section, key.aliasOf)
-                                     : older.value == standard.value;
-            if (hasOlder && m_result.isConfigured(key.section, key.aliasOf) && !isEqual)
-                return fail(ErrorCode::InvalidInput, u"%1 (%2) and its older alias %3 (%4) have different values: remove one of them"_s.arg(
-                                                         standard.key->name(), standard.origin, key.name(), older.origin));
-            const Setting &source = hasOlder ? older : standard;
-            Setting &target = hasOlder ? standard : older;
-            target = {target.key, source.value, source.origin};
         }
         return {};
     }

@@ -112,7 +112,7 @@ def wait_for_migration(node, target):
 
 @contextlib.contextmanager
 def migration_stopped_at(point, node, target):
-    migrator = Process(node.command("move", "--to", target), node.folder / "move.log",
+    migrator = Process(node.command("migrate-database", "--to", target), node.folder / "move.log",
                        environment={"MD_FAILPOINT": f"{point}:stop"}).start()
     try:
         wait_until(lambda: not migrator.is_running or state_of(migrator.pid) == "T", 90, point)
@@ -133,11 +133,11 @@ def test_a_sqlite_file_is_migrated_while_users_write(node_on):
     source = api("POST", "/api/datasources", json=secret).json()["datasource"]
     gone = api("POST", "/api/folders", json={"title": "Gone"}).json()
     api("DELETE", f"/api/folders/{gone['uid']}")
-    assert "rows can be migrated" in node.run("move", "--to", "-", "--dry-run", stdin=target + "\n").stdout
+    assert "rows can be migrated" in node.run("migrate-database", "--to", "-", "--dry-run", stdin=target + "\n").stdout
 
     with Writers([node] * 3, browser.cookies) as writers:
         writers.wait_for_more()
-        moved = node.run("move", "--to", target)
+        moved = node.run("migrate-database", "--to", target)
         assert (moved.returncode, moved.stderr) == (0, "")
         wait_for_migration(node, target)
         writers.wait_for_more()
@@ -191,7 +191,7 @@ def test_a_frozen_node_loses_no_write_and_follows(node_on):
     frozen.freeze()
     with concurrent.futures.ThreadPoolExecutor() as pool:
         try:
-            assert first.run("move", "--to", target).returncode == 0
+            assert first.run("migrate-database", "--to", target).returncode == 0
             wait_for_migration(first, target)
             assert first.api()("POST", "/api/folders", json={"uid": "new", "title": "New"}).status_code == 200
             late = pool.submit(frozen.api(), "POST", "/api/folders", json={"uid": "late", "title": "Late"})
@@ -240,7 +240,7 @@ def test_data_that_does_not_fit_is_reported_and_the_old_database_stays(node_on):
     with sqlite_of(node) as file:
         file.execute("UPDATE org SET city = ?", ["x" * 300])
         file.commit()
-    moved = node.run("move", "--to", fresh_database())
+    moved = node.run("migrate-database", "--to", fresh_database())
     assert (moved.returncode, "table org of the new database" in moved.stderr, "too long" in moved.stderr) == (1, True, True)
     assert node.api()("POST", "/api/folders", json={"title": "Still here"}).status_code == 200
 
@@ -258,6 +258,6 @@ def test_rejected_migrations(node_on):
     assert "a-secret" not in node.api()("GET", "/api/audit").text + node.text()
     assert node.api()("DELETE", MIGRATION).status_code == 404
     assert closed.api()("POST", MIGRATION, json={"url": nobody}).status_code == 403
-    assert "expected --to" in node.run("move").stderr
+    assert "expected --to" in node.run("migrate-database").stderr
     node.settings["security.secret_key"] = "another-key-of-the-tests-0123456789"
-    assert "does not match the cluster's key" in node.run("move", "--to", fresh_database()).stderr
+    assert "does not match the cluster's key" in node.run("migrate-database", "--to", fresh_database()).stderr

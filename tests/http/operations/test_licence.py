@@ -105,9 +105,9 @@ def test_settings_provide_a_licence(make_node):
 
 def test_the_vendor_tool_creates_keys_and_licences(tmp_path):
     key = tmp_path / "key.pem"
-    public = vendor("make-key", key).stdout.strip()
+    public = vendor("create-key", key).stdout.strip()
     assert len(public) == 43 and key.stat().st_mode & 0o777 == 0o600
-    again = vendor("make-key", key)
+    again = vendor("create-key", key)
     assert again.returncode == 1 and str(key) in again.stderr
     assert vendor("public-key", key).stdout.strip() == public
     licence = issue("HTTPS://Metrics.Example.org:443", key=key, days=30, customer="Example")

@@ -35,7 +35,7 @@ def rename(node, url):
 
 
 def vendor_response(request, *words):
-    return subprocess.run([PROGRAM, "answer", "--key", KEY, *words], input=request, capture_output=True, text=True, timeout=60)
+    return subprocess.run([PROGRAM, "reissue", "--key", KEY, *words], input=request, capture_output=True, text=True, timeout=60)
 
 
 def test_a_preview_changes_nothing(make_node):

@@ -16,7 +16,7 @@ def issue(url, days=30, customer="Example", begin="", key=KEY):
 
 def make_key(path):
     """Creates an issuer key in that file, and returns its public key."""
-    return subprocess.run([PROGRAM, "make-key", str(path)], capture_output=True, text=True, timeout=60, check=True).stdout.strip()
+    return subprocess.run([PROGRAM, "create-key", str(path)], capture_output=True, text=True, timeout=60, check=True).stdout.strip()
 
 
 def install_licence(node, **terms):

@@ -62,36 +62,6 @@ private Q_SLOTS:
         QCOMPARE(settings->text(u"DEFAULT"_s, u"instance_name"_s), u"node-x"_s);
     }
 
-    void load_acceptsBothNamesOfASetting_data()
-    {
-        QTest::addColumn<QByteArray>("ini");
-        QTest::addColumn<QString>("variable"); // set to false
-        QTest::addColumn<QString>("expected");
-        QTest::newRow("neither") << QByteArray() << QString() << u"false"_s;
-        QTest::newRow("standard") << QByteArray("migration_api_enabled = true") << QString() << u"true"_s;
-        QTest::newRow("older") << QByteArray("move_by_api = true") << QString() << u"true"_s;
-        QTest::newRow("standard variable") << QByteArray() << u"GF_DATABASE_MIGRATION_API_ENABLED"_s << u"false"_s;
-        QTest::newRow("older variable") << QByteArray() << u"GF_DATABASE_MOVE_BY_API"_s << u"false"_s;
-        QTest::newRow("both equal") << QByteArray("migration_api_enabled = off\nmove_by_api = false") << QString() << u"false"_s;
-        QTest::newRow("both different") << QByteArray("migration_api_enabled = true") << u"GF_DATABASE_MOVE_BY_API"_s << QString();
-    }
-
-    void load_acceptsBothNamesOfASetting()
-    {
-        QFETCH(QByteArray, ini);
-        QFETCH(QString, variable);
-        QFETCH(QString, expected);
-        const auto settings = load("[database]\n" + ini, {{variable, u"false"_s}});
-        QCOMPARE(settings.has_value(), !expected.isEmpty());
-        if (!settings) {
-            QVERIFY(settings.error().detail.contains(u"line 2) and its older alias database.move_by_api (environment GF_"_s));
-            return;
-        }
-        QCOMPARE(settings->text(u"database"_s, u"migration_api_enabled"_s), expected);
-        QCOMPARE(settings->text(u"database"_s, u"move_by_api"_s), expected);
-        QCOMPARE(settings->warnings(), QStringList());
-    }
-
     void load_emptyValueChangesNothing()
     {
         QCOMPARE(load("[server]\nhttp_port =\n")->integer(u"server"_s, u"http_port"_s), 3000);
@@ -329,10 +299,8 @@ private Q_SLOTS:
         const auto keys = SettingKeys::parse(SettingKeys::embeddedDefaults());
         static const QRegularExpression read(uR"re((?:text|secret|path|boolean|integer|duration|list)\(\s*u"([\w.]+)"_s,\s*u"([\w.]+)"_s\))re"_s);
         QSet<QString> unread;
-        for (const SettingKey &key : keys->all()) {
-            if (key.aliasOf.isEmpty())
-                unread.insert(key.name());
-        }
+        for (const SettingKey &key : keys->all())
+            unread.insert(key.name());
         QDirIterator files(QStringLiteral(MDASH_SOURCE_DIR "/server"), {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
