@@ -25,6 +25,5 @@ set(CPACK_PACKAGE_DESCRIPTION "Monitors and administers clusters through any of 
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "ca-certificates, fonts-dejavu-core, libsecret-1-0, qt6-qpa-plugins, qt6-translations-l10n, tzdata")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "gnome-keyring | kwalletmanager, qt6-wayland")
-set(CPACK_DEBIAN_PACKAGE_REPLACES metrics-dashboard) # earlier releases of that package also contain the console
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "")
 ]])

@@ -26,7 +26,6 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "highly available dashboard and alerting s
 set(CPACK_PACKAGE_DESCRIPTION "Runs as a single node on SQLite, or as a cluster that shares one PostgreSQL, MySQL or MariaDB database.")
 set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} ${PROJECT_NAME} node /)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
-set(CPACK_DEBIAN_PACKAGE_REPLACES metrics-dashboard-console) # earlier releases of that package can contain the licence tool
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "ca-certificates, libqt6sql6-mysql, libqt6sql6-psql, libqt6sql6-sqlite, passwd, tzdata")
 if(MDASH_RENDERER)
     string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS ", fonts-dejavu-core")

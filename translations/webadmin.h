@@ -30,18 +30,12 @@ qtTrId("admin.copyLink");
 qtTrId("admin.tokens");
 //% "Alert rules"
 qtTrId("uses.rules");
-//% "Permissions on folders"
-qtTrId("uses.folderPermissions");
-//% "Permissions on dashboards"
-qtTrId("uses.dashboardPermissions");
 //% "Alert rules that are deleted too and stop sending notifications"
 qtTrId("uses.rulesInside");
 //% "Linked alert rules (they keep running unless their folder is deleted)"
 qtTrId("uses.linkedRules");
 //% "Selected"
 qtTrId("uses.selected");
-//% "Home dashboard of"
-qtTrId("uses.homes");
 //% "%1: %2"
 qtTrId("uses.counted");
 //% "%1: %2 and %3 more"

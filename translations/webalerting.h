@@ -208,8 +208,6 @@ qtTrId("alerting.showProblems");
 qtTrId("alerting.oldestPending");
 //% "Delivery status unavailable."
 qtTrId("alerting.deliveryUnknown");
-//% "Not supported by this node’s version."
-qtTrId("alerting.deliveryTooOld");
 //% "Show all %1 attempts"
 qtTrId("alerting.earlierAttempts");
 //% "Suppressed notifications"

@@ -264,8 +264,6 @@ qtTrId("crashes.title");
 qtTrId("crashes.show");
 //% "No crashes were reported in the last seven days."
 qtTrId("crashes.none");
-//% "This node's version does not report crashes."
-qtTrId("crashes.unsupported");
 //% "Newer crash reports could not be loaded."
 qtTrId("crashes.outdated");
 //: column: such as SIGSEGV

@@ -32,10 +32,7 @@ void respondToBrowser(QTcpSocket &browser, const QByteArray &status, const QStri
 BrowserSignIn::BrowserSignIn(QObject *parent) : QObject(parent)
 {
     m_limit.setSingleShot(true);
-    connect(&m_limit, &QTimer::timeout, this, [this] {
-        end(fail(ErrorCode::Timeout,
-                 tr("The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.")));
-    });
+    connect(&m_limit, &QTimer::timeout, this, [this] { end(fail(ErrorCode::Timeout, tr("The browser did not respond. Try again."))); });
     connect(&m_server, &QTcpServer::newConnection, this, &BrowserSignIn::accept);
 }
 

@@ -1,7 +1,6 @@
 #include "client/clustermonitor.h"
 
 #include "api/alerting/deliverystatus.h"
-#include "base/json.h"
 
 #include <algorithm>
 
@@ -118,31 +117,9 @@ void ClusterMonitor::fetchDeliveryStatus(Target &target)
     }
     const ApiCall call{.path = u"/api/alerting/delivery-status?brief=true"_s, .deadline = 5s};
     client->fetch<DeliveryStatus>(call, &target, [this, &target](const Result<DeliveryStatus> &status) {
-        if (!status && status.error().code == ErrorCode::NotFound)
-            return fetchLateMessage(target, {u"queued"_s, u"claimed"_s, u"sending"_s});
         target.seesMessages = status.has_value();
         if (status)
             target.lateMessage = undeliveredMessage(*status);
-    });
-}
-
-/// Fallback for older nodes, which have no delivery-status route.
-void ClusterMonitor::fetchLateMessage(Target &target, QStringList states)
-{
-    ClusterClient *client = m_clientOf(target.profile.id);
-    if (!client || states.isEmpty())
-        return target.lateMessage.clear();
-    const ApiCall call{.path = u"/api/alerting/notifications?limit=1&to=now-5m&state="_s + states.takeFirst(), .deadline = 5s};
-    client->send(call, &target, [this, &target, states](const Result<ApiResponse> &response) {
-        const auto document = JsonDocument::parse(response ? response->body.toStdString() : std::string());
-        target.seesMessages = document.has_value();
-        if (!document)
-            return;
-        const auto late = document->root()["notifications"].elements();
-        if (late.empty())
-            return fetchLateMessage(target, states);
-        target.lateMessage = tr("Notification for \"%1\" to %2 has been undelivered for more than 5 minutes.")
-                                 .arg(late.front()["title"].text(), late.front()["receiver"].text());
     });
 }
 

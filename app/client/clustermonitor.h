@@ -51,7 +51,6 @@ private:
     void probe(Target &target);
     void probeBalancer(Target &target, const NodeFinder::Found &ready);
     void fetchDeliveryStatus(Target &target);
-    void fetchLateMessage(Target &target, QStringList states);
     void report(const Target &target, HealthProblem problem, const QString &detail, std::optional<int> roundTripMs = {});
 
     QString m_certificatesFile;

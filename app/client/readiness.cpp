@@ -30,7 +30,7 @@ QString databaseFaultText(const QString &category)
         return ReadinessTexts::tr("The database disk is full.");
     if (category == "database-emptied"_L1)
         return ReadinessTexts::tr("The database does not hold this cluster. Run the command restore or migrate on a node.");
-    return ReadinessTexts::tr("The database is unavailable."); // older nodes report no category
+    return ReadinessTexts::tr("The database is unavailable.");
 }
 
 } // namespace

@@ -94,16 +94,11 @@ void signIn(HttpClient &http, const QUrl &node, const Credentials &credentials, 
                .path = u"/api/login/console"_s,
                .body = bodyOf(credentials),
                .deadline = std::chrono::seconds(10)},
-              context, [&http, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
-                  const bool isComplete = outcome.kind == Kind::Responded;
-                  if (isComplete && outcome.status == 200)
-                      return done(sessionIn(outcome, credentials));
-                  const bool isUnknownRoute =
-                      isComplete && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
-                  if (!isUnknownRoute || credentials.kind == Credentials::Kind::Code)
-                      return done(rejection(outcome, credentials));
-                  const QByteArray pair = credentials.user.toUtf8() + ':' + credentials.secret.reveal();
-                  verifyCredentials(http, node, credentials, Secret("Basic " + pair.toBase64()), context, done);
+              context, [credentials, done = std::move(done)](const NodeOutcome &outcome) {
+                  if (outcome.kind == Kind::Responded && outcome.status == 200)
+                      done(sessionIn(outcome, credentials));
+                  else
+                      done(rejection(outcome, credentials));
               });
 }
 

@@ -12,7 +12,7 @@
 
 namespace mdash::console {
 
-/// Certificate details for the user to verify. For a certificate accepted in an older release, only the fingerprint is stored.
+/// Certificate details for the user to verify. A stored entry may have only the fingerprint.
 struct CertificateInfo
 {
     QString fingerprint; // SHA-256, `AB:CD:…`

@@ -86,10 +86,10 @@ void WriteGuard::open(const QString &reason)
         return opened(text, m_span);
     m_again.stop();
     m_client.fetch<WriteWindow>(windowCall("PUT", jsonOf(WriteWindowOpening{text})), this, [this, text](const Result<WriteWindow> &window) {
-        if (window || window.error().code == ErrorCode::NotFound) {
-            m_isAlone = !window;
+        if (window) {
+            m_isAlone = false;
             const bool isWanted = m_isFetching || isOpen(); // otherwise the user cancelled meanwhile
-            return isWanted ? opened(text, window ? std::chrono::milliseconds(window->remainingMs) : m_span) : close();
+            return isWanted ? opened(text, std::chrono::milliseconds(window->remainingMs)) : close();
         }
         m_problem = window.error().detail;
         guardSession();
@@ -141,8 +141,7 @@ void WriteGuard::guardSession()
         return;
     m_client.send(windowCall("DELETE"), this, [this](const Result<ApiResponse> &responded) {
         m_isAlone = !responded;
-        if (!responded && !isOpen() && responded.error().code != ErrorCode::NotFound &&
-            responded.error().code != ErrorCode::Unauthenticated)
+        if (!responded && !isOpen() && responded.error().code != ErrorCode::Unauthenticated)
             m_again.start(5s);
         Q_EMIT changed();
     });

@@ -39,8 +39,7 @@ public:
     [[nodiscard]] const QString &reason() const { return m_reason; }
     /// Why the last attempt to enable write access failed.
     [[nodiscard]] const QString &problem() const { return m_problem; }
-    /// Whether only the console enforces the restriction. Without a session, or with older nodes, the server neither blocks writes nor
-    /// records the reason.
+    /// Whether only the console enforces the restriction. Without a session, the server neither blocks writes nor records the reason.
     [[nodiscard]] bool isAlone() const { return m_isAlone; }
 
 Q_SIGNALS:

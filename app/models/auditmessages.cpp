@@ -119,8 +119,7 @@ QString auditMessage(const AuditEvent &event)
     const AuditKind *kind = auditKindOf(event.kind);
     const QString name = auditObjectName(event);
     const QString phrase = kind ? AuditMessages::tr(kind->phrase).replace("%1"_L1, name) : QString(event.kind + u' ' + name);
-    const AuditWording wording =
-        event.wording.value_or(AuditWording{u"{actor}: {new} ({object})"_s, {}, {}, event.action}); // an older node
+    const AuditWording wording = event.wording.value_or(AuditWording{u"{actor}: {new} ({object})"_s, {}, {}, event.action});
     const QString related = event.relatedName.isEmpty() ? AuditMessages::tr("(name not recorded)") : event.relatedName;
     const QString message = filledAuditText(serverText(wording.text), {{u"actor"_s, auditActorText(event)},
                                                                        {u"name"_s, name},

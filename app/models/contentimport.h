@@ -4,8 +4,7 @@
 
 namespace mdash::console {
 
-// Imports the files of an export through /api/content/import. A node of an earlier release lacks that route, so it cannot create a copy
-// without its permissions.
+// Imports the files of an export through /api/content/import.
 
 /// Asks the node what @p steps would do to permissions, folders, library panels and data sources.
 [[nodiscard]] ApiCall contentPreviewCall(const std::vector<ImportStep> &steps, const ExportedContent &content,

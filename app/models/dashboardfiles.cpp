@@ -135,7 +135,7 @@ private:
             });
     }
 
-    /// The permissions of a folder are unknown if its file is damaged or from an earlier release.
+    /// The permissions of a folder are unknown if its file is damaged or does not list them.
     void enterFolder(const QDir &directory, WalkedDirectory &walked)
     {
         const QFileInfo note(directory.filePath(folderNoteName));
@@ -172,7 +172,7 @@ private:
             file.libraryPanelUids = own->libraryPanelUids;
             m_parts.emplace(companion.lastModified(), std::move(part));
         } else if (file.access.usesDefaults && file.inputs.empty() && place.fileName() == fileNameOf(file.title, file.uid)) {
-            file.access = {}; // exported by an earlier release, or copied without its companion file; an export for sharing has inputs
+            file.access = {}; // it has no companion file; an export for sharing has inputs
             m_found.isExport = true;
         }
         return {};

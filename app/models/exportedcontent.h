@@ -17,7 +17,7 @@ public:
     void addFolder(const ExportedFolder &folder);
     /// Adds the library panels of @p part with their folders, and its data sources.
     void addLibraryAndSources(const ContentExport &part);
-    /// Adds a data source that no file describes, as in the exports of earlier releases.
+    /// Adds a data source that no file describes.
     void addSource(const SourceRef &ref);
 
     [[nodiscard]] bool hasFolder(const QString &uid) const { return m_folderAt.contains(uid); }

@@ -16,16 +16,14 @@ struct LicenceTexts
     Q_DECLARE_TR_FUNCTIONS(Licence)
 };
 
-constexpr qint64 dayMs = 86'400'000;
-
 } // namespace
 
-LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now)
+LicenceSummary summariseLicence(const LicenceReport &licence)
 {
     if (licence.state == "none"_L1)
         return {State::Info, LicenceTexts::tr("No licence."), {}};
     if (licence.state == "valid"_L1) {
-        const qint64 days = licence.daysLeft.value_or((licence.exp * 1000 - now + dayMs - 1) / dayMs);
+        const qint64 days = licence.daysLeft.value_or(0);
         const bool endsSoon = days <= licenceWarningDays && !(licence.next && licence.next->isSeamless);
         const QString word = licence.graceUntil > 0 ? LicenceTexts::tr("Host renamed.")
                              : endsSoon             ? LicenceTexts::tr("Expires soon.")
@@ -58,7 +56,7 @@ QStringList licenceFeatureNames(const LicenceReport &licence)
 
 bool trustsNoKey(const LicenceReport &licence)
 {
-    return licence.trustedKeys && licence.trustedKeys->empty();
+    return licence.trustedKeys.empty();
 }
 
 } // namespace mdash::console

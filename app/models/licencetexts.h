@@ -13,14 +13,12 @@ struct LicenceSummary
     QString left; // such as "12 days left"; empty if the licence does not expire
     QString badge{}; // short form of `left`
 };
-/// @p now (epoch ms) is used only for older nodes, which do not report the remaining days.
-[[nodiscard]] LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now);
+[[nodiscard]] LicenceSummary summariseLicence(const LicenceReport &licence);
 
 /// Formats a licence timestamp as a local date, or `–` for 0.
 [[nodiscard]] QString licenceDayText(qint64 epochSeconds);
 /// The features that the licence adds to the open edition.
 [[nodiscard]] QStringList licenceFeatureNames(const LicenceReport &licence);
-/// False for an older node, which does not report its keys.
 [[nodiscard]] bool trustsNoKey(const LicenceReport &licence);
 
 } // namespace mdash::console

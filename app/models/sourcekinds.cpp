@@ -15,7 +15,7 @@ void SourceKinds::fetch(ClusterClient &client, QObject *owner)
         return;
     client.send({.path = u"/api/datasource-types"_s}, owner, [this](const Result<ApiResponse> &response) {
         const auto document = response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); });
-        m_isFetched = document || document.error().code == ErrorCode::NotFound;
+        m_isFetched = document.has_value();
         if (document && document->root().isArray())
             m_types = readSourceTypes(document->root());
     });

@@ -10,7 +10,7 @@ namespace mdash::console {
 
 class ClusterClient;
 
-/// The data source types of a cluster. They are those of this release until a node has described its own, which older nodes never do.
+/// The data source types of a cluster. They are the built-in ones until a node has described its own.
 class SourceKinds
 {
     Q_DECLARE_TR_FUNCTIONS(SourceKinds)

@@ -59,7 +59,7 @@ QJsonObject Layouts::arrangement() const
 void Layouts::arrange(const QJsonObject &layout)
 {
     m_window.restoreState(unpacked(layout[u"docks"]), layoutVersion);
-    m_window.setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea); // layouts of 0.3.0 have another
+    m_window.setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea); // a stored layout may have another
     m_navigation.show();
     const int kept = layout[u"navigation"].toInt();
     m_window.resizeDocks({&m_navigation}, {kept > 0 ? kept : m_navigation.widget()->sizeHint().width()}, Qt::Horizontal);

@@ -37,8 +37,6 @@ ChartLine lineOfNode(const QString &name, const QString &colour, const std::vect
     return line;
 }
 
-const QString messagesMetric = u"md_notify_sent_total"_s; // older nodes reject this name
-
 std::vector<NodeMetric> metricsFor(NodeCharts::Choice choice)
 {
     using Kind = NodeMetric::Kind;
@@ -48,7 +46,7 @@ std::vector<NodeMetric> metricsFor(NodeCharts::Choice choice)
         return {requests,
                 latency,
                 {NodeCharts::tr("Query errors, %"), "md_query_errors_total", 100, Kind::Share, "md_queries_total"},
-                {NodeCharts::tr("Notifications/min"), messagesMetric.toStdString(), 60, Kind::Counter}};
+                {NodeCharts::tr("Notifications/min"), "md_notify_sent_total", 60, Kind::Counter}};
     return {requests,
             latency,
             {NodeCharts::tr("CPU, %"), "process_cpu_seconds_total", 100, Kind::Counter},
@@ -132,11 +130,9 @@ void NodeCharts::fetch(const QStringList &names, qint64 to)
     const qint64 rangeMs = chosenRangeMs(*m_range);
     const QString path =
         u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(to - rangeMs).arg(to).arg(chartStepMs(rangeMs));
-    m_client.fetch<MetricReport>({.path = path}, this, [this, names, to, rangeMs](const Result<MetricReport> &metrics) {
+    m_client.fetch<MetricReport>({.path = path}, this, [this, to, rangeMs](const Result<MetricReport> &metrics) {
         if (rangeMs != chosenRangeMs(*m_range))
             return;
-        if (QStringList older = names; !metrics && metrics.error().code == ErrorCode::InvalidInput && older.removeOne(messagesMetric))
-            return fetch(older, to);
         if (!metrics)
             return showUnavailable(metrics.error());
         m_respondedAt = to;

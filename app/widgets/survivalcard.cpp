@@ -123,8 +123,7 @@ void SurvivalCard::showReport(const Result<SurvivalReport> &report)
 {
     showOutcome(*this, report);
     if (!report)
-        return m_summary->showMessage(State::Unknown,
-                                      report.error().code == ErrorCode::NotFound ? tr("Not supported by this node") : tr("Unknown"));
+        return m_summary->showMessage(State::Unknown, tr("Unknown"));
     if (report->expectedNodes != m_report.expectedNodes)
         m_expected->setValue(report->expectedNodes);
     m_report = *report;

@@ -51,7 +51,7 @@ struct Dependants
     QString kind;
     qint64 count = 0;
     std::vector<QString> titles; // the first ten; only for administrators
-    UserText label{}; // of the kind; nodes of release 3 send none
+    UserText label{}; // of the kind
     bool blocksDeletion = false;
 };
 

@@ -88,7 +88,7 @@ struct AuditPage
 {
     std::vector<AuditEvent> events;
     qint64 next = 0; // pass it as `?next=` to get older events; 0 if there are none
-    QString query = {}; // the search words; an older node ignores them and omits this field
+    QString query = {}; // the search words
 };
 template<>
 inline constexpr auto members<AuditPage> =

@@ -40,7 +40,7 @@ struct MemberReport
     std::optional<QString> waitsFor;
     qint64 shards = 0;
     bool self = false; // this is the responding node
-    QString url; // base URL for clients, ending in '/'; older nodes omit it
+    QString url; // base URL for clients, ending in '/'
     UserText ifLost{}; // the work that no other node would take over; empty if there is none
     bool awaitsLoadBalancer = false; // it drains, and has not yet seen whether the load balancer obeys that
     friend bool operator==(const MemberReport &, const MemberReport &) = default;

@@ -23,7 +23,7 @@ struct RestartStep
     RestartPhase phase = RestartPhase::Waiting;
     qint64 incarnation = 0; // of the process that is replaced
     QString version{}; // after the restart
-    // From the node's plan. A node of version 0.3.0 drops these when it updates the task.
+    // From the node's plan.
     QString digest{}, publicUrl{};
     QStringList changedSettings{}, findings{};
     bool isOnlyNode = false; // and the downtime is confirmed
@@ -42,7 +42,7 @@ struct TaskDetail
     std::vector<RestartStep> steps{};
     qint64 bytes = 0; // of a backup that was downloaded
     QString sha256{}; // in hex, once it is complete
-    std::optional<bool> isConfirmed{}; // by its client; absent until it is complete, and in version 0.3.0
+    std::optional<bool> isConfirmed{}; // by its client; absent until it is complete
     bool isOfFormerKey = false; // the secret key has changed since this backup
 
     [[nodiscard]] bool isUnconfirmedDownload() const { return !sha256.isEmpty() && isConfirmed != true; }

@@ -24,7 +24,7 @@ struct ContentHit
 {
     qint64 id = 0;
     QString uid, title;
-    QString uri; // for old clients
+    QString uri; // as in Grafana's search API
     QString url; // path of the page
     QString slug;
     QString type;

@@ -35,7 +35,7 @@ struct LicenceReport
     qint64 graceUntil = 0; // epoch seconds; after a host rename, the licence is valid on the new host until then at the latest
     std::optional<qint64> daysLeft; // while the licence is valid: remaining days, rounded up, by the database clock
     std::vector<QString> features; // features that are enabled now: "usage-history", "reports"
-    std::optional<std::vector<std::string>> trustedKeys{}; // ids of the issuer keys that this node trusts; absent on older nodes
+    std::vector<std::string> trustedKeys{}; // ids of the issuer keys that this node trusts
     std::optional<NextLicence> next{};
 };
 template<>
@@ -95,7 +95,7 @@ inline constexpr auto members<LicencePreview> =
 struct LicenceNodeStatus
 {
     QString nodeId{}, name{};
-    QString state{}; // as in LicenceReport, or "unknown" if the node has just started or runs an older release
+    QString state{}; // as in LicenceReport, or "unknown" if the node has just started
     qint64 version = 0;
     QString jti{};
     QString host{}; // host of the node's root_url

@@ -14,7 +14,7 @@ struct ReadinessReport
     QString state, database, schema;
     UserText waitingFor;
     double eventLagSeconds = 0;
-    /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied. Older nodes omit it.
+    /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied.
     QString reason = {};
     std::optional<OutageReport> outage = {};
 };

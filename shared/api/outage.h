@@ -69,7 +69,7 @@ struct NodeOutageReadiness
     QString id, name;
     std::optional<qint64> copyAgeSeconds{}; // absent without a usable copy
     std::optional<std::vector<PeerCheck>> peers{}; // on request; absent if the node did not respond
-    // Other nodes report these only while the database fails. Absent if the node did not respond, or is too old.
+    // Other nodes report these only while the database fails. Absent if the node did not respond.
     std::optional<std::vector<HostFinding>> hosts{};
     std::optional<OutageReport> outage{};
     bool usesPatroni = false; // only of the node that responds

@@ -5,7 +5,7 @@
 namespace mdash {
 
 /// A regular expression that Grafana, Alertmanager or Prometheus would run in Go. RE2 runs it in linear time. A pattern that RE2 rejects
-/// but Regex accepts, such as a lookahead, falls back to Regex, because earlier releases accepted it. Copies share the compiled form.
+/// but Regex accepts, such as a lookahead, falls back to Regex, because stored patterns may use it. Copies share the compiled form.
 /// Thread-safe.
 class GoRegex
 {

@@ -61,8 +61,7 @@ QRectF drawDial(const Canvas &canvas, QRectF box, const view::StatsBody &body, c
     const double width = 0.4 * style.barWidth, middle = 0.92 - width / 2, inner = 0.92 - width, value = item.ratio.value_or(0);
     if (style.centreGlow)
         dial.disc(dial.centre, inner, faded(canvas.theme.fill(item.colour), 0.25), 0);
-    const auto arcs = item.arcs.empty() ? std::vector<view::GaugeArc>{{0, 1}, {0, value, item.colour}} : item.arcs; // from an older node
-    for (const auto &[from, to, colour] : arcs) {
+    for (const auto &[from, to, colour] : item.arcs) {
         if (style.barGlow && !colour.empty())
             dial.arc(from, to, middle, width + 0.06, faded(canvas.theme.fill(colour), 0.15));
         dial.arc(from, to, middle, width, colour.empty() ? canvas.theme.token("hover") : canvas.theme.fill(colour), style.rounded);

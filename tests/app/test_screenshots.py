@@ -17,8 +17,8 @@ def size_of(png):
 @pytest.mark.parametrize("page", PAGES)
 def test_a_page_is_saved_as_soon_as_its_data_has_loaded(console, node, tmp_path, page):
     image = tmp_path / "page.png"
-    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page, "--screenshot", image,
-                   "--size", "1000x700")
+    done = console("--connect", node.url, "--user", "admin", "--password-file", tmp_path / "password", "--page", page,
+                   "--screenshot", image, "--size", "1000x700")
     assert (done.returncode, done.stderr) == (0, "")
     assert size_of(image.read_bytes()) == (1000, 700)
 

@@ -29,7 +29,7 @@ void endPeopleReading(const std::shared_ptr<PeopleLoad> &reading)
     offThread(reading->context, join, reading->done);
 }
 
-/// Returns a callback that stores a response in @p list. Unless the list is @p needed, Forbidden and NotFound (older nodes) are ignored.
+/// Returns a callback that stores a response in @p list. Unless the list is @p needed, Forbidden is ignored.
 template<class List>
 auto storingInto(const std::shared_ptr<PeopleLoad> &reading, List UserLists::*list, bool needed = false)
 {
@@ -37,7 +37,7 @@ auto storingInto(const std::shared_ptr<PeopleLoad> &reading, List UserLists::*li
     return [reading, list, needed](auto response) {
         if (response)
             reading->lists.*list = std::move(*response);
-        else if (needed || (response.error().code != ErrorCode::Forbidden && response.error().code != ErrorCode::NotFound))
+        else if (needed || response.error().code != ErrorCode::Forbidden)
             reading->error = response.error();
         if (--reading->awaited == 0)
             endPeopleReading(reading);

@@ -140,11 +140,6 @@ void AuditLogPage::load()
         if (query != m_query)
             return;
         const bool isSearch = query.startsWith("&query="_L1);
-        if (page && isSearch && page->query.isEmpty()) {
-            setFreshness(*m_view, Freshness::Failed);
-            m_export->setEnabled(false);
-            return m_problem->showMessage(State::Warning, {}, tr("This node runs an older version that cannot search the audit log."));
-        }
         showOutcome(*m_view, page);
         if (!page)
             return setFailed(page.error());

@@ -43,14 +43,14 @@ struct TrashLoad
     std::vector<TrashItem> items = {};
 };
 
-/// Last step of the load. Older nodes lack this route and restore neither public links nor alert rules.
+/// Last step of the load.
 void readTrashAttachments(const std::shared_ptr<TrashLoad> &reading)
 {
     const ApiCall call{.path = u"/api/trash"_s};
     reading->client.send(call, reading->context, [reading](const Result<ApiResponse> &response) {
-        if (!response && response.error().code != ErrorCode::NotFound)
+        if (!response)
             return reading->done(tl::unexpected(response.error()));
-        const auto trash = JsonDocument::parse(response ? response->body.toStdString() : std::string("{}"));
+        const auto trash = JsonDocument::parse(response->body.toStdString());
         if (!trash)
             return reading->done(tl::unexpected(trash.error()));
         std::map<QString, JsonValue> newest;

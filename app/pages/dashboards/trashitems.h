@@ -12,7 +12,7 @@ struct TrashItem
     QString deletedAt; // ISO 8601
     bool hasPublicLink = false;
     QStringList alertRules = {}; // titles of the rules that are restored with it
-    QString path = {}; // under /api/trash; empty on older nodes
+    QString path = {}; // under /api/trash; empty if the item left the trash during the load
 };
 
 /// Returns @p tops and all their descendants in @p hits. Each folder precedes its contents.

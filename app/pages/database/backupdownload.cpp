@@ -31,8 +31,6 @@ public:
     void confirm(const ClusterTask &task, const File &file) const
     {
         const QString saved = tr("Saved and verified: %1. A restore also needs the secret key.").arg(file->sizeText());
-        if (!task.detail.isConfirmed.has_value()) // version 0.3.0 takes no confirmation
-            return file->finish(saved);
         ApiCall call = ApiCall::submit("POST", u"/api/cluster/tasks/%1/confirm"_s.arg(task.id), jsonOf(BackupReceipt{file->sha256()}));
         call.ticket = file->job().ticket;
         sendIdempotent(

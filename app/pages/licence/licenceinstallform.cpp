@@ -107,9 +107,7 @@ void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
     m_changesView->setVisible(m_changes.rowCount() > 0);
     if (!preview) {
         const ErrorCode code = preview.error().code;
-        m_install->setEnabled(code == ErrorCode::NotFound);
-        if (code == ErrorCode::NotFound)
-            return m_outcome->showMessage(State::Info, {}, tr("This node's version cannot preview a licence."));
+        m_install->setEnabled(false);
         return m_outcome->showMessage(State::Warning, {}, preview.error().detail,
                                       code == ErrorCode::InvalidInput ? QString() : tr("Try again"));
     }

@@ -15,7 +15,6 @@
 #include "widgets/rowsview.h"
 
 #include <QAction>
-#include <QDateTime>
 #include <QDragEnterEvent>
 #include <QGridLayout>
 #include <QMimeData>
@@ -35,14 +34,13 @@ QWidget *createCard(const QString &title, QWidget *content, int stretch = 1)
     return card;
 }
 
-/// Older nodes lack the route. In that case the error is shown as the table's empty text.
 void showLicenceRows(RowsView &view, KeyedModel &model, const Result<std::vector<Row>> &rows, const QString &emptyText)
 {
-    if (!rows && rows.error().code != ErrorCode::NotFound)
+    if (!rows)
         return showFailure(view, rows.error());
     setFreshness(view, Freshness::Fresh);
-    view.setEmptyText(rows ? UserText(emptyText) : rows.error().detail);
-    model.setRows(rows ? *rows : std::vector<Row>());
+    view.setEmptyText(emptyText);
+    model.setRows(*rows);
 }
 
 QString droppedFile(const QDropEvent &event)
@@ -127,8 +125,7 @@ void LicencePage::fetchDetail(const QString &path, std::function<void(const Resu
 {
     ++m_openDetails;
     m_client.fetch<Type>({.path = path}, this, [this, take = std::move(take)](const Result<Type> &response) {
-        const bool isUnknown = !response && response.error().code == ErrorCode::NotFound;
-        take(isUnknown ? Result<Type>(fail(ErrorCode::NotFound, tr("Not supported by this node's version."))) : response);
+        take(response);
         if (--m_openDetails == 0)
             setReady();
     });
@@ -150,7 +147,7 @@ void LicencePage::fetchDetails()
 void LicencePage::showLicence(const LicenceReport &licence)
 {
     m_licence = licence;
-    const LicenceSummary summary = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    const LicenceSummary summary = summariseLicence(licence);
     const bool needsAnother = summary.state == State::Warning || summary.state == State::Down;
     const bool isInstalled = licence.state != "none"_L1;
     m_state->showMessage(summary.state, isInstalled || trustsNoKey(licence) ? summary.word : QString(),
@@ -163,7 +160,7 @@ void LicencePage::showLicence(const LicenceReport &licence)
 
 void LicencePage::showBadge(const LicenceReport &licence)
 {
-    const LicenceSummary summary = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    const LicenceSummary summary = summariseLicence(licence);
     Q_EMIT badgeChanged({summary.state == State::Warning ? summary.badge : QString(),
                          summary.state == State::Ok || summary.state == State::Info ? State::None : summary.state});
 }

@@ -73,7 +73,7 @@ std::vector<Fact> licenceFacts(const LicenceReport &licence, const QString &left
         return left.isEmpty() ? day(end) : plain(LicenceRows::tr("%1 (%2)").arg(licenceDayText(end), left));
     };
     QStringList keys;
-    for (const std::string &key : licence.trustedKeys.value_or(std::vector<std::string>()))
+    for (const std::string &key : licence.trustedKeys)
         keys.append(QString::fromStdString(key));
     return {{LicenceRows::tr("Status"), stateCell(licence.state)},
             {LicenceRows::tr("Customer"), plain(licence.company)},

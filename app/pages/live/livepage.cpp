@@ -95,9 +95,7 @@ void LivePage::onStarted(const QString &node)
     m_node = node;
     m_tail->append(connectionLiveEvent({tr("Connected"), {}, State::Ok}, node, {}).cells);
     const QStringList rejected = std::exchange(m_rejected, {});
-    if (rejected.contains(alertStatesChannel))
-        m_notice->showMessage(State::Info, {}, tr("Alert state changes are not supported by this node's version."));
-    else if (!rejected.isEmpty())
+    if (!rejected.isEmpty())
         m_notice->showMessage(State::Info, {}, tr("Only organisation admins can see who edits and saves dashboards."));
     else
         m_notice->clear();

@@ -54,8 +54,7 @@ void RunningQueriesView::refresh()
             return showQueries(*queries);
         if (!m_client.state().databaseFault.isEmpty()) // the window reports the outage
             return showGaps({});
-        const bool isUnknown = queries.error().code == ErrorCode::NotFound;
-        showGaps({isUnknown ? UserText(tr("Not supported by this node's version.")) : queries.error().detail});
+        showGaps({queries.error().detail});
     });
 }
 

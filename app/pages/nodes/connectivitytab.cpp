@@ -37,10 +37,7 @@ QString encodedUidOf(const ConnectivityTarget &server)
 
 Cell silentCell()
 {
-    return {ConnectivityTab::tr("No response"),
-            {},
-            State::Unknown,
-            ConnectivityTab::tr("The node is busy, unreachable, or runs an older version.")};
+    return {ConnectivityTab::tr("No response"), {}, State::Unknown, ConnectivityTab::tr("The node is busy or unreachable.")};
 }
 
 Cell redisCell(const QString &redis)

@@ -108,19 +108,16 @@ void CrashesTab::fetch()
         return;
     m_client.fetch<CrashList>({.path = u"/api/cluster/crashes"_s}, this, [this](const Result<CrashList> &list) {
         m_isFetching = false;
-        if (!list && list.error().code != ErrorCode::NotFound)
+        if (!list)
             return showProblem(list.error());
         clearProblem();
         std::vector<Row> refusals, crashes;
-        if (list) {
-            std::ranges::transform(list->refusals, std::back_inserter(refusals), refusalRow);
-            std::ranges::transform(list->crashes, std::back_inserter(crashes), crashRow);
-        }
+        std::ranges::transform(list->refusals, std::back_inserter(refusals), refusalRow);
+        std::ranges::transform(list->crashes, std::back_inserter(crashes), crashRow);
         m_refusals.setRows(refusals);
         m_crashes.setRows(crashes);
         m_refusalsPart->setVisible(!refusals.empty());
-        m_crashesView->setEmptyText(list ? tr("No crashes were reported in the last seven days.")
-                                         : tr("This node's version does not report crashes."));
+        m_crashesView->setEmptyText(tr("No crashes were reported in the last seven days."));
         for (RowsView *view : {m_refusalsView, m_crashesView}) {
             if (!view->currentIndex().isValid())
                 view->setCurrentIndex(view->rows().index(0, 0));

@@ -16,9 +16,7 @@ void NodeTab::showProblem(const Error &error)
     showFailure(*this, error);
     if (error.messageId.startsWith(QLatin1StringView("database.")) || error.code == ErrorCode::Unauthenticated)
         return m_problem->clear();
-    const bool isUnknownRoute = error.code == ErrorCode::NotFound && error.messageId != QLatin1StringView("cluster.nodeNotFound");
-    m_problem->showMessage(State::Warning, tr("Loading failed."),
-                           isUnknownRoute ? UserText(tr("Not supported by this node's version.")) : error.detail);
+    m_problem->showMessage(State::Warning, tr("Loading failed."), error.detail);
 }
 
 void NodeTab::clearProblem()

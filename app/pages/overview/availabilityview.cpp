@@ -96,7 +96,7 @@ void AvailabilityView::showBoxes()
     QStringList notes;
     std::ranges::transform(m_chain.notes, std::back_inserter(notes), serverText);
     if (m_error && m_statusFeed.isCurrent())
-        notes.append(m_error->code == ErrorCode::NotFound ? tr("This node's version reports only the nodes.") : QString(m_error->detail));
+        notes.append(QString(m_error->detail));
     if (m_error && !m_statusFeed.databaseFault().isEmpty())
         notes.append(tr("Data sources, contact points and predictions are unknown until the database is back."));
     m_hint->setText(notes.isEmpty() ? tr("Select boxes to see what their loss would do. ◆ marks a single point of failure.")

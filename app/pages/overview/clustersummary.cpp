@@ -9,7 +9,6 @@
 #include "pages/overview/linkbutton.h"
 #include "widgets/statelabel.h"
 
-#include <QDateTime>
 #include <QGridLayout>
 
 using namespace Qt::Literals::StringLiterals;
@@ -21,7 +20,7 @@ using SummaryValue = ClusterSummary::Value;
 
 SummaryValue licenceSummary(const LicenceReport &licence)
 {
-    const LicenceSummary result = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    const LicenceSummary result = summariseLicence(licence);
     return {result.state, result.word, result.left};
 }
 
@@ -68,9 +67,7 @@ SummaryValue sessionsSummary(const SessionPage &sessions)
 
 SummaryValue failureSummary(const Error &error)
 {
-    return {State::Unknown, error.code == ErrorCode::Forbidden  ? ClusterSummary::tr("No permission")
-                            : error.code == ErrorCode::NotFound ? ClusterSummary::tr("Not supported by this node")
-                                                                : ClusterSummary::tr("Unknown")};
+    return {State::Unknown, error.code == ErrorCode::Forbidden ? ClusterSummary::tr("No permission") : ClusterSummary::tr("Unknown")};
 }
 
 } // namespace

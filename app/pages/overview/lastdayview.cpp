@@ -69,10 +69,8 @@ void LastDayView::refresh(qint64 lastEventId)
         m_note->setVisible(!timeline);
         if (timeline)
             return showTimeline(*timeline);
-        const bool isOlder = timeline.error().code == ErrorCode::NotFound;
-        m_note->setText(isOlder ? tr("This node's version has no timeline.") : QString(timeline.error().detail));
-        if (!isOlder)
-            m_next.setRemainingTime(0);
+        m_note->setText(QString(timeline.error().detail));
+        m_next.setRemainingTime(0);
     });
 }
 

@@ -100,8 +100,6 @@ void ReportsPage::createActions(FilterBar &bar)
 void ReportsPage::refresh()
 {
     m_client.fetch<ReportingStatus>({.path = reportsPath + u"/status"_s}, this, [this](const Result<ReportingStatus> &status) {
-        if (!status && status.error().code == ErrorCode::NotFound)
-            return setFailed({ErrorCode::NotFound, tr("Scheduled reports are not supported by this node's version."), {}, {}});
         if (!status)
             return setFailed(status.error());
         showStatus(*status);

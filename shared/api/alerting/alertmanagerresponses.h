@@ -67,7 +67,7 @@ struct ListedInstance
 {
     std::map<std::string, std::string> labels;
     QString state, activeAt, value; // state: such as `Alerting` or `Normal (MissingSeries)`
-    std::map<std::string, std::string> annotations, measured; // `measured` is keyed by refId; older nodes omit it
+    std::map<std::string, std::string> annotations, measured; // `measured` is keyed by refId
 };
 template<>
 inline constexpr auto members<ListedInstance> =

@@ -70,7 +70,7 @@ struct NotificationList
 {
     std::vector<NotificationEntry> notifications;
     std::optional<QString> next; // `cursor` of the next page; absent on the last page
-    QString query{}; // the search that was applied; older nodes apply none
+    QString query{}; // the search that was applied
     friend bool operator==(const NotificationList &, const NotificationList &) = default;
 };
 template<>

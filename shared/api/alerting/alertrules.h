@@ -25,7 +25,7 @@ struct RuleListEntry
 {
     QString uid, title, folderUid, folderTitle, group;
     qint64 intervalSeconds = 0;
-    QString state; // firing, pending, normal, error, nodata, late, paused or recording
+    QString state; // firing, pending, normal, error, nodata, late, paused, recording or unknown
     QString lastError;
     std::map<std::string, std::string> labels;
     qint64 firing = 0, pending = 0; // instances
@@ -34,7 +34,7 @@ struct RuleListEntry
     qint64 panelId = 0;
     QStringList receivers; // contact points that the rule names directly
     std::optional<qint64> tookMs = {}; // duration of the latest evaluation on the responding node
-    bool notEvaluated = false; // no evaluation is stored yet, so the state normal or recording is only assumed
+    bool notEvaluated = false; // no evaluation is stored yet, so a state normal or recording means unknown
     std::vector<UnknownMetric> unknownMetrics{};
 };
 template<>

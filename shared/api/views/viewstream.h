@@ -168,7 +168,7 @@ struct DashboardLine
     bool canEdit = false, starred = false;
     std::optional<std::int64_t> staleSince; // set if the database is unavailable and this is the node's cached copy
     std::optional<SnapshotFacts> snapshot;
-    std::optional<std::int64_t> orgId{}; // 0 for visitors; absent from nodes that ignore ViewRequest::shown
+    std::int64_t orgId = 0; // 0 for visitors
     std::vector<AnnotationSwitch> annotationSwitches{}; // not sent to visitors
     DateFormats dateFormats{};
 };

@@ -55,5 +55,5 @@ def test_a_rule_counts_as_unknown_until_it_has_a_stored_state(filled):
            " last_error, normal) VALUES (1, ?, 1, 1, 1, 1, 0, 'ok', '', x'')", [("first",)])
     page = scenario.call("GET", "/api/alerting/rules", state="unknown")
     assert page["totals"] == {"normal": 1, "unknown": 1, "paused": 1}
-    assert [(each["uid"], each["state"], each["notEvaluated"]) for each in page["rules"]] == [("second", "normal", True)]
+    assert [(each["uid"], each["state"], each["notEvaluated"]) for each in page["rules"]] == [("second", "unknown", True)]
     assert scenario.call("GET", "/api/prometheus/grafana/api/v1/rules")["data"]["totals"] == {"inactive": 3, "unknown": 2}

@@ -65,18 +65,14 @@ def restore(call, uid, status=200, **body):
     return call("POST", in_trash(call, uid)[0] + "/restore", body, status)
 
 
-def post_from_trash(call, uid, status=201, without=("resourceVersion",), **params):
+def post_from_trash(call, uid, status=201, **params):
     path = "/apis/dashboard.grafana.app/v1/namespaces/default/dashboards"
     [item] = call("GET", path, labelSelector="grafana.app/get-trash=true", fieldSelector=f"metadata.name={uid}")["items"]
-    item["metadata"] = {name: value for name, value in item["metadata"].items() if name not in without}
+    item["metadata"] = {name: value for name, value in item["metadata"].items() if name != "resourceVersion"}
     return call("POST", path, item, status, **params)
 
 
-def as_earlier_console(call, uid):
-    return post_from_trash(call, uid, without=("resourceVersion", "uid", "deletionTimestamp"))
-
-
-@pytest.mark.parametrize("bring_back", [restore, post_from_trash, as_earlier_console])
+@pytest.mark.parametrize("bring_back", [restore, post_from_trash])
 def test_a_dashboard_is_restored_completely(node, admin, viewer, uid, bring_back):
     path = f"/api/dashboards/uid/{uid}"
     save(admin, uid)

@@ -80,7 +80,7 @@ private Q_SLOTS:
     {
         AuditEvent event{
             .actor = u"admin"_s, .action = u"DELETE /api/teams/17/members/2"_s, .kind = u"team"_s, .objectName = u"{new} %1"_s};
-        QCOMPARE(auditMessage(event), u"admin: DELETE /api/teams/17/members/2 (the team {new} %1)"_s); // from a node of version 0.3.0
+        QCOMPARE(auditMessage(event), u"admin: DELETE /api/teams/17/members/2 (the team {new} %1)"_s); // without a wording
         event.wording = AuditWording{u"{actor} changed {object} from {old} to {new}"_s, u"name"_s, {}, u"ops"_s};
         QCOMPARE(auditMessage(event), u"admin changed the team {new} %1 from none to ops"_s);
     }

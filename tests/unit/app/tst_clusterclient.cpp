@@ -77,18 +77,6 @@ private Q_SLOTS:
         QCOMPARE(client.state().nodeName, u"node-a"_s);
     }
 
-    void open_usesThePasswordIfNodesLackConsoleSessions()
-    {
-        Node node("node-a");
-        node.showMessage("/api/login/console", "{}", 404);
-        node.showMessage("/api/login/ping", "{}");
-        ClusterClient client;
-        client.open(node.address(), ana);
-
-        QTRY_COMPARE(client.state().phase, Phase::Online);
-        QCOMPARE(node.count("/api/login/ping", "Authorization: Basic " + QByteArray("ana:right").toBase64().toStdString()), 1);
-    }
-
     void open_reportsAWrongPassword_andAcceptsAnother()
     {
         Node node("node-a");

@@ -97,24 +97,6 @@ private Q_SLOTS:
         setTotals(1, 0, 301);
         QTRY_VERIFY(node.poll() == HealthProblem::LateMessage);
     }
-
-    void poll_findsAPendingNotificationOnAnOlderNode()
-    {
-        WatchedNode node;
-        node.answer("/api/alerting/delivery-status", "{}", 404);
-        node.answer("/api/alerting/notifications", [](const test::FakeUpstream::Seen &seen) {
-            const bool isRequested = seen.query.ends_with("to=now-5m&state=sending");
-            return test::FakeUpstream::response(isRequested ? R"({"notifications":[{"title":"Disk","receiver":"pager"}]})" : "{}");
-        });
-        node.client = std::make_unique<ClusterClient>();
-        node.client->open(QUrl(node.address()), {.user = u"ana"_s, .secret = Secret("x")});
-        node.monitor.watch({{.id = u"a"_s, .nodes = {node.address()}, .isWatched = true}});
-
-        QTRY_VERIFY(node.poll() == HealthProblem::LateMessage);
-        QCOMPARE(node.seenLast.detail, u"Notification for \"Disk\" to pager has been undelivered for more than 5 minutes."_s);
-        node.answer("/api/alerting/notifications", R"({"notifications":[]})");
-        QTRY_VERIFY(node.poll() == HealthProblem::None);
-    }
 };
 
 QTEST_GUILESS_MAIN(tst_ClusterMonitor)

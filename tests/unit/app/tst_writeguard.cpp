@@ -175,18 +175,11 @@ private Q_SLOTS:
         QCOMPARE(node->came("POST", "/api/thing"), isGuarded ? 0 : 1);
     }
 
-    void guardsLocallyWithoutServerSupport_data()
+    void guardsLocallyWithAToken()
     {
-        QTest::addColumn<bool>("usesToken");
-        QTest::newRow("older node") << false;
-        QTest::newRow("token") << true;
-    }
-    void guardsLocallyWithoutServerSupport()
-    {
-        QFETCH(const bool, usesToken);
         GuardedNode node;
-        node.answer("/api/user/write-window", "{}", usesToken ? 401 : 404);
-        QVERIFY(node.signIn(usesToken ? Credentials::Kind::Token : Credentials::Kind::Password));
+        node.answer("/api/user/write-window", "{}", 401);
+        QVERIFY(node.signIn(Credentials::Kind::Token));
         QTRY_VERIFY(node.guard.isAlone());
         node.submit();
         node.guard.open(u"why not"_s);

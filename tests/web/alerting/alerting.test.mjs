@@ -40,7 +40,7 @@ describe('notifications', () => {
   })
 
   it('that failed can be retried or dismissed, and are then no longer counted', async () => {
-    const { page, context } = await alerting('notifications?message=K4')
+    const { page, context } = await alerting('deliveries?message=K4')
     await detail(page).getByRole('button', { name: 'Dismiss' }).click()
     await page.getByRole('button', { name: 'Problems 1' }).waitFor()
     await detail(page).getByRole('button', { name: 'Retry' }).click()
@@ -86,11 +86,11 @@ describe('notifications', () => {
   })
 
   it('with an unknown delivery status can be resolved only by an editor', async () => {
-    const viewer = await alerting('notifications?message=K5', { user: 'viewer' })
+    const viewer = await alerting('deliveries?message=K5', { user: 'viewer' })
     await detail(viewer.page).getByText('may have been delivered').waitFor()
     assert.equal(await viewer.page.getByRole('button', { name: 'Mark as delivered' }).count(), 0)
     await viewer.context.close()
-    const { page, context } = await alerting('notifications?message=K5')
+    const { page, context } = await alerting('deliveries?message=K5')
     await page.getByRole('button', { name: 'Mark as delivered' }).click()
     await row(page, 'Notifications', 'Batch late').getByText('Sent').waitFor()
     await context.close()

@@ -188,21 +188,17 @@ describe('administration by keyboard', () => {
     await press('Cancel')
   })
 
-  for (const isOlder of [false, true])
-    it(`shows the settings that a data source type describes${isOlder ? ', also if the node is too old for that' : ''}`, async () => {
-      if (isOlder) await page.route('**/api/datasource-types', (route) => route.fulfill({ status: 404, json: {} }), { times: 1 })
-      await page.goto(`${node.url}/datasources/new`)
-      await page.getByRole('radio', { name: 'InfluxDB' }).press('Space')
-      await page.getByLabel('Query language').selectOption('Flux')
-      const name = isOlder ? 'Meters' : 'Sensors'
-      await fill({ Name: name, URL: `http://127.0.0.1:${await freePort()}`, 'Default bucket': 'plant', Token: 'word' }, page)
-      await picture(page, 'admin-flux')
-      await press('Add and test')
-      await seen('Failing')
-      const { jsonData, secureJsonFields } = await api('GET', `datasources/name/${name}`)
-      assert.deepEqual([jsonData, secureJsonFields], [{ version: 'Flux', defaultBucket: 'plant' }, { token: true }])
-      if (isOlder) assert.match(errors.splice(0).join(), /status of 404/)
-    })
+  it('shows the settings that a data source type describes', async () => {
+    await page.goto(`${node.url}/datasources/new`)
+    await page.getByRole('radio', { name: 'InfluxDB' }).press('Space')
+    await page.getByLabel('Query language').selectOption('Flux')
+    await fill({ Name: 'Sensors', URL: `http://127.0.0.1:${await freePort()}`, 'Default bucket': 'plant', Token: 'word' }, page)
+    await picture(page, 'admin-flux')
+    await press('Add and test')
+    await seen('Failing')
+    const { jsonData, secureJsonFields } = await api('GET', 'datasources/name/Sensors')
+    assert.deepEqual([jsonData, secureJsonFields], [{ version: 'Flux', defaultBucket: 'plant' }, { token: true }])
+  })
 
   it('creates a playlist in the selected order', async () => {
     await go('/playlists/new')

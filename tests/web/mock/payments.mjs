@@ -19,7 +19,7 @@ function stat(range) {
 }
 
 const STEPS = [{ at: 0, colour: 'red' }, { at: 0.25, colour: 'orange' }, { at: 0.5, colour: 'green' }]
-const gauge = () => ({ kind: 'gauge', orientation: 'auto', textMode: 'auto', colourMode: 'none', graphMode: 'none', justify: 'auto', showThresholdMarkers: true, items: [{ name: 'Budget', text: '38.4', suffix: '%', number: 38.4, ratio: 0.384, min: 0, max: 100, colour: 'orange', steps: STEPS }] })
+const gauge = () => ({ kind: 'gauge', orientation: 'auto', textMode: 'auto', colourMode: 'none', graphMode: 'none', justify: 'auto', showThresholdMarkers: true, items: [{ name: 'Budget', text: '38.4', suffix: '%', number: 38.4, ratio: 0.384, min: 0, max: 100, colour: 'orange', arcs: [{ from: 0, to: 1 }, { from: 0, to: 0.384, colour: 'orange' }], steps: STEPS }] })
 
 function bargauge() {
   const items = [['web-1', 41.2, 'green'], ['web-2', 38.7, 'green'], ['web-3', 97.2, 'red'], ['web-4', 64.9, 'green'], ['db-1', 72.5, 'orange']]

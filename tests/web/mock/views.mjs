@@ -35,7 +35,7 @@ function variableLine(variable, chosen) {
 function dashboardLine(uid, dashboard, body, range) {
   const raw = { from: body.from || 'now-1h', to: body.to || 'now' }
   return {
-    kind: 'dashboard', uid, version: 1, title: dashboard.title, tags: [], range: { ...range, raw }, timezone: body.timezone ?? 'browser', refresh: '', refreshChoices: ['5s', '10s', '30s', '1m', '5m'], graphTooltip: dashboard.graphTooltip ?? 0,
+    kind: 'dashboard', orgId: 1, uid, version: 1, title: dashboard.title, tags: [], range: { ...range, raw }, timezone: body.timezone ?? 'browser', refresh: '', refreshChoices: ['5s', '10s', '30s', '1m', '5m'], graphTooltip: dashboard.graphTooltip ?? 0,
     links: dashboard.links ?? [], variables: dashboard.variables.map((one) => one.name), layout: dashboard.layout(range, body.rows ?? {}), folder: dashboard.folder, starred: dashboard.starred, canEdit: true,
   }
 }

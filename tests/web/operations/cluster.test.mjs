@@ -33,16 +33,6 @@ describe('what it says', () => {
     await context.close()
   })
 
-  it('does not take an older node for one without crashes', async () => {
-    const { page, context } = await cluster()
-    await appears(page, 'No crashes were reported')
-    await page.route('**/api/cluster/crashes', (route) => route.fulfill({ status: 404, json: { message: 'Not found' } }))
-    await page.reload()
-    await appears(page, "This node's version does not report crashes.")
-    assert.equal(await page.getByText('No crashes').count(), 0)
-    await context.close()
-  })
-
   it('is in the menu of server administrators only', async () => {
     const { page, context } = await open(set, '/')
     await ready(page, 'home')

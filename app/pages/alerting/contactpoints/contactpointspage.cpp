@@ -145,12 +145,12 @@ void ContactPointsPage::fetchDeliveries(const RoutingDocument &document)
             return setFailed(deliveries.error());
         fetchDeliveryStatus(m_client, this, DeliveryScope::Undelivered, [this, document, deliveries](const Result<DeliveryStatus> &totals) {
             showBadge(totals);
-            if (!totals && totals.error().code != ErrorCode::NotFound)
+            if (!totals)
                 return setFailed(totals.error());
             m_document = document.whole;
             m_report.points = document.listed.contactPoints;
             m_report.deliveries = *deliveries;
-            m_report.totals = totals ? std::optional(*totals) : std::nullopt;
+            m_report.totals = *totals;
             showPoints();
             showTemplates();
             setReady();

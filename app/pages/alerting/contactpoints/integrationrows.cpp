@@ -39,9 +39,7 @@ Cell lastAttemptCell(const ListedDeliveries::Attempt &last)
 
 Cell problemsCell(const ContactPointReport &report, const ListedContactPoint &point)
 {
-    if (!report.totals)
-        return {IntegrationTexts::tr("Unknown"), -1, State::Unknown, IntegrationTexts::tr("Not supported by this node's version.")};
-    const ReceiverDeliveryStatus counts = entryOfPoint(report.totals->receivers, point);
+    const ReceiverDeliveryStatus counts = entryOfPoint(report.totals.receivers, point);
     if (counts.overdue + counts.failed == 0)
         return {u"–"_s, 0};
     const Cell whole = undeliveredCell(counts);
@@ -85,7 +83,7 @@ QString integrationLabel(const ContactPointReport &report, const ListedContactPo
 
 bool hasDeliveryProblems(const ContactPointReport &report, const ListedContactPoint &point)
 {
-    const ReceiverDeliveryStatus counts = report.totals ? entryOfPoint(report.totals->receivers, point) : ReceiverDeliveryStatus();
+    const ReceiverDeliveryStatus counts = entryOfPoint(report.totals.receivers, point);
     return counts.overdue + counts.failed > 0;
 }
 
@@ -135,12 +133,9 @@ std::vector<Fact> contactPointFacts(const ContactPointReport &report, const List
     std::vector<Fact> facts;
     for (const QString &warning : point.warnings)
         facts.push_back({IntegrationTexts::tr("Warning"), {warning, {}, State::Warning}});
-    if (report.totals) {
-        const ReceiverDeliveryStatus counts = entryOfPoint(report.totals->receivers, point);
-        facts.push_back(
-            {IntegrationTexts::tr("Undelivered"), counts.pending + counts.failed > 0 ? undeliveredCell(counts) : Cell{u"–"_s, {}}});
-        facts.push_back({IntegrationTexts::tr("Last error"), {counts.lastError, {}}});
-    }
+    const ReceiverDeliveryStatus counts = entryOfPoint(report.totals.receivers, point);
+    facts.push_back({IntegrationTexts::tr("Undelivered"), counts.pending + counts.failed > 0 ? undeliveredCell(counts) : Cell{u"–"_s, {}}});
+    facts.push_back({IntegrationTexts::tr("Last error"), {counts.lastError, {}}});
     facts.push_back({IntegrationTexts::tr("In a policy"), usedByPolicyCell(known)});
     for (std::size_t i = 0; i < point.integrations.size(); ++i) {
         const ListedDeliveries::Attempt last = lastAttemptOf(known, i);

@@ -13,7 +13,7 @@ struct ContactPointReport
     std::vector<ListedNotifier> notifiers;
     std::vector<ListedContactPoint> points;
     std::vector<ListedDeliveries> deliveries;
-    std::optional<DeliveryStatus> totals; // absent on an older node
+    DeliveryStatus totals;
 };
 
 /// Returns the row key of the integration at @p position. A contact point without integrations also has one row.

@@ -19,7 +19,7 @@ struct ReceiverTestView::Outcome
 {
     QString node, status; // status: OK, ERROR or SILENT
     UserText error;
-    QString title{}, message{}; // rendered text; empty from older nodes and for From::EachNode
+    QString title{}, message{}; // rendered text; empty for From::EachNode
     QStringList templateProblems{};
 };
 

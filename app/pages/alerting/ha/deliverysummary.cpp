@@ -52,11 +52,8 @@ Cell undeliveredCell(const ReceiverDeliveryStatus &counts)
 
 void showDeliverySummary(Banner &banner, const Result<DeliveryStatus> &status, const QString &more)
 {
-    if (!status) {
-        const bool isOlder = status.error().code == ErrorCode::NotFound;
-        return banner.showMessage(State::Unknown, DeliveryTexts::tr("Delivery status unknown."),
-                                  isOlder ? DeliveryTexts::tr("Not supported by this node's version.") + u' ' + more : more);
-    }
+    if (!status)
+        return banner.showMessage(State::Unknown, DeliveryTexts::tr("Delivery status unknown."), more);
     if (status->shadowMode && status->problems() == 0)
         return banner.showMessage(State::Warning, DeliveryTexts::tr("Shadow mode: no notifications are sent."), more);
     if (status->pending + status->failed == 0) {

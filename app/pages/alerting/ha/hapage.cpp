@@ -133,7 +133,7 @@ void HaPage::refresh()
         showTotals(totals);
         if (isOutageMode)
             return;
-        if (totals || totals.error().code == ErrorCode::NotFound) // older nodes lack the totals but have the list
+        if (totals)
             m_history->refresh();
         else
             setFailed(totals.error());

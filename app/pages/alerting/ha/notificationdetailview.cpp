@@ -156,10 +156,7 @@ void NotificationDetailView::post(const QString &title, const QString &action, c
     runBatch(m_client, m_jobs, this, title.arg(entry.title), {{entry.receiver, call}}, [this](const BatchResults &results) {
         m_isPosting = false;
         enableActions();
-        if (!results.empty() && !results.front() && results.front().error().code == ErrorCode::NotFound)
-            m_notice->showMessage(State::Down, tr("The notification was removed, or this node's version does not support the action."));
-        else
-            m_notice->showFailure(results);
+        m_notice->showFailure(results);
         Q_EMIT resolved();
     });
 }

@@ -170,9 +170,7 @@ void NotificationHistoryView::showSearchProblem(const QString &problem)
 
 void NotificationHistoryView::showPage(const NotificationList &page, bool isFromCopy)
 {
-    if (m_search->hasWords() && page.query.isEmpty())
-        m_searchProblem->showMessage(State::Warning, {}, tr("This node runs an older version that ignores the search words."));
-    else if (isFromCopy)
+    if (isFromCopy)
         m_searchProblem->showMessage(
             State::Info, {},
             tr("This list comes from the nodes' journals, which begin shortly before the outage. Earlier notifications and the totals need the database."));

@@ -27,7 +27,7 @@ public:
     void refresh();
     void search(const QString &words);
     void focusSearch();
-    /// Shows the server's totals in the result filter. Without totals (older nodes), the Problems and Pending filters are disabled.
+    /// Shows the server's totals in the result filter. Without totals, the Problems and Pending filters are disabled.
     void setTotals(const std::optional<DeliveryStatus> &totals);
     /// Shows only overdue and failed notifications. An empty @p receiver means all contact points.
     void showProblems(const QString &receiver);

@@ -26,7 +26,7 @@ bool matchesRuleSearch(const CataloguedRule &listed, const RuleSearch &search)
            std::ranges::all_of(search.words, hasWord) && matchesAll(search.matchers, rule.labels);
 }
 
-QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
+QString assumedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
 {
     if (listed.rule.isPaused)
         return u"paused"_s;
@@ -41,10 +41,10 @@ QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts
     return ruleCounts.pending > 0 ? u"pending"_s : u"normal"_s;
 }
 
-/// The state for totals and filters. The entry itself keeps the assumed state and is flagged, as older clients expect.
-QString countedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
+/// Before the first evaluation, the states normal and recording would only be assumed.
+QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
 {
-    const QString state = listedStateOf(listed, ruleCounts);
+    const QString state = assumedStateOf(listed, ruleCounts);
     return !listed.isEvaluated && (state == "normal"_L1 || state == "recording"_L1) ? u"unknown"_s : state;
 }
 
@@ -134,7 +134,7 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         ruleCounts.isLate =
             each->isEvaluated && !each->rule.isPaused &&
             known.isLate(schedule.after(std::max(known.evaluatedTo, each->rule.updatedAt)), schedule.interval, progress.now());
-        const QString state = countedStateOf(*each, ruleCounts);
+        const QString state = listedStateOf(*each, ruleCounts);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))
             continue;

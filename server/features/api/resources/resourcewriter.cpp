@@ -41,13 +41,8 @@ Result<Resource> retryOnConflict(const std::function<Result<Resource>()> &attemp
 /// Whether @p body is @p item as listed by the trash, rather than an export from before the deletion or another object with the same name.
 bool isListedTrashItem(const ResourceBody &body, const TrashItem &item)
 {
-    const JsonValue metadata = body.document.root()["metadata"];
-    if (!body.preconditions.uid.isEmpty())
-        return metadata["deletionTimestamp"].isString() &&
-               body.preconditions.uid == Resource{.id = item.id, .createdAt = item.createdAt}.uid(item.kind);
-    // Older consoles remove uid and deletionTimestamp.
-    return metadata["labels"]["grafana.app/deprecatedInternalID"].text() == QString::number(item.id) &&
-           metadata["annotations"]["grafana.app/updatedTimestamp"].string() == formatTimestamp(item.deletedAt);
+    return body.document.root()["metadata"]["deletionTimestamp"].isString() &&
+           body.preconditions.uid == Resource{.id = item.id, .createdAt = item.createdAt}.uid(item.kind);
 }
 
 } // namespace

@@ -146,9 +146,8 @@ LicenceReport LicenceRoutes::reportOf(const LicenceStatus &status) const
                          .graceUntil = status.graceUntil,
                          .daysLeft = status.daysLeft,
                          .next = status.next};
-    report.trustedKeys.emplace();
     for (const VerifyingKey &key : m_licences.trustedKeys())
-        report.trustedKeys->push_back(keyIdOf(key));
+        report.trustedKeys.push_back(keyIdOf(key));
     if (status.isValid())
         report.features = {u"usage-history"_s, u"reports"_s};
     if (const auto &licence = status.licence) {

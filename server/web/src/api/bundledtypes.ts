@@ -1,4 +1,4 @@
-// The data source types of this release, for nodes that are too old to describe theirs. Load it on demand.
+// For tests: the data source types as the server's sources describe them.
 import { descriptorsDecoder, type Kind } from './sourcedescriptors'
 
 type Fields = { settings?: unknown[] }

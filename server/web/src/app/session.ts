@@ -16,7 +16,7 @@ const settingsDecoder = object({
   liveEnabled: withDefault(boolean, false),
   rendererAvailable: withDefault(boolean, false),
   datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), jsonData: withDefault(record(unknown), {}) })), {}),
-  datasourceTypes: optional(summariesDecoder),
+  datasourceTypes: summariesDecoder,
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),
   })),
@@ -96,7 +96,7 @@ export async function loadSession(): Promise<void> {
 export async function loadSettings(): Promise<void> {
   const answer = await request('api/frontend/settings', settingsDecoder)
   if (!answer.ok) return
-  sourceTypes.value = answer.value.datasourceTypes ?? await import('../api/bundledtypes').then((own) => own.bundledTypes(), () => [])
+  sourceTypes.value = answer.value.datasourceTypes
   settings.value = answer.value
 }
 

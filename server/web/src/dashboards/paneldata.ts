@@ -10,7 +10,7 @@ export type PanelData = {
   isFormatted: boolean
 }
 
-/** Reads the response to a request for data. Older nodes send the drawing, and so do all nodes for most panels of users who may not query. */
+/** Reads the response to a request for data. For most panels, users who may not query get the drawing instead. */
 export function panelDataOf(view: PanelView | null | undefined, zone: string, request?: DataRequest): PanelData {
   if (!view || (view.error && !view.table))
     return { table: null, warnings: [view?.error?.message || t('inspect.failed')], isFormatted: false }

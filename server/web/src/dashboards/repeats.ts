@@ -18,7 +18,7 @@ function identitiesOf(layout: Placed[], byValues: boolean): string[] {
   })
 }
 
-/** For each place in `layout`, the cell that shows it, if any. Visitors and older nodes have no values, so their titles decide. */
+/** For each place in `layout`, the cell that shows it, if any. Visitors have no values, so their titles decide. */
 export function matchCells(cells: PanelCell[], layout: Placed[]): (PanelCell | undefined)[] {
   const shown = cells.map((cell) => cell.placed.peek())
   const byValues = hasValues(shown) && hasValues(layout)

@@ -4,6 +4,7 @@ import type { StreamEnd } from '../live/viewstream'
 
 export const dashboard = (ids: number[], more: Partial<DashboardLine> = {}): DashboardLine => ({
   kind: 'dashboard',
+  orgId: 1,
   uid: 'u',
   version: 1,
   title: 'T',

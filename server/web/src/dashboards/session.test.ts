@@ -322,11 +322,12 @@ test('no answer is given up that a panel in the window waits for', async () => {
 })
 
 /** Answers the newest request as a node would. An old one sends no organisation and no values of repeats. */
-async function answerRepeats(hosts: string[], isOld = false) {
+async function answerRepeats(hosts: string[], isVisitor = false) {
   const { request, send, finish } = asked.at(-1)!
   const head = (titles: string[]) => dashboard([], {
-    variables: ['host'], ...(!isOld && { orgId: 1 }),
-    layout: titles.map((title, repeatIndex) => ({ id: 1, repeatIndex, type: 'stat', title, x: 0, y: repeatIndex, w: 1, h: 1, ...(!isOld && { repeatValues: [title] }) })),
+    variables: ['host'], orgId: isVisitor ? 0 : 1,
+    layout: titles.map((title, repeatIndex) => ({ id: 1, repeatIndex, type: 'stat', title, x: 0, y: repeatIndex, w: 1, h: 1,
+      ...(!isVisitor && { repeatValues: [title] }) })),
   })
   send(head(['All']))
   for (const [repeatIndex, title] of hosts.entries()) {
@@ -339,16 +340,16 @@ async function answerRepeats(hosts: string[], isOld = false) {
   await finish(end)
 }
 
-test.each([[false, false], [false, true], [true, false], [true, true]])('a clone keeps its cell and data when it moves (old nodes: %s, %s)', async (first, second) => {
+test.each([false, true])('a clone keeps its cell and data when it moves (as a visitor: %s)', async (isVisitor) => {
   session.open(choice)
-  await answerRepeats(['b', 'c'], first)
+  await answerRepeats(['b', 'c'], isVisitor)
   const moved = cell('1-0')
   session.refresh()
-  await answerRepeats(['a', 'b', 'c'], second)
+  await answerRepeats(['a', 'b', 'c'], isVisitor)
   expect(cell('1-1')).toBe(moved)
   expect(session.cells.value.map((one) => one.view.value?.title)).toEqual(['a', 'b', 'c'])
   runTimers()
-  await answerRepeats(['a', 'b', 'c'], first)
+  await answerRepeats(['a', 'b', 'c'], isVisitor)
   runTimers()
   expect(asked.slice(2).map(({ request }) => request.panels)).toMatchObject([[{ repeatIndex: 2 }]])
 })

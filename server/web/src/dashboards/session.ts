@@ -138,7 +138,7 @@ export class DashboardSession {
     this.#soon(true)
   }
 
-  /** Older nodes send neither `orgId` nor `repeatValues`, and fold all clones of a row together. */
+  /** Visitors get no `repeatValues`, so their clones are known by `repeatIndex`. */
   toggleRow(row: Placed, open: boolean) {
     const isVisitor = this.dashboard.value?.orgId === 0
     this.rows.value = withRow(this.rows.value, row, open, (isVisitor ? row.repeatIndex : row.repeatValues) !== undefined)

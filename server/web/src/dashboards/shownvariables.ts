@@ -24,7 +24,7 @@ export class ShownVariables {
   }
 
   /** Takes the variables of the response to `sent`. Returns the values that replace a part of `selected`, or join it. */
-  adopt({ version, orgId }: DashboardLine, lines: VariableLine[], selected: VariableValues, sent: ShownState | undefined): VariableValues {
+  adopt({ version }: DashboardLine, lines: VariableLine[], selected: VariableValues, sent: ShownState | undefined): VariableValues {
     const variables: VariableValues = {}
     const resets: VariableValues = {}
     for (const { name, type, state, options, current, reset } of lines) {
@@ -32,7 +32,7 @@ export class ShownVariables {
       if (reset && (hasValue || selected[name])) resets[name] = current.value
       else if (hasValue && !selected[name] && (type === 'query' || type === 'custom')) variables[name] = current.value
     }
-    const isApplied = sent === this.state && orgId !== undefined // older nodes ignore the state
+    const isApplied = sent === this.state
     this.state = lines.length ? { ...(isApplied ? {} : this.state), version, variables } : undefined
     return resets
   }

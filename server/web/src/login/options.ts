@@ -5,7 +5,7 @@ import { request } from '../api/client'
 
 const MAX_WAIT_MS = 1000
 
-/** Offers the password form until the server responds. Nodes of older versions lack the route. */
+/** Offers the password form until the server responds. */
 export const signInOptions = signal<Api.SignInOptions>({
   providers: [],
   showsForm: true,

@@ -58,10 +58,7 @@ export function Dial({ body, item }: Props): JSX.Element {
   const { circle, rounded, marker, barGlow, centreGlow } = body.gauge ?? {}
   const { width, height, top, inner } = dialSize(body)
   const [thickness, middle, colour] = [BAR_EDGE - inner, (BAR_EDGE + inner) / 2, palette.fill(item.colour)]
-  const arcs = item.arcs ?? [
-    { from: 0, to: 1 },
-    { from: 0, to: item.ratio ?? 0, colour: item.colour },
-  ] // from an older node
+  const arcs = item.arcs ?? []
   const paths = (isBar: boolean): JSX.Element[] =>
     arcs
       .filter((arc) => Boolean(arc.colour) === isBar)

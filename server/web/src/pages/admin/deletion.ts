@@ -10,23 +10,15 @@ import { reportResult } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 
 const MAX_TITLES = 10
-/** For usages without a label: those that a page adds, and those from older nodes. */
+/** For the usages that a page adds. The server's have a label. */
 const KINDS: Record<string, PlainId> = {
-  members: msg('admin.members'),
-  teams: msg('admin.teams'),
   tokens: msg('admin.tokens'),
   dashboards: msg('nav.dashboards'),
-  datasources: msg('nav.datasources'),
   rules: msg('uses.rules'),
-  folderPermissions: msg('uses.folderPermissions'),
-  dashboardPermissions: msg('uses.dashboardPermissions'),
   folderRules: msg('uses.rulesInside'),
   linkedRules: msg('uses.linkedRules'),
   selected: msg('uses.selected'),
   others: msg('uses.others'),
-  homes: msg('uses.homes'),
-  playlists: msg('collections.playlists'),
-  publicLinks: msg('collections.public'),
   libraryPanels: msg('collections.library'),
   organisations: msg('admin.organisations'),
   folders: msg('browse.folders'),

@@ -59,12 +59,7 @@ const ROUTES: SubpageRoute[] = [
 function resolveRoute({ path, query }: Place): Omit<SubpageRoute, 'pattern'> & { uid: string } {
   const uid = query.get('rule')
   if (uid && path === 'alerting/list') return { tab: 'list', component: RulePage, uid }
-  if (path === 'alerting/notifications') {
-    // Grafana's path for contact points. Links from earlier releases use it for the notifications, with one of these filters.
-    if (['message', 'state', 'rule', 'receiver'].some((name) => query.has(name)))
-      return { tab: 'deliveries', component: Notifications, uid: '' }
-    if (query.get('tab') === 'templates') return { tab: 'templates', component: Templates, uid: '' }
-  }
+  if (path === 'alerting/notifications' && query.get('tab') === 'templates') return { tab: 'templates', component: Templates, uid: '' }
   for (const route of ROUTES) {
     const params = match(`alerting/${route.pattern}`, path)
     if (params) return { ...route, uid: params['uid'] ?? '' }

@@ -43,7 +43,7 @@ export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {
   if (error)
     return (
       <Banner state="unknown" word={t('alerting.deliveryUnknown')}>
-        {error.status === 404 ? t('alerting.deliveryTooOld') : errorSentence(error)}
+        {errorSentence(error)}
       </Banner>
     )
   if (!value || problemsIn(value) === 0) return null

@@ -88,11 +88,7 @@ export function Crashes(): JSX.Element {
   return (
     <div id={SECTION_ID} class="crashes" tabIndex={-1}>
       <Card title={t('crashes.title')} aside={crashes.length > FEW && more}>
-        {error && (
-          <p class="card-body soft">
-            {error.kind === 'missing' ? t('crashes.unsupported') : value ? t('crashes.outdated') : errorSentence(error)}
-          </p>
-        )}
+        {error && <p class="card-body soft">{value ? t('crashes.outdated') : errorSentence(error)}</p>}
         {!error && crashes.length === 0 && (value ? <p class="card-body soft">{t('crashes.none')}</p> : <Loading />)}
         {refusals.length > 0 && <Refusals rows={refusals} onChanged={again} />}
         {crashes.length > 0 && <Reports rows={all ? crashes : crashes.slice(0, FEW)} onOpen={setOpened} />}

@@ -1,7 +1,7 @@
 // Kinds of data sources that the node can ask, and what their form needs.
 import { signal } from '@preact/signals'
 import { request } from '../../api/client'
-import { ok, type Result } from '../../api/result'
+import type { Result } from '../../api/result'
 import { descriptorsDecoder, type Kind, type Setting } from '../../api/sourcedescriptors'
 import { typeAmong } from '../../queries/sourcetypes'
 import { linkFormsOf } from './links/forms'
@@ -9,8 +9,7 @@ import { linkFormsOf } from './links/forms'
 export const kinds = signal<Kind[]>([])
 
 export async function loadKinds(abort: AbortSignal): Promise<Result<Kind[]>> {
-  const served = await request('api/datasource-types', descriptorsDecoder, { signal: abort })
-  const found = served.ok || served.error.status !== 404 ? served : ok((await import('../../api/bundledtypes')).bundledTypes())
+  const found = await request('api/datasource-types', descriptorsDecoder, { signal: abort })
   if (found.ok) kinds.value = found.value.filter(({ capabilities }) => capabilities.length > 0)
   return found
 }

@@ -125,7 +125,7 @@ async function sqlWords(source: Source, before: string, whole: string): Promise<
 
 const columnName = (path: string, label: PlainId = msg('query.column')): Setting => text(path, label, { topic: 'columns' })
 
-/** With `autoFormat`, a result without a column `time` and a number is a table. Grafana and older nodes read only `format`. */
+/** With `autoFormat`, a result without a column `time` and a number is a table. Grafana reads only `format`. */
 const FORMAT = choice(
   '',
   msg('query.format'),
