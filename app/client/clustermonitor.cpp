@@ -116,7 +116,7 @@ void ClusterMonitor::fetchDeliveryStatus(Target &target)
         return;
     }
     const ApiCall call{.path = u"/api/alerting/delivery-status?brief=true"_s, .deadline = 5s};
-    client->fetch<DeliveryStatus>(call, &target, [this, &target](const Result<DeliveryStatus> &status) {
+    client->fetch<DeliveryStatus>(call, &target, [&target](const Result<DeliveryStatus> &status) {
         target.seesMessages = status.has_value();
         if (status)
             target.lateMessage = undeliveredMessage(*status);
