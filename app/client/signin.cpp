@@ -94,16 +94,11 @@ void signIn(HttpClient &http, const QUrl &node, const Credentials &credentials, 
                .path = u"/api/login/console"_s,
                .body = bodyOf(credentials),
                .deadline = std::chrono::seconds(10)},
-              context, [&http, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
-                  const bool isComplete = outcome.kind == Kind::Responded;
-                  if (isComplete && outcome.status == 200)
-                      return done(sessionIn(outcome, credentials));
-                  const bool isUnknownRoute =
-                      isComplete && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
-                  if (!isUnknownRoute || credentials.kind == Credentials::Kind::Code)
-                      return done(rejection(outcome, credentials));
-                  const QByteArray pair = credentials.user.toUtf8() + ':' + credentials.secret.reveal();
-                  verifyCredentials(http, node, credentials, Secret("Basic " + pair.toBase64()), context, done);
+              context, [credentials, done = std::move(done)](const NodeOutcome &outcome) {
+                  if (outcome.kind == Kind::Responded && outcome.status == 200)
+                      done(sessionIn(outcome, credentials));
+                  else
+                      done(rejection(outcome, credentials));
               });
 }
 
@@ -111,7 +106,7 @@ void endSession(HttpClient &http, const QUrl &node, const Secret &authorization,
 {
     http.send({.method = "POST",
                .node = node,
-               .path = u"/api/login/console/end"_s,
+               .path = u"/api/login/console/logout"_s,
                .body = "{}",
                .authorization = authorization,
                .deadline = std::chrono::seconds(1)},

@@ -14,7 +14,7 @@ struct ReadinessReport
     QString state, database, schema;
     UserText waitingFor;
     double eventLagSeconds = 0;
-    /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied. Older nodes omit it.
+    /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied.
     QString reason = {};
     std::optional<OutageReport> outage = {};
 };
@@ -68,7 +68,7 @@ template<>
 inline constexpr auto members<ConnectivityAtNode> = MemberList{
     member("id", &ConnectivityAtNode::id), member("name", &ConnectivityAtNode::name), member("answer", &ConnectivityAtNode::result)};
 
-/// GET /api/cluster/reach.
+/// GET /api/cluster/connectivity.
 struct ClusterConnectivity
 {
     std::vector<ConnectivityAtNode> nodes;
