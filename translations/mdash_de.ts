@@ -595,22 +595,10 @@
         <source>Alert rules</source>
         <translation>Alarmregeln</translation>
     </message>
-    <message id="uses.folderPermissions">
-        <source>Permissions on folders</source>
-        <translation>Berechtigungen für Ordner</translation>
-    </message>
-    <message id="uses.dashboardPermissions">
-        <source>Permissions on dashboards</source>
-        <translation>Berechtigungen für Dashboards</translation>
-    </message>
     <message id="uses.rulesInside">
         <source>Alert rules that are deleted too and stop sending notifications</source>
         <oldsource>Alert rules, which then tell nobody any more</oldsource>
         <translation>Alarmregeln, die mitgelöscht werden und nicht mehr benachrichtigen</translation>
-    </message>
-    <message id="uses.homes">
-        <source>Home dashboard of</source>
-        <translation>Start-Dashboard von</translation>
     </message>
     <message id="uses.counted">
         <source>%1: %2</source>
@@ -10540,10 +10528,6 @@
         <source>Delivery status unavailable.</source>
         <translation>Zustellstatus nicht verfügbar.</translation>
     </message>
-    <message id="alerting.deliveryTooOld">
-        <source>Not supported by this node’s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
-    </message>
     <message id="alerting.earlierAttempts">
         <source>Show all %1 attempts</source>
         <translation>Alle %1 Versuche anzeigen</translation>
@@ -14358,10 +14342,6 @@
         <source>No crashes were reported in the last seven days.</source>
         <translation>In den letzten sieben Tagen wurden keine Abstürze gemeldet.</translation>
     </message>
-    <message id="crashes.unsupported">
-        <source>This node&apos;s version does not report crashes.</source>
-        <translation>Die Version dieses Knotens unterstützt keine Absturzberichte.</translation>
-    </message>
     <message id="crashes.outdated">
         <source>Newer crash reports could not be loaded.</source>
         <translation>Neuere Absturzberichte konnten nicht geladen werden.</translation>
@@ -16824,10 +16804,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>An mdash:// link cannot be used with --profile, --connect or --page</source>
         <translation>Ein mdash://-Link kann nicht mit --profile, --connect oder --page verwendet werden</translation>
     </message>
-    <message>
-        <source>Older aliases: --picture for --screenshot, --look for --theme.</source>
-        <translation>Ältere Aliasse: --picture für --screenshot, --look für --theme.</translation>
-    </message>
 </context>
 <context>
     <name>Commands</name>
@@ -17068,14 +17044,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Nothing sent yet</source>
         <translation>Noch nichts gesendet</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
     </message>
     <message>
         <source>Yes</source>
@@ -17434,10 +17402,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Delivery status unknown.</source>
         <translation>Zustellstatus unbekannt.</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
     </message>
     <message>
         <source>No pending or failed notifications.</source>
@@ -35208,10 +35172,6 @@ Browser: %3</translation>
         <translation>Kein Ereignis passt.</translation>
     </message>
     <message>
-        <source>This node runs an older version that cannot search the audit log.</source>
-        <translation>Auf diesem Knoten läuft eine ältere Version, die das Audit-Log nicht durchsuchen kann.</translation>
-    </message>
-    <message>
         <source>The newest %1 events are shown.</source>
         <translation>Die neuesten %1 Ereignisse werden angezeigt.</translation>
     </message>
@@ -35290,10 +35250,6 @@ Browser: %3</translation>
         <translation>Teile des Clusters</translation>
     </message>
     <message>
-        <source>This node&apos;s version reports only the nodes.</source>
-        <translation>Die Version dieses Knotens meldet nur die Knoten.</translation>
-    </message>
-    <message>
         <source>Select boxes to see what their loss would do. ◆ marks a single point of failure.</source>
         <translation>Wählen Sie Kästen, um die Folgen ihres Ausfalls zu sehen. ◆ steht für einen Single Point of Failure.</translation>
     </message>
@@ -35355,10 +35311,6 @@ Browser: %3</translation>
         <translation>Die Anmeldung wurde im Browser abgelehnt.</translation>
     </message>
     <message>
-        <source>The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.</source>
-        <translation>Der Browser hat nicht geantwortet. Versuchen Sie es erneut. Knoten älterer Versionen unterstützen diese Anmeldung nicht.</translation>
-    </message>
-    <message>
         <source>No local port is free for the browser&apos;s response: %1</source>
         <translation>Für die Antwort des Browsers ist kein lokaler Port frei: %1</translation>
     </message>
@@ -35369,6 +35321,10 @@ Browser: %3</translation>
     <message>
         <source>The console has received your response. You can close this page.</source>
         <translation>Die Konsole hat Ihre Antwort erhalten. Sie können diese Seite schließen.</translation>
+    </message>
+    <message>
+        <source>The browser did not respond. Try again.</source>
+        <translation>Der Browser hat nicht geantwortet. Versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
@@ -35638,10 +35594,6 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::ClusterMonitor</name>
     <message>
-        <source>Notification for &quot;%1&quot; to %2 has been undelivered for more than 5 minutes.</source>
-        <translation>Die Benachrichtigung für „%1“ an %2 ist seit mehr als 5 Minuten nicht zugestellt.</translation>
-    </message>
-    <message>
         <source>Notifications to %1: %2 overdue, %3 failed.</source>
         <translation>Benachrichtigungen an %1: %2 überfällig, %3 fehlgeschlagen.</translation>
     </message>
@@ -35698,10 +35650,6 @@ Browser: %3</translation>
     <message>
         <source>No permission</source>
         <translation>Keine Berechtigung</translation>
-    </message>
-    <message>
-        <source>Not supported by this node</source>
-        <translation>Von diesem Knoten nicht unterstützt</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -36277,10 +36225,6 @@ Browser: %3</translation>
         <translation>Keine Antwort</translation>
     </message>
     <message>
-        <source>The node is busy, unreachable, or runs an older version.</source>
-        <translation>Der Knoten ist ausgelastet, nicht erreichbar oder hat eine ältere Version.</translation>
-    </message>
-    <message>
         <source>Connected</source>
         <translation>Verbunden</translation>
     </message>
@@ -36299,6 +36243,10 @@ Browser: %3</translation>
     <message>
         <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
         <translation>Datenquellen und Empfänger dieser Organisation, Stand %1. Nur Verbindungstest: An Empfänger wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The node is busy or unreachable.</source>
+        <translation>Der Knoten ist ausgelastet oder nicht erreichbar.</translation>
     </message>
 </context>
 <context>
@@ -36429,10 +36377,6 @@ Browser: %3</translation>
     <message>
         <source>No crashes were reported in the last seven days.</source>
         <translation>In den letzten sieben Tagen wurden keine Abstürze gemeldet.</translation>
-    </message>
-    <message>
-        <source>This node&apos;s version does not report crashes.</source>
-        <translation>Die Version dieses Knotens unterstützt keine Absturzberichte.</translation>
     </message>
     <message>
         <source>Lift the refusal?</source>
@@ -37939,10 +37883,6 @@ Browser: %3</translation>
         <translation>Die Details enthalten dies als Tabelle.</translation>
     </message>
     <message>
-        <source>This node&apos;s version has no timeline.</source>
-        <translation>Die Version dieses Knotens hat keine Zeitleiste.</translation>
-    </message>
-    <message>
         <source>Up</source>
         <translation>In Betrieb</translation>
     </message>
@@ -38037,10 +37977,6 @@ Browser: %3</translation>
         <translation>Datei &amp;wählen…</translation>
     </message>
     <message>
-        <source>This node&apos;s version cannot preview a licence.</source>
-        <translation>Die Version dieses Knotens kann keine Vorschau einer Lizenz zeigen.</translation>
-    </message>
-    <message>
         <source>This licence cannot be installed.</source>
         <translation>Diese Lizenz kann nicht installiert werden.</translation>
     </message>
@@ -38118,10 +38054,6 @@ Browser: %3</translation>
     <message>
         <source>Install licence</source>
         <translation>Lizenz installieren</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
     </message>
     <message>
         <source>No node is running.</source>
@@ -38208,10 +38140,6 @@ Browser: %3</translation>
     <message>
         <source>Connected</source>
         <translation>Verbunden</translation>
-    </message>
-    <message>
-        <source>Alert state changes are not supported by this node&apos;s version.</source>
-        <translation>Die Version dieses Knotens meldet keine Zustandswechsel von Alarmen.</translation>
     </message>
     <message>
         <source>Slow queries, alert state changes, dashboard edits and saves will appear here.</source>
@@ -38720,10 +38648,6 @@ Browser: %3</translation>
         <source>Loading failed.</source>
         <translation>Laden fehlgeschlagen.</translation>
     </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::NodesPage</name>
@@ -38919,10 +38843,6 @@ Browser: %3</translation>
         <translation>Falls der erste Versuch ankam, erzeugt ein erneuter Versuch ein Duplikat.</translation>
     </message>
     <message>
-        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
-        <translation>Die Benachrichtigung wurde entfernt, oder die Version dieses Knotens unterstützt die Aktion nicht.</translation>
-    </message>
-    <message>
         <source>Waited</source>
         <translation>Gewartet</translation>
     </message>
@@ -38968,10 +38888,6 @@ Browser: %3</translation>
     <message>
         <source>Show all contact points</source>
         <translation>Alle Kontaktpunkte anzeigen</translation>
-    </message>
-    <message>
-        <source>This node runs an older version that ignores the search words.</source>
-        <translation>Auf diesem Knoten läuft eine ältere Version, die die Suchwörter ignoriert.</translation>
     </message>
     <message>
         <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
@@ -40330,10 +40246,6 @@ Browser: %3</translation>
         <translation>Löschen…</translation>
     </message>
     <message>
-        <source>Scheduled reports are not supported by this node&apos;s version.</source>
-        <translation>Die Version dieses Knotens unterstützt keine geplanten Berichte.</translation>
-    </message>
-    <message>
         <source>Changes to a report</source>
         <translation>Änderungen an einem Bericht</translation>
     </message>
@@ -40679,10 +40591,6 @@ Browser: %3</translation>
     <message>
         <source>No queries are running.</source>
         <translation>Es laufen keine Abfragen.</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
     </message>
     <message>
         <source>%1 is not responding.</source>
@@ -41480,10 +41388,6 @@ Browser: %3</translation>
     <message>
         <source>automatic</source>
         <translation>automatisch</translation>
-    </message>
-    <message>
-        <source>Not supported by this node</source>
-        <translation>Von diesem Knoten nicht unterstützt</translation>
     </message>
     <message>
         <source>%1 marked this as handled elsewhere. %2</source>
@@ -42381,10 +42285,6 @@ Browser: %3</translation>
         <translation>Ihre Änderung wartet auf einen Grund und wurde nicht ausgeführt: %1.</translation>
     </message>
     <message>
-        <source>With a token or an older node, only the console enforces this, and the reason is not recorded.</source>
-        <translation>Mit einem Token oder einem älteren Knoten setzt nur die Konsole dies durch, und der Grund wird nicht erfasst.</translation>
-    </message>
-    <message>
         <source>The reason is recorded in the audit log with each change.</source>
         <translation>Der Grund wird mit jeder Änderung im Audit-Log erfasst.</translation>
     </message>
@@ -42399,6 +42299,10 @@ Browser: %3</translation>
     <message>
         <source>Disable write access</source>
         <translation>Schreibzugriff sperren</translation>
+    </message>
+    <message>
+        <source>With a token, only the console enforces this, and the reason is not recorded.</source>
+        <translation>Mit einem Token setzt nur die Konsole dies durch, und der Grund wird nicht erfasst.</translation>
     </message>
 </context>
 <context>

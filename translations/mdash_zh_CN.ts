@@ -592,22 +592,10 @@
         <source>Alert rules</source>
         <translation>告警规则</translation>
     </message>
-    <message id="uses.folderPermissions">
-        <source>Permissions on folders</source>
-        <translation>文件夹权限</translation>
-    </message>
-    <message id="uses.dashboardPermissions">
-        <source>Permissions on dashboards</source>
-        <translation>仪表板权限</translation>
-    </message>
     <message id="uses.rulesInside">
         <source>Alert rules that are deleted too and stop sending notifications</source>
         <oldsource>Alert rules, which then tell nobody any more</oldsource>
         <translation>将一并删除且不再发送通知的告警规则</translation>
-    </message>
-    <message id="uses.homes">
-        <source>Home dashboard of</source>
-        <translation>将其用作首页仪表板的有</translation>
     </message>
     <message id="uses.counted">
         <source>%1: %2</source>
@@ -10479,10 +10467,6 @@
         <source>Delivery status unavailable.</source>
         <translation>无法获取投递状态。</translation>
     </message>
-    <message id="alerting.deliveryTooOld">
-        <source>Not supported by this node’s version.</source>
-        <translation>此节点的版本不支持。</translation>
-    </message>
     <message id="alerting.earlierAttempts">
         <source>Show all %1 attempts</source>
         <translation>显示全部 %1 次尝试</translation>
@@ -14297,10 +14281,6 @@
         <source>No crashes were reported in the last seven days.</source>
         <translation>最近七天没有崩溃报告。</translation>
     </message>
-    <message id="crashes.unsupported">
-        <source>This node&apos;s version does not report crashes.</source>
-        <translation>此节点的版本不支持崩溃报告。</translation>
-    </message>
     <message id="crashes.outdated">
         <source>Newer crash reports could not be loaded.</source>
         <translation>无法加载较新的崩溃报告。</translation>
@@ -16759,10 +16739,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>An mdash:// link cannot be used with --profile, --connect or --page</source>
         <translation>mdash:// 链接不能与 --profile、--connect 或 --page 同时使用</translation>
     </message>
-    <message>
-        <source>Older aliases: --picture for --screenshot, --look for --theme.</source>
-        <translation>旧别名：--picture 即 --screenshot，--look 即 --theme。</translation>
-    </message>
 </context>
 <context>
     <name>Commands</name>
@@ -17003,14 +16979,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Nothing sent yet</source>
         <translation>尚未发送</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
     </message>
     <message>
         <source>Yes</source>
@@ -17369,10 +17337,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Delivery status unknown.</source>
         <translation>投递状态未知。</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
     </message>
     <message>
         <source>No pending or failed notifications.</source>
@@ -35143,10 +35107,6 @@ IP 地址：%2
         <translation>没有匹配的事件。</translation>
     </message>
     <message>
-        <source>This node runs an older version that cannot search the audit log.</source>
-        <translation>此节点运行的旧版本不支持搜索审计日志。</translation>
-    </message>
-    <message>
         <source>The newest %1 events are shown.</source>
         <translation>已显示最新的 %1 个事件。</translation>
     </message>
@@ -35225,10 +35185,6 @@ IP 地址：%2
         <translation>集群的组件</translation>
     </message>
     <message>
-        <source>This node&apos;s version reports only the nodes.</source>
-        <translation>此节点的版本只报告节点。</translation>
-    </message>
-    <message>
         <source>Select boxes to see what their loss would do. ◆ marks a single point of failure.</source>
         <translation>选择方框以查看其故障的影响。◆ 表示单点故障。</translation>
     </message>
@@ -35290,10 +35246,6 @@ IP 地址：%2
         <translation>登录已在浏览器中被拒绝。</translation>
     </message>
     <message>
-        <source>The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.</source>
-        <translation>浏览器未响应。请重试。旧版本的节点不支持这种登录方式。</translation>
-    </message>
-    <message>
         <source>No local port is free for the browser&apos;s response: %1</source>
         <translation>没有可用于接收浏览器响应的本地端口：%1</translation>
     </message>
@@ -35304,6 +35256,10 @@ IP 地址：%2
     <message>
         <source>The console has received your response. You can close this page.</source>
         <translation>控制台已收到您的响应。您可以关闭此页面。</translation>
+    </message>
+    <message>
+        <source>The browser did not respond. Try again.</source>
+        <translation>浏览器未响应。请重试。</translation>
     </message>
 </context>
 <context>
@@ -35573,10 +35529,6 @@ IP 地址：%2
 <context>
     <name>mdash::console::ClusterMonitor</name>
     <message>
-        <source>Notification for &quot;%1&quot; to %2 has been undelivered for more than 5 minutes.</source>
-        <translation>“%1”已超过 5 分钟未送达 %2。</translation>
-    </message>
-    <message>
         <source>Notifications to %1: %2 overdue, %3 failed.</source>
         <translation>发往 %1 的通知：%2 条逾期，%3 条失败。</translation>
     </message>
@@ -35633,10 +35585,6 @@ IP 地址：%2
     <message>
         <source>No permission</source>
         <translation>无权限</translation>
-    </message>
-    <message>
-        <source>Not supported by this node</source>
-        <translation>此节点不支持</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -36212,10 +36160,6 @@ IP 地址：%2
         <translation>无响应</translation>
     </message>
     <message>
-        <source>The node is busy, unreachable, or runs an older version.</source>
-        <translation>节点繁忙、无法连接或版本较旧。</translation>
-    </message>
-    <message>
         <source>Connected</source>
         <translation>已连接</translation>
     </message>
@@ -36234,6 +36178,10 @@ IP 地址：%2
     <message>
         <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
         <translation>本组织的数据源和接收方，截至 %1。仅测试连接：不会向接收方发送任何内容。</translation>
+    </message>
+    <message>
+        <source>The node is busy or unreachable.</source>
+        <translation>节点繁忙或无法连接。</translation>
     </message>
 </context>
 <context>
@@ -36364,10 +36312,6 @@ IP 地址：%2
     <message>
         <source>No crashes were reported in the last seven days.</source>
         <translation>最近七天没有崩溃报告。</translation>
-    </message>
-    <message>
-        <source>This node&apos;s version does not report crashes.</source>
-        <translation>此节点的版本不支持崩溃报告。</translation>
     </message>
     <message>
         <source>Lift the refusal?</source>
@@ -37874,10 +37818,6 @@ IP 地址：%2
         <translation>详情中以表格形式提供这些内容。</translation>
     </message>
     <message>
-        <source>This node&apos;s version has no timeline.</source>
-        <translation>此节点的版本没有时间线。</translation>
-    </message>
-    <message>
         <source>Up</source>
         <translation>在线</translation>
     </message>
@@ -37972,10 +37912,6 @@ IP 地址：%2
         <translation>选择文件(&amp;L)…</translation>
     </message>
     <message>
-        <source>This node&apos;s version cannot preview a licence.</source>
-        <translation>此节点的版本无法预览许可证。</translation>
-    </message>
-    <message>
         <source>This licence cannot be installed.</source>
         <translation>无法安装此许可证。</translation>
     </message>
@@ -38053,10 +37989,6 @@ IP 地址：%2
     <message>
         <source>Install licence</source>
         <translation>安装许可证</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
     </message>
     <message>
         <source>No node is running.</source>
@@ -38143,10 +38075,6 @@ IP 地址：%2
     <message>
         <source>Connected</source>
         <translation>已连接</translation>
-    </message>
-    <message>
-        <source>Alert state changes are not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持告警状态变化。</translation>
     </message>
     <message>
         <source>Slow queries, alert state changes, dashboard edits and saves will appear here.</source>
@@ -38655,10 +38583,6 @@ IP 地址：%2
         <source>Loading failed.</source>
         <translation>加载失败。</translation>
     </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::NodesPage</name>
@@ -38854,10 +38778,6 @@ IP 地址：%2
         <translation>如果首次尝试已送达，重试将产生重复通知。</translation>
     </message>
     <message>
-        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
-        <translation>该通知已被移除，或此节点的版本不支持该操作。</translation>
-    </message>
-    <message>
         <source>Waited</source>
         <translation>已等待</translation>
     </message>
@@ -38903,10 +38823,6 @@ IP 地址：%2
     <message>
         <source>Show all contact points</source>
         <translation>显示所有联络点</translation>
-    </message>
-    <message>
-        <source>This node runs an older version that ignores the search words.</source>
-        <translation>此节点运行的旧版本会忽略搜索词。</translation>
     </message>
     <message>
         <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
@@ -40265,10 +40181,6 @@ IP 地址：%2
         <translation>删除…</translation>
     </message>
     <message>
-        <source>Scheduled reports are not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持定时报告。</translation>
-    </message>
-    <message>
         <source>Changes to a report</source>
         <translation>对报告的更改</translation>
     </message>
@@ -40614,10 +40526,6 @@ IP 地址：%2
     <message>
         <source>No queries are running.</source>
         <translation>没有正在运行的查询。</translation>
-    </message>
-    <message>
-        <source>Not supported by this node&apos;s version.</source>
-        <translation>此节点的版本不支持。</translation>
     </message>
     <message>
         <source>%1 is not responding.</source>
@@ -41415,10 +41323,6 @@ IP 地址：%2
     <message>
         <source>automatic</source>
         <translation>自动</translation>
-    </message>
-    <message>
-        <source>Not supported by this node</source>
-        <translation>此节点不支持</translation>
     </message>
     <message>
         <source>%1 marked this as handled elsewhere. %2</source>
@@ -42316,10 +42220,6 @@ IP 地址：%2
         <translation>您的更改正在等待填写原因，尚未执行：%1。</translation>
     </message>
     <message>
-        <source>With a token or an older node, only the console enforces this, and the reason is not recorded.</source>
-        <translation>使用令牌或旧版节点时，仅由控制台强制执行，且不会记录原因。</translation>
-    </message>
-    <message>
         <source>The reason is recorded in the audit log with each change.</source>
         <translation>原因会随每次更改记录到审计日志。</translation>
     </message>
@@ -42334,6 +42234,10 @@ IP 地址：%2
     <message>
         <source>Disable write access</source>
         <translation>关闭写入权限</translation>
+    </message>
+    <message>
+        <source>With a token, only the console enforces this, and the reason is not recorded.</source>
+        <translation>使用令牌时，仅由控制台强制执行，且不会记录原因。</translation>
     </message>
 </context>
 <context>
