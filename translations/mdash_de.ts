@@ -17705,12 +17705,12 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Der Primärserver %1 antwortet, stufen Sie daher keinen Standby hoch. Prüfen Sie sein Log, seine Festplatte, seinen synchronen Standby und die Verbindungen der Knoten zu ihm.</translation>
     </message>
     <message>
-        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. &quot;patronictl list&quot; shows whether Patroni is paused.</source>
-        <translation>Patroni stuft binnen einer halben Minute einen Standby hoch, sofern dabei keine Änderungen verloren gehen können. Stufen Sie keinen von Hand hoch. Geschieht das nicht, starten Sie die ausgefallenen Server und auf jedem die Dienste etcd und patroni. „patronictl list“ zeigt, ob Patroni pausiert ist.</translation>
-    </message>
-    <message>
         <source>Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.</source>
         <translation>Von den Standbys, die antworten, ist %1 am weitesten, ihm können aber Änderungen fehlen, die Benutzer gespeichert haben. Starten Sie die ausgefallenen Server. Stufen Sie ihn nur hoch, wenn diese endgültig verloren sind.</translation>
+    </message>
+    <message>
+        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. A paused Patroni neither starts nor promotes anything, so also run &quot;patronictl -c /etc/patroni/config.yml resume&quot; on one of them.</source>
+        <translation>Patroni stuft binnen einer halben Minute einen Standby hoch, sofern dabei keine Änderungen verloren gehen können. Stufen Sie keinen von Hand hoch. Geschieht das nicht, starten Sie die ausgefallenen Server und auf jedem die Dienste etcd und patroni. Ein pausiertes Patroni startet nichts und stuft nichts hoch; führen Sie deshalb auf einem davon auch „patronictl -c /etc/patroni/config.yml resume“ aus.</translation>
     </message>
 </context>
 <context>
@@ -32651,11 +32651,6 @@ Browser: %3</translation>
         <translation>Setzen Sie mit Patroni [database] patroni_urls. Wenn ein anderes Werkzeug oder Ihr Anbieter einen Standby hochstuft, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
     </message>
     <message>
-        <source>Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere.</source>
-        <comment>checks.noSpareStandbyAdvice</comment>
-        <translation>Fügen Sie einen Standby hinzu, oder reparieren Sie einen. Wenn Patroni diesen ersetzen würde, siehe die Prüfung failover. Markieren Sie diese Prüfung bei einem anderen solchen Werkzeug als anderweitig abgedeckt.</translation>
-    </message>
-    <message>
         <source>Patroni has no standby that it would promote.</source>
         <comment>checks.noSuccessor</comment>
         <translation>Patroni hat keinen Standby, den es hochstufen würde.</translation>
@@ -32671,19 +32666,9 @@ Browser: %3</translation>
         <translation>Dieses Patroni verwaltet eine andere Datenbank</translation>
     </message>
     <message>
-        <source>Check the services patroni and etcd on each database server, and run patronictl list.</source>
-        <comment>checks.patroniAdvice</comment>
-        <translation>Prüfen Sie die Dienste patroni und etcd auf jedem Datenbankserver, und führen Sie patronictl list aus.</translation>
-    </message>
-    <message>
         <source>Patroni is paused, so it would not promote a standby.</source>
         <comment>checks.patroniPaused</comment>
         <translation>Patroni ist pausiert und würde daher keinen Standby hochstufen.</translation>
-    </message>
-    <message>
-        <source>Run patronictl resume.</source>
-        <comment>checks.patroniPausedAdvice</comment>
-        <translation>Führen Sie patronictl resume aus.</translation>
     </message>
     <message>
         <source>No Patroni member says that it runs the primary.</source>
@@ -32794,6 +32779,26 @@ Browser: %3</translation>
         <source>unexpected character</source>
         <comment>json.unexpected</comment>
         <translation>unerwartetes Zeichen</translation>
+    </message>
+    <message>
+        <source>Add or repair a standby. Patroni can replace this one only while its own service and etcd run on every database server. With another such tool, mark this check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>Fügen Sie einen Standby hinzu, oder reparieren Sie einen. Patroni kann diesen nur ersetzen, solange sein eigener Dienst und etcd auf jedem Datenbankserver laufen. Markieren Sie diese Prüfung bei einem anderen solchen Werkzeug als anderweitig abgedeckt.</translation>
+    </message>
+    <message>
+        <source>Check the services patroni and etcd on each database server, and run patronictl -c /etc/patroni/config.yml list.</source>
+        <comment>checks.patroniAdvice</comment>
+        <translation>Prüfen Sie die Dienste patroni und etcd auf jedem Datenbankserver, und führen Sie patronictl -c /etc/patroni/config.yml list aus.</translation>
+    </message>
+    <message>
+        <source>Run patronictl -c /etc/patroni/config.yml resume.</source>
+        <comment>checks.patroniPausedAdvice</comment>
+        <translation>Führen Sie patronictl -c /etc/patroni/config.yml resume aus.</translation>
+    </message>
+    <message>
+        <source>Patroni would promote a standby, but no other one could confirm its commits, so nothing could be saved.</source>
+        <comment>checks.successorWithoutSpare</comment>
+        <translation>Patroni würde einen Standby hochstufen, aber kein anderer könnte dessen Commits bestätigen, sodass nichts gespeichert werden könnte.</translation>
     </message>
 </context>
 <context>

@@ -17640,12 +17640,12 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <translation>主服务器 %1 有响应，因此不要提升备用服务器。请检查它的日志、磁盘、同步备用服务器以及节点到它的连接。</translation>
     </message>
     <message>
-        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. &quot;patronictl list&quot; shows whether Patroni is paused.</source>
-        <translation>Patroni 会在半分钟内提升一台备用服务器，除非这样可能丢失更改。请勿手动提升。如果它没有提升，请启动已宕机的服务器，并在每台服务器上启动 etcd 和 patroni 服务。“patronictl list”会显示 Patroni 是否已暂停。</translation>
-    </message>
-    <message>
         <source>Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.</source>
         <translation>在有响应的备用服务器中，%1 进度最靠前，但它可能缺少用户已保存的更改。请启动已宕机的服务器。仅当它们无法恢复时才提升它。</translation>
+    </message>
+    <message>
+        <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. A paused Patroni neither starts nor promotes anything, so also run &quot;patronictl -c /etc/patroni/config.yml resume&quot; on one of them.</source>
+        <translation>Patroni 会在半分钟内提升一台备用服务器，除非这样可能丢失更改。请勿手动提升。如果它没有提升，请启动已宕机的服务器，并在每台服务器上启动 etcd 和 patroni 服务。已暂停的 Patroni 不会启动或提升任何服务器，因此还请在其中一台上运行“patronictl -c /etc/patroni/config.yml resume”。</translation>
     </message>
 </context>
 <context>
@@ -32586,11 +32586,6 @@ IP 地址：%2
         <translation>如果使用 Patroni，请设置 [database] patroni_urls。如果由其他工具或您的服务商提升备用服务器，请将此检查标记为已在别处处理。</translation>
     </message>
     <message>
-        <source>Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere.</source>
-        <comment>checks.noSpareStandbyAdvice</comment>
-        <translation>请添加或修复一台备用服务器。如果 Patroni 会替换当前这台，请查看 failover 检查。如果使用其他此类工具，请将此检查标记为已在别处处理。</translation>
-    </message>
-    <message>
         <source>Patroni has no standby that it would promote.</source>
         <comment>checks.noSuccessor</comment>
         <translation>Patroni 没有可提升的备用服务器。</translation>
@@ -32606,19 +32601,9 @@ IP 地址：%2
         <translation>此 Patroni 管理的是另一个数据库</translation>
     </message>
     <message>
-        <source>Check the services patroni and etcd on each database server, and run patronictl list.</source>
-        <comment>checks.patroniAdvice</comment>
-        <translation>请检查每台数据库服务器上的 patroni 和 etcd 服务，并运行 patronictl list。</translation>
-    </message>
-    <message>
         <source>Patroni is paused, so it would not promote a standby.</source>
         <comment>checks.patroniPaused</comment>
         <translation>Patroni 已暂停，因此不会提升备用服务器。</translation>
-    </message>
-    <message>
-        <source>Run patronictl resume.</source>
-        <comment>checks.patroniPausedAdvice</comment>
-        <translation>请运行 patronictl resume。</translation>
     </message>
     <message>
         <source>No Patroni member says that it runs the primary.</source>
@@ -32729,6 +32714,26 @@ IP 地址：%2
         <source>unexpected character</source>
         <comment>json.unexpected</comment>
         <translation>意外的字符</translation>
+    </message>
+    <message>
+        <source>Add or repair a standby. Patroni can replace this one only while its own service and etcd run on every database server. With another such tool, mark this check as handled elsewhere.</source>
+        <comment>checks.noSpareStandbyAdvice</comment>
+        <translation>请添加或修复一台备用服务器。只有当每台数据库服务器上都运行着 Patroni 自身的服务和 etcd 时，它才能替换当前这台。如果使用其他此类工具，请将此检查标记为已在别处处理。</translation>
+    </message>
+    <message>
+        <source>Check the services patroni and etcd on each database server, and run patronictl -c /etc/patroni/config.yml list.</source>
+        <comment>checks.patroniAdvice</comment>
+        <translation>请检查每台数据库服务器上的 patroni 和 etcd 服务，并运行 patronictl -c /etc/patroni/config.yml list。</translation>
+    </message>
+    <message>
+        <source>Run patronictl -c /etc/patroni/config.yml resume.</source>
+        <comment>checks.patroniPausedAdvice</comment>
+        <translation>请运行 patronictl -c /etc/patroni/config.yml resume。</translation>
+    </message>
+    <message>
+        <source>Patroni would promote a standby, but no other one could confirm its commits, so nothing could be saved.</source>
+        <comment>checks.successorWithoutSpare</comment>
+        <translation>Patroni 会提升一台备用服务器，但没有其他备用服务器能确认其提交，因此将无法保存任何内容。</translation>
     </message>
 </context>
 <context>

@@ -121,7 +121,7 @@ QString adviceWithoutPrimary(const SharedFindings &hosts, const QStringList &fur
     const bool hasOnlySuperseded = addressWithRole(hosts, "standby"_L1).isEmpty() && !addressWithRole(hosts, "superseded"_L1).isEmpty();
     if (std::ranges::any_of(nodes, &NodeOutageReadiness::usesPatroni) && !hasOnlySuperseded)
         return HostTexts::tr(
-            "Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. \"patronictl list\" shows whether Patroni is paused.");
+            "Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. A paused Patroni neither starts nor promotes anything, so also run \"patronictl -c /etc/patroni/config.yml resume\" on one of them.");
     if (!furthest.isEmpty() && mayLackChanges(furthest.first(), hosts, nodes))
         return HostTexts::
             tr("Of the standbys that respond, %1 is furthest ahead, but it may lack changes that users have saved. Start the servers that are down. Promote it only if they are gone for good.")

@@ -60,10 +60,14 @@ Result<QString> acceptDatabaseServer(const NodeOptions &options, const QString &
     }
     if (isDryRun)
         return lines.join(u'\n') + u"\nNothing was changed."_s;
+    const QString stalled = u"If its commits wait for a synchronous standby, nothing can be saved until it has one."_s;
     if (const auto done = acceptServer(options.database, accepted); !done)
-        return fail(ErrorCode::Unavailable, done.error().sentence);
-    const auto database = TRY(openServedDatabase(options));
-    TRY(recordLostCommits(*database, u"what was written to the superseded server"_s));
+        return fail(ErrorCode::Unavailable, u"%1\nThe nodes may turn to %2 all the same. %3"_s.arg(done.error().sentence, host, stalled));
+    const auto recorded = openServedDatabase(options).and_then(
+        [](const auto &database) { return recordLostCommits(*database, u"what was written to the superseded server"_s); });
+    if (!recorded)
+        return fail(ErrorCode::Unavailable, u"%1 is accepted, and all nodes now use it, but it has not confirmed a change: %2\n%3"_s.arg(
+                                                host, recorded.error().detail, stalled));
     lines << u"All nodes now use %1. The other server is superseded; make it a standby before you start it again."_s.arg(host);
     return lines.join(u'\n');
 }

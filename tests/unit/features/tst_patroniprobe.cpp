@@ -66,6 +66,7 @@ private Q_SLOTS:
             QTest::newRow(name) << changes << failover << isStandbyReplaced;
         };
         const QString good = u"good: If the primary"_s, none = u"bad: Patroni has no standby"_s;
+        const QString stuck = u"bad: Patroni would promote a standby, but"_s;
         const QByteArray excluded = R"({"tags": {"nofailover": true}})", asynchronous = R"({"synchronous_mode": "off"})";
         const QByteArray stranger = R"({"database_system_identifier": "78"})";
         row("healthy", {}, good, true);
@@ -81,8 +82,9 @@ private Q_SLOTS:
         row("the successor has no priority", {{}, R"({"tags": {"failover_priority": 0}})"}, none, false);
         row("the successor is stopped", {{}, R"({"state": "stopped"})"}, none, false);
         row("no standby is synchronous yet", {{}, R"({"sync_standby": false})"}, none, true);
-        row("the spare may not be synchronous", {{}, {}, R"({"tags": {"nosync": true}})"}, good, false);
-        row("the spare does not stream", {R"({"replication": [{"state": "streaming"}]})"}, good, false);
+        row("the spare may not be synchronous", {{}, {}, R"({"tags": {"nosync": true}})"}, stuck, false);
+        row("the spare's Patroni is down", {{}, {}, "down"}, stuck, false);
+        row("the spare does not stream", {R"({"replication": [{"state": "streaming"}]})"}, stuck, false);
         row("commits go on without a standby", {{}, {}, "down", R"({"synchronous_mode_strict": false})"}, good, true);
         row("asynchronous with a current standby", {{}, {}, {}, asynchronous}, good, false);
         row("asynchronous with only a lagging standby", {{}, excluded, {}, asynchronous}, none, false);

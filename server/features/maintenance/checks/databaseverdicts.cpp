@@ -159,9 +159,10 @@ CheckVerdict judgeFailover(const SurvivalFacts &facts)
     const auto withFailure = [&](const UserText &text) { return patroni->failure.isEmpty() ? text : text + u' ' + patroni->failure; };
     if (patroni->isPaused)
         return {CheckState::Bad, userText("checks.patroniPaused", u"Patroni is paused, so it would not promote a standby."_s),
-                userText("checks.patroniPausedAdvice", u"Run patronictl resume."_s)};
+                userText("checks.patroniPausedAdvice", u"Run patronictl -c /etc/patroni/config.yml resume."_s)};
     const UserText advice =
-        userText("checks.patroniAdvice", u"Check the services patroni and etcd on each database server, and run patronictl list."_s);
+        userText("checks.patroniAdvice",
+                 u"Check the services patroni and etcd on each database server, and run patronictl -c /etc/patroni/config.yml list."_s);
     if (patroni->primary.isEmpty())
         return {CheckState::Unknown, withFailure(userText("checks.patroniUnseen", u"No Patroni member says that it runs the primary."_s)),
                 advice};
@@ -177,6 +178,12 @@ CheckVerdict judgeFailover(const SurvivalFacts &facts)
                 u"etcd does not work on %1, so it would lack a majority without the primary's machine, and nothing would be promoted."_s,
                 patroni->missingEtcd.join(u", "_s)),
             advice};
+    if (patroni->lacksSpare)
+        return {CheckState::Bad,
+                withFailure(
+                    userText("checks.successorWithoutSpare",
+                             u"Patroni would promote a standby, but no other one could confirm its commits, so nothing could be saved."_s)),
+                advice};
     if (patroni->successors.isEmpty())
         return {CheckState::Bad, withFailure(userText("checks.noSuccessor", u"Patroni has no standby that it would promote."_s)), advice};
     return {CheckState::Good, userText("checks.successor", u"If the primary %1 fails, Patroni promotes %2."_s, patroni->primary,
@@ -191,7 +198,7 @@ CheckVerdict judgeSynchronousCommits(const SurvivalFacts &facts)
             userText("checks.noSpareStandby", u"No synchronous standby is spare, so the failure of one stops all writes."_s),
             userText(
                 "checks.noSpareStandbyAdvice",
-                u"Add or repair a standby. If Patroni would replace this one, see the check failover. With another such tool, mark this check as handled elsewhere."_s)};
+                u"Add or repair a standby. Patroni can replace this one only while its own service and etcd run on every database server. With another such tool, mark this check as handled elsewhere."_s)};
     const auto isSynchronous = facts.replication.value_or(Replication()).isSynchronous;
     if (!isSynchronous)
         return unknownReplication(facts.replication);

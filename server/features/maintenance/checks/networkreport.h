@@ -44,6 +44,7 @@ struct PatroniReport
     QStringList successors{}; // the hosts of the standbys that Patroni would promote
     QStringList missingEtcd{}; // the hosts whose etcd does not work, if it would then lack a majority without the primary
     bool isPaused = false, lacksEtcd = false;
+    bool lacksSpare = false; // after a promotion, no standby could confirm commits. There are then no successors
     bool replacesStandby = false; // commits would go on without the synchronous standby
     UserText failure{}; // of a member that could not be asked
     friend bool operator==(const PatroniReport &, const PatroniReport &) = default;
@@ -53,7 +54,7 @@ inline constexpr auto members<PatroniReport> =
     MemberList{sparse("primary", &PatroniReport::primary),         sparse("successors", &PatroniReport::successors),
                sparse("missingEtcd", &PatroniReport::missingEtcd), sparse("paused", &PatroniReport::isPaused),
                sparse("lacksEtcd", &PatroniReport::lacksEtcd),     sparse("replacesStandby", &PatroniReport::replacesStandby),
-               sparse("failure", &PatroniReport::failure)};
+               sparse("lacksSpare", &PatroniReport::lacksSpare),   sparse("failure", &PatroniReport::failure)};
 
 /// The field "network" of a node's heartbeat: what its probes found.
 struct NetworkReport

@@ -145,8 +145,11 @@ PatroniReport probePatroni(Egress &egress, const PatroniUrls &urls, const Databa
             report.successors.append(member.host);
     }
     const bool isStrict = isSwitchedOn(primary->setting("synchronous_mode_strict"));
-    report.replacesStandby =
-        primary->hasSynchronousMode() && hasMajority(workingEtcd.size() - 1) && (!isStrict || hasSpareStandby(members, *primary));
+    const bool canCommitWithoutOne = !isStrict || hasSpareStandby(members, *primary);
+    report.replacesStandby = primary->hasSynchronousMode() && hasMajority(workingEtcd.size() - 1) && canCommitWithoutOne;
+    report.lacksSpare = primary->hasSynchronousMode() && !canCommitWithoutOne && !report.successors.isEmpty();
+    if (report.lacksSpare)
+        report.successors.clear();
     return report;
 }
 
