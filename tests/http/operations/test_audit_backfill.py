@@ -1,11 +1,15 @@
-"""Stored audit events that name a route by a former path get the standard one, and so keep their wording."""
+"""The upgrade from 0.5.0 renames the routes of stored audit events, and drops the compatibility switches, however often it is killed."""
 import contextlib
-import sqlite3
+import itertools
+import time
 
 import pytest
+import requests
+from test_releases import RELEASES, restore, run_script
+
 from ports import wait_until
 
-pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.starts_empty]
+pytestmark = pytest.mark.starts_empty
 
 RENAMED = {
     "POST /api/login/console/end": "POST /api/login/console/logout",
@@ -17,21 +21,34 @@ RENAMED = {
 }
 
 
-def test_an_upgrade_renames_the_routes_of_stored_events(make_node):
-    node = make_node()
-    assert node.run("migrate").returncode == 0
-    with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database, database:
-        database.execute("UPDATE schema_state SET contracted = 4")
-        database.execute("DELETE FROM schema_step WHERE release_no = 5 AND phase <> 'expand'")
-        database.executemany(
-            "INSERT INTO audit_event (created_at, actor, actor_kind, user_id, org_id, node, address, operation, reason, trace_id,"
-            " object_kind, object_key, status, message)"
-            " VALUES (strftime('%s', 'now') * 1000, 'ana', 'user', 1, 1, 'a', '', ?, '', '', 'alerting', '', 200, '')",
-            [(action,) for action in RENAMED])
-    api = node.start().api()
+def has_ended_or_upgraded(node):
+    """Orders the contract phase, which would otherwise wait for a day."""
+    with contextlib.suppress(requests.RequestException):
+        if (cluster := node.api()("GET", "/api/cluster")).ok:
+            jobs = {each["name"] for each in cluster.json()["jobs"] if each["name"].startswith("schema-")}
+            for name in jobs:
+                node.api()("POST", f"/api/cluster/jobs/{name}/run")
+            return "up to date" in node.run("migrate", "--dry-run").stdout
+    return not node.is_running
 
-    def events():
-        return {each["action"]: each for each in api("GET", "/api/audit?kind=alerting").json()["events"]}
 
-    wait_until(lambda: set(events()) == set(RENAMED.values()), 30, "the backfill")
-    assert "promoted shadow mode" in str(events()["POST /api/alerting/shadow/promote"]["wording"])
+def test_an_upgrade_that_is_killed_again_and_again_renames_the_routes_of_stored_events(make_node):
+    node = make_node(**{"audit.retention": "3660d"})
+    recorded = restore(node, RELEASES / "4-ffa9b4e6")
+    run_script(node, "".join(
+        "INSERT INTO audit_event (created_at, actor, actor_kind, user_id, org_id, node, address, operation, reason, trace_id, object_kind,"
+        f" object_key, status, message) VALUES ({int(time.time() * 1000)}, 'former', 'user', 1, 1, 'a', '', '{action}', '', '', 'alerting',"
+        " '', 200, '');" for action in RENAMED))
+
+    for kills in itertools.count():
+        node.environment["MD_FAILPOINT"] = f"migration.statement:exit@{kills + 1}"
+        node.launch()
+        wait_until(lambda: has_ended_or_upgraded(node), 90, "the kill, or the end of the upgrade", 0.3)
+        if node.is_running:
+            break
+    assert kills > 3
+
+    events = {each["action"]: each for each in node.api()("GET", "/api/audit?actor=former").json()["events"]}
+    assert set(events) == set(RENAMED.values())
+    assert "promoted shadow mode" in str(events["POST /api/alerting/shadow/promote"]["wording"])
+    assert node.api()("GET", "/api/dashboards/uid/ovens").json()["dashboard"] == recorded["answers"]["dashboards/uid/ovens"]["dashboard"]
