@@ -17633,10 +17633,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Die Positionen der Standby-Server lassen sich hier nicht vergleichen. Falls nichts von selbst einen Standby-Server hochstuft, vergleichen Sie sie auf den Servern und stufen Sie den hoch, der am weitesten ist, oder starten Sie den Primärserver wieder.</translation>
     </message>
     <message>
-        <source>%1 responds, but lacks the latest changes. Start the primary again. If that is gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
-        <translation>%1 antwortet, aber ihm fehlen die letzten Änderungen. Starten Sie den Primärserver wieder. Ist dieser endgültig verloren, geben Sie die Änderungen auf: Führen Sie auf einem Knoten „metrics-dashboard-server admin accept-database-server %1“ aus.</translation>
-    </message>
-    <message>
         <source>No current standby responds at [database] host. Start the primary again, or make its address lead to a promoted standby.</source>
         <translation>Unter [database] host antwortet kein aktueller Standby-Server. Starten Sie den Primärserver wieder, oder lassen Sie seine Adresse zu einem hochgestuften Standby-Server führen.</translation>
     </message>
@@ -17711,6 +17707,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. A paused Patroni neither starts nor promotes anything, so also run &quot;patronictl -c /etc/patroni/config.yml resume&quot; on one of them.</source>
         <translation>Patroni stuft binnen einer halben Minute einen Standby hoch, sofern dabei keine Änderungen verloren gehen können. Stufen Sie keinen von Hand hoch. Geschieht das nicht, starten Sie die ausgefallenen Server und auf jedem die Dienste etcd und patroni. Ein pausiertes Patroni startet nichts und stuft nichts hoch; führen Sie deshalb auf einem davon auch „patronictl -c /etc/patroni/config.yml resume“ aus.</translation>
+    </message>
+    <message>
+        <source>%1 responds, but lacks the latest changes. Start the primary or a standby that is down. If all of them are gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
+        <translation>%1 antwortet, aber ihm fehlen die letzten Änderungen. Starten Sie den Primärserver oder einen ausgefallenen Standby. Sind sie alle endgültig verloren, geben Sie die Änderungen auf: Führen Sie auf einem Knoten „metrics-dashboard-server admin accept-database-server %1“ aus.</translation>
     </message>
 </context>
 <context>

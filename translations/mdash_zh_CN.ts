@@ -17568,10 +17568,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <translation>无法在此比较各备用服务器的位置。如果没有机制自动提升备用服务器，请在服务器上比较并提升进度最新的一台，或重新启动主库。</translation>
     </message>
     <message>
-        <source>%1 responds, but lacks the latest changes. Start the primary again. If that is gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
-        <translation>%1 有响应，但缺少最新的更改。请重新启动主库。如果主库已永久丢失，请放弃这些更改：在一个节点上运行“metrics-dashboard-server admin accept-database-server %1”。</translation>
-    </message>
-    <message>
         <source>No current standby responds at [database] host. Start the primary again, or make its address lead to a promoted standby.</source>
         <translation>[database] host 中没有数据为最新的备用服务器响应。请重新启动主库，或让其地址指向已提升的备用服务器。</translation>
     </message>
@@ -17646,6 +17642,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Patroni promotes a standby within half a minute, unless that could lose changes. Do not promote one by hand. If it does not, start the servers that are down, and the services etcd and patroni on each. A paused Patroni neither starts nor promotes anything, so also run &quot;patronictl -c /etc/patroni/config.yml resume&quot; on one of them.</source>
         <translation>Patroni 会在半分钟内提升一台备用服务器，除非这样可能丢失更改。请勿手动提升。如果它没有提升，请启动已宕机的服务器，并在每台服务器上启动 etcd 和 patroni 服务。已暂停的 Patroni 不会启动或提升任何服务器，因此还请在其中一台上运行“patronictl -c /etc/patroni/config.yml resume”。</translation>
+    </message>
+    <message>
+        <source>%1 responds, but lacks the latest changes. Start the primary or a standby that is down. If all of them are gone for good, give up those changes: run &quot;metrics-dashboard-server admin accept-database-server %1&quot; on a node.</source>
+        <translation>%1 有响应，但缺少最新的更改。请启动主库或已宕机的备用服务器。如果它们都已永久丢失，请放弃这些更改：在一个节点上运行“metrics-dashboard-server admin accept-database-server %1”。</translation>
     </message>
 </context>
 <context>

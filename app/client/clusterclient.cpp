@@ -215,7 +215,10 @@ void ClusterClient::onFound(const NodeFinder::Found &found)
                     : m_addresses.isBalancer(state.node)
                         ? tr("The load balancer %1 has no node that is ready.").arg(shortAddress(state.node))
                         : tr("%1 is not ready, and no other node is available.").arg(state.nodeName);
-    if (m_authorization.isEmpty() && !found.databaseFault.isEmpty()) {
+    const bool hasCode = m_credentials.kind == Credentials::Kind::Code && !m_credentials.secret.isEmpty();
+    if (m_authorization.isEmpty() && hasCode) {
+        state.problem.clear(); // a node that is not ready may accept it
+    } else if (m_authorization.isEmpty() && !found.databaseFault.isEmpty()) {
         const bool isKnown = m_state.phase == Phase::SignInNeeded && !m_state.databaseFault.isEmpty(); // keeps the result of an attempt
         const QString hint = tr("Passwords need the database. Once the nodes are in outage mode, sign in with a one-time code from"
                                 " \"metrics-dashboard-server admin sign-in-code\".");

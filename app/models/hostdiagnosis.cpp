@@ -139,7 +139,7 @@ QString adviceWithoutPrimary(const SharedFindings &hosts, const QStringList &fur
             "The standbys' positions cannot be compared here. If nothing promotes a standby by itself, compare them on the servers and promote the one that is furthest ahead, or start the primary again.");
     if (const QString host = addressWithRole(hosts, "superseded"_L1); !host.isEmpty())
         return HostTexts::
-            tr("%1 responds, but lacks the latest changes. Start the primary again. If that is gone for good, give up those changes: run \"metrics-dashboard-server admin accept-database-server %1\" on a node.")
+            tr("%1 responds, but lacks the latest changes. Start the primary or a standby that is down. If all of them are gone for good, give up those changes: run \"metrics-dashboard-server admin accept-database-server %1\" on a node.")
                 .arg(host);
     return HostTexts::tr(
         "No current standby responds at [database] host. Start the primary again, or make its address lead to a promoted standby.");

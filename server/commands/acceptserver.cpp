@@ -66,8 +66,9 @@ Result<QString> acceptDatabaseServer(const NodeOptions &options, const QString &
     const auto recorded = openServedDatabase(options).and_then(
         [](const auto &database) { return recordLostCommits(*database, u"what was written to the superseded server"_s); });
     if (!recorded)
-        return fail(ErrorCode::Unavailable, u"%1 is accepted, and all nodes now use it, but it has not confirmed a change: %2\n%3"_s.arg(
-                                                host, recorded.error().detail, stalled));
+        return fail(ErrorCode::Unavailable,
+                    lines.join(u'\n') + u"\n%1 is accepted, and all nodes now use it, but it has not confirmed a change: %2\n%3"_s.arg(
+                                            host, recorded.error().detail, stalled));
     lines << u"All nodes now use %1. The other server is superseded; make it a standby before you start it again."_s.arg(host);
     return lines.join(u'\n');
 }

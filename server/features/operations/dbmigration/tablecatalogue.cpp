@@ -96,32 +96,50 @@ QStringList TableSchema::keyNames() const
     return names;
 }
 
-Result<QSet<QString>> tableNamesOfRelease(int release)
+namespace {
+
+/// The schema releases that create and drop a table.
+struct TableLife
 {
-    static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
-    static const auto releases = readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
-        std::map<QString, int> byTable;
+    int createdBy = 0, droppedBy = std::numeric_limits<int>::max();
+};
+
+Result<QSet<QString>> tableNamesWhere(const std::function<bool(const TableLife &)> &isWanted)
+{
+    static const QRegularExpression change(u"^(CREATE|DROP) TABLE (?:IF (?:NOT )?EXISTS )?(\\w+)"_s);
+    static const auto lives = readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
+        std::map<QString, TableLife> byTable;
         for (const MigrationStep &step : steps) {
             for (const QString &statement : step.statements) {
-                if (const auto match = creation.match(statement); match.hasMatch())
-                    byTable.try_emplace(match.captured(1), step.release);
+                const auto match = change.match(statement);
+                if (match.captured(1) == "CREATE"_L1)
+                    byTable.try_emplace(match.captured(2), TableLife{step.release});
+                else if (match.hasMatch() && step.phase == MigrationPhase::Contract)
+                    byTable[match.captured(2)].droppedBy = step.release;
             }
         }
         return byTable;
     });
-    if (!releases)
-        return tl::unexpected(releases.error());
+    if (!lives)
+        return tl::unexpected(lives.error());
     QSet<QString> names;
-    for (const auto &[name, createdBy] : *releases) {
-        if (createdBy <= release)
+    for (const auto &[name, life] : *lives) {
+        if (isWanted(life))
             names.insert(name);
     }
     return names;
 }
 
+} // namespace
+
+Result<QSet<QString>> tableNamesOfRelease(int release)
+{
+    return tableNamesWhere([release](const TableLife &life) { return life.createdBy <= release && release < life.droppedBy; });
+}
+
 Result<QSet<QString>> ownTableNames()
 {
-    return tableNamesOfRelease(std::numeric_limits<int>::max());
+    return tableNamesWhere([](const TableLife &) { return true; });
 }
 
 Result<QStringList> readTableNames(Database &database)

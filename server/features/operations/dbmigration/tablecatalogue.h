@@ -29,6 +29,7 @@ struct TableSchema
 /// All tables that the schema migrations create.
 [[nodiscard]] Result<QSet<QString>> ownTableNames();
 /// Those that a database has once it is expanded to @p release.
+/// Without those that its contract phase drops, whether or not that has run.
 [[nodiscard]] Result<QSet<QString>> tableNamesOfRelease(int release);
 /// All tables of @p database, including those of other applications.
 [[nodiscard]] Result<QStringList> readTableNames(Database &database);
