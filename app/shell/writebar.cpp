@@ -62,9 +62,8 @@ void WriteBar::follow()
     const bool begins = m_guard.isFetching() && m_prompt->isHidden();
     m_prompt->setVisible(m_guard.isFetching());
     setVisible(m_guard.isFetching() || m_guard.isOpen());
-    const QString keeper = m_guard.isAlone()
-                               ? tr("With a token, only the console enforces this, and the reason is not recorded.")
-                               : tr("The reason is recorded in the audit log with each change.");
+    const QString keeper = m_guard.isAlone() ? tr("With a token, only the console enforces this, and the reason is not recorded.")
+                                             : tr("The reason is recorded in the audit log with each change.");
     if (!m_guard.problem().isEmpty()) {
         m_banner->showMessage(State::Down, tr("Write access was not enabled."), m_guard.problem());
     } else if (m_guard.isFetching()) {

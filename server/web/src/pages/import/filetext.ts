@@ -1,5 +1,6 @@
 /** Those in which Excel saves CSV, depending on the system's language. */
-export const ENCODINGS = 'UTF-8 windows-1252 windows-1250 windows-1251 windows-1253 windows-1254 windows-1257 GB18030 Big5 Shift_JIS EUC-KR macintosh'
+export const ENCODINGS =
+  'UTF-8 windows-1252 windows-1250 windows-1251 windows-1253 windows-1254 windows-1257 GB18030 Big5 Shift_JIS EUC-KR macintosh'
 
 const MARKS: Record<string, string> = { '239,187,191': 'utf-8', '255,254': 'utf-16le', '254,255': 'utf-16be' }
 
