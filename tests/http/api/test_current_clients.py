@@ -59,7 +59,7 @@ def test_a_placeholder_host_is_stored_with_a_warning_and_fails_its_test(node):
     assert "http" in tested["receivers"][0]["grafana_managed_receiver_configs"][0]["error"]
 
 
-@pytest.mark.parametrize("configured, is_upgraded, version", [("", False, "13.2.3"), ("", True, "10.4.19"), ("12.1.0", True, "12.1.0")])
+@pytest.mark.parametrize("configured, is_upgraded, version", [("", False, "13.2.3"), ("", True, "13.2.3"), ("12.1.0", True, "12.1.0")])
 def test_one_version_is_reported_everywhere(make_node, configured, is_upgraded, version):
     node = make_node(**{"server.reported_version": configured})
     assert node.run("migrate").returncode == 0

@@ -126,6 +126,8 @@ def test_a_backup_of_an_earlier_schema_is_restored_and_then_upgraded(make_node: 
     succeeds(target, "restore", tmp_path / "backup")
 
     assert "3_001_compatibility" in succeeds(target, "migrate", "--dry-run")
+    assert "migrate --accept-changes" in refusal(target, "migrate")
+    succeeds(target, "migrate", "--accept-changes")
     assert target.start().api()("GET", "/api/search").json()
 
 

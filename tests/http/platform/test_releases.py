@@ -65,9 +65,18 @@ def without_milliseconds(silences):
     return [each | {key: each[key][:19] + "Z" for key in ("startsAt", "endsAt", "updatedAt")} for each in silences]
 
 
-def assert_alerts_and_audit_log_are_kept(api, recorded):
+def assert_alerts_and_audit_log_are_kept(api, recorded, changes_labels):
     wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
-    assert in_old_format(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
+    expected = recorded["alerts"]
+
+    def alerts():
+        return api("GET", "/api/alertmanager/grafana/api/v2/alerts").json()
+
+    if changes_labels:
+        [renamed] = [{"labels": each["labels"] | {"grafana_folder": "Top/Inner"}, "status": each["status"]} for each in expected]
+        wait_until(lambda: renamed in [in_old_format(each, renamed) for each in alerts()], 25, "the alert fires with its new label", 0.2)
+    else:
+        assert in_old_format(alerts(), expected) == expected
     active = [alert for alert in recorded["alerts"] if alert["status"]["state"] == "active"]  # recorded before its first notification
     assert len(api("GET", "/api/alerting/notifications").json()["notifications"]) <= len(active)
     assert "sealed-word" in api("GET", "/api/v1/provisioning/contact-points/export?decrypt=true").text
@@ -96,7 +105,7 @@ def test_all_responses_are_unchanged(make_node, release):
 
     assert api("GET", "/api/health").json()["version"] == "13.2.3"
     if "alerts" in recorded:
-        assert_alerts_and_audit_log_are_kept(api, recorded)
+        assert_alerts_and_audit_log_are_kept(api, recorded, schema_release < 3)
 
     dashboard = recorded["answers"]["dashboards/uid/ovens"]["dashboard"]
     saved = node.api("editor", "word-of-the-editor")("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": "inner"})

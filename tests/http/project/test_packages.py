@@ -1,4 +1,5 @@
 """resources/packages/run names what a node needs where it was not built."""
+import os
 import platform
 import re
 import subprocess
@@ -14,7 +15,8 @@ pytestmark = [pytest.mark.skipif(platform.freedesktop_os_release().get("VERSION_
 
 def test_every_library_of_the_node_is_in_a_package_of_the_list():
     needed = re.findall(r"NEEDED.*\[(.+)\]", subprocess.run(["readelf", "-d", BINARY], capture_output=True, text=True, check=True).stdout)
-    paths = dict(re.findall(r"(\S+) => (/\S+)", subprocess.run(["ldd", BINARY], capture_output=True, text=True, check=True).stdout))
+    debians = {**os.environ, "LD_LIBRARY_PATH": f"/usr/lib/{platform.machine()}-linux-gnu"}  # a newer compiler may bring its own runtime
+    paths = dict(re.findall(r"(\S+) => (/\S+)", subprocess.check_output(["ldd", BINARY], text=True, env=debians)))
     listed = {line for line in (ROOT / "resources/packages/run").read_text().splitlines() if line and not line.startswith("#")}
     owners = owners_of({paths[name] for name in needed if name in paths})
     assert len(owners) > 10

@@ -19,7 +19,8 @@ const provider = new Provider(`http://127.0.0.1:${port}`, {
       ...accounts[login],
     }),
   }),
-  httpOptions: () => ({ signal: AbortSignal.timeout(15000) }),
+  // The provider's own dispatcher refuses loopback, where the nodes of the test wait for its sign-outs.
+  fetch: (url, options) => fetch(url, { ...options, dispatcher: undefined, signal: AbortSignal.timeout(15000) }),
   issueRefreshToken: () => true,
   rotateRefreshToken: true,
   ttl: { AccessToken: lifetime },
