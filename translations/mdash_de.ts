@@ -41791,6 +41791,10 @@ Browser: %3</translation>
         <source>Choose another if the file is refused, or if letters look wrong.</source>
         <translation>Wählen Sie eine andere, wenn die Datei abgelehnt wird oder Buchstaben falsch aussehen.</translation>
     </message>
+    <message>
+        <source>Unicode</source>
+        <translation>Unicode</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>

@@ -41726,6 +41726,10 @@ IP 地址：%2
         <source>Choose another if the file is refused, or if letters look wrong.</source>
         <translation>如果文件被拒绝或文字显示不正确，请选择其他编码。</translation>
     </message>
+    <message>
+        <source>Unicode</source>
+        <translation>Unicode</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>

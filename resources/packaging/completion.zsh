@@ -1,6 +1,7 @@
 #compdef metrics-dashboard-server
 local state line context
 _arguments '--config[configuration file]:file:_files' '--homepath[base directory for relative paths]:directory:_directories' \
+    '--accept-changes[also migrate if labels or teams change]' \
     '--dry-run[do not change anything]' '--to[URL of the new database]:url:' {--user,--login}'[user for the admin command]:name:' --help --version \
     '--strict[also fail on a lost protection]' '--connect[also check the database and the sign-in providers]' \
     '--datasource[data source of imported rules]:uid:' '--folder[folder of imported rules]:uid:' '--org[organisation]:id:' \

@@ -71,7 +71,7 @@ private Q_SLOTS:
         const Review on(u"users"_s);
         const QByteArray file =
             u"Kürzel;First name;Last name;Contact;Role;Department;Phone\r\nana;Ana;López;ana@example.org;Editor;Finance;1\r\n"
-            "ole;Ole;Berg;ole@example.org;Viewer;;2\r\nkiosk;;Lobby;;Viewer;;3\r\n"_s.toLatin1();
+            "ole;Ole;Berg;ole@example.org;Viewer;;2\r\nkiosk;;Lobby;;Viewer;;3\r\n"_s.toUtf8();
         on.importFile(file + "other;;;leaver@example.org;;;\r\n");
         WAIT_TO_SEE(on.page, u"Choose the column with the login or the e-mail address."_s);
         on.visible<QComboBox>(u"Column for Login"_s).setCurrentText(u"Kürzel"_s);

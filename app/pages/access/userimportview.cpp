@@ -49,8 +49,8 @@ void UserImportView::addEncoding()
 {
     m_encoding = new QComboBox(this);
     m_encoding->setAccessibleName(tr("Encoding"));
-    m_encoding->addItem(u"UTF-8"_s, u"UTF-8"_s);
-    const std::pair<QString, const char *> codePages[] = {{tr("Western European"), "windows-1252"},
+    const std::pair<QString, const char *> encodings[] = {{tr("Unicode"), "UTF-8"},
+                                                          {tr("Western European"), "windows-1252"},
                                                           {tr("Central European"), "windows-1250"},
                                                           {tr("Cyrillic"), "windows-1251"},
                                                           {tr("Greek"), "windows-1253"},
@@ -61,7 +61,7 @@ void UserImportView::addEncoding()
                                                           {tr("Japanese"), "Shift_JIS"},
                                                           {tr("Korean"), "EUC-KR"},
                                                           {tr("Western European"), "macintosh"}};
-    for (const auto &[script, name] : codePages)
+    for (const auto &[script, name] : encodings)
         m_encoding->addItem(u"%1 (%2)"_s.arg(script, QLatin1StringView(name)), QString::fromLatin1(name));
     auto *row = new QHBoxLayout;
     row->addWidget(new QLabel(tr("Encoding"), this));

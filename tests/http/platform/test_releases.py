@@ -67,18 +67,17 @@ def without_milliseconds(silences):
 
 def assert_alerts_and_audit_log_are_kept(api, recorded, changes_labels):
     wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
-    expected = recorded["alerts"]
 
     def alerts():
         return api("GET", "/api/alertmanager/grafana/api/v2/alerts").json()
 
-    if changes_labels:
-        [renamed] = [{"labels": each["labels"] | {"grafana_folder": "Top/Inner"}, "status": each["status"]} for each in expected]
-        wait_until(lambda: renamed in [in_old_format(each, renamed) for each in alerts()], 25, "the alert fires with its new label", 0.2)
+    if changes_labels:  # as the upgrade has announced, the silence for the folder's title no longer matches
+        wait_until(lambda: ("Top/Inner", "active") in [(each["labels"]["grafana_folder"], each["status"]["state"]) for each in alerts()],
+                   25, "the alert fires with its new label", 0.2)
     else:
-        assert in_old_format(alerts(), expected) == expected
-    active = [alert for alert in recorded["alerts"] if alert["status"]["state"] == "active"]  # recorded before its first notification
-    assert len(api("GET", "/api/alerting/notifications").json()["notifications"]) <= len(active)
+        assert in_old_format(alerts(), recorded["alerts"]) == recorded["alerts"]
+        active = [alert for alert in recorded["alerts"] if alert["status"]["state"] == "active"]  # recorded before its first notification
+        assert len(api("GET", "/api/alerting/notifications").json()["notifications"]) <= len(active)
     assert "sealed-word" in api("GET", "/api/v1/provisioning/contact-points/export?decrypt=true").text
     # The states of contact points are now shown without the paths of their URLs.
     events = [{key: value for key, value in each.items() if each["kind"] != "contact-point" or key not in ("before", "after")}

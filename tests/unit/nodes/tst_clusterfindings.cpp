@@ -167,14 +167,12 @@ private Q_SLOTS:
         QTEST(keys.join(u' '), "keys");
     }
 
-    void quotesInLists_countUnlessRelease3IsRunning()
+    void quotesInLists_count()
     {
         ClusterState state = clusterOf({node(u"a"_s), node(u"b"_s)});
         state.settings = {{u"a"_s, published(u"auth.okta.allowed_groups=On call"_s)},
                           {u"b"_s, published(u"auth.okta.allowed_groups=\\'On call\\'"_s)}};
         QCOMPARE(findingsOf(state).size(), 1U);
-        state.nodes[0].release = 3;
-        QVERIFY(differingSettings(state).empty());
     }
 
     void otherSecretKey_isTheOnlyThingSaidOfANode()

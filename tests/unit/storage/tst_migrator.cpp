@@ -52,7 +52,10 @@ void TestMigrator::migrate_runsEverythingOnce()
     MigrationOptions options;
     options.nodeName = u"node-a"_s;
     options.until = MigrationPhase::Contract;
-    options.report = [&](const MigrationProgress &progress) { reports.push_back(progress); };
+    options.report = [&](const MigrationProgress &progress) {
+        if (reports.empty() || reports.back().step != progress.step) // a backfill reports each batch
+            reports.push_back(progress);
+    };
 
     const auto first = migrate(database, options);
 
