@@ -41795,6 +41795,10 @@ Browser: %3</translation>
         <source>Unicode</source>
         <translation>Unicode</translation>
     </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>

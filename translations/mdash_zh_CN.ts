@@ -41730,6 +41730,10 @@ IP 地址：%2
         <source>Unicode</source>
         <translation>Unicode</translation>
     </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>

@@ -62,7 +62,7 @@ void UserImportView::addEncoding()
                                                           {tr("Korean"), "EUC-KR"},
                                                           {tr("Western European"), "macintosh"}};
     for (const auto &[script, name] : encodings)
-        m_encoding->addItem(u"%1 (%2)"_s.arg(script, QLatin1StringView(name)), QString::fromLatin1(name));
+        m_encoding->addItem(tr("%1 (%2)").arg(script, QLatin1StringView(name)), QString::fromLatin1(name));
     auto *row = new QHBoxLayout;
     row->addWidget(new QLabel(tr("Encoding"), this));
     row->addWidget(m_encoding);

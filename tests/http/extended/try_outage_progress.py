@@ -86,11 +86,11 @@ def test_rules_and_policies_that_change_behind_the_counters_are_reloaded(make_ou
     outage.call("DELETE", "/api/v1/provisioning/alert-rules/returned")
     time.sleep(70)  # a comparison, after which the counters stand still
     sql(f"{copy_rows(outage, 'kept', 'alert_rule')}; DELETE FROM alert_rule WHERE uid = 'removed';"
-        f" UPDATE alert_config SET config = REPLACE(config, '{outage.receiver.url}', '{outage.receiver.url}/restored')")
+        """ UPDATE alert_config SET config = REPLACE(config, '"all"', '"restored"')""")
     time.sleep(70)
     outage.source.set(returned=9, removed=9)
     outage.statuses("returned", 1)
     time.sleep(12)
-    assert [(each["path"], each["body"]["commonLabels"]["alertname"]) for each in outage.receiver.requests()] == [
-        ("/hook/restored", "returned")]
+    assert [(each["body"]["receiver"], each["body"]["commonLabels"]["alertname"]) for each in outage.receiver.requests()] == [
+        ("restored", "returned")]
     assert all("changed outside the nodes" in node.process.text() for node in outage.nodes)
