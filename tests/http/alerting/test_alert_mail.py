@@ -1,7 +1,5 @@
 """E-mail notifications: address lists, rejected addresses, authentication and custom HTML."""
-import contextlib
 import re
-import sqlite3
 
 import pytest
 from aiosmtpd.smtp import AuthResult
