@@ -25,6 +25,8 @@ QString publishedSettings(const NodeOptions &options, const Fingerprints &finger
     for (const Setting &setting : options.settings->all()) {
         if (!usedSections.contains(setting.key->section) && setting.key->key != "enabled"_L1)
             continue; // unused sign-in methods would outnumber all other settings
+        if (setting.key->section == "feature_toggles"_L1 && setting.key->isLenient && setting.origin == "default"_L1)
+            continue; // nodes compare the toggles that are written down
         const QString shown = shownValue(setting);
         write(setting.key->section, setting.key->key, shown, setting.origin);
         if (shown != setting.value)

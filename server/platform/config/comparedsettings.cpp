@@ -62,6 +62,8 @@ void addSettingSets(ComparedSettings &compared, const JsonValue &published)
             sets[section] += splitSettingList(value);
         else if (section == togglesSection && value == "true"_L1)
             sets[section] += key;
+        else if (section == togglesSection && declaredSettingKeys().find(section, key)) // its default is true
+            sets[section] += u'!' + key;
         else if (section != togglesSection && declaredSettingKeys().isFreeSection(section))
             sets[section] += key.toLower() + u'=' + value;
         else if (section.startsWith(namedProviderPrefix) && key == "enabled"_L1 && settingBoolean(value) == true)

@@ -45,7 +45,13 @@ def test_old_and_upgraded_nodes_serve_and_send_each_notification_once(make_clust
 
 def test_a_rollback_during_an_outage_loses_and_repeats_nothing(make_cluster, tmp_path):
     cluster = make_cluster(2, None, {"database.outage_after": "30s"}, start=False)
+    for node in cluster.nodes:  # a database that this release has created admits no earlier one
+        node.binary = os.environ["MDASH_OLD_SERVER"]
     with OutageCluster(cluster, tmp_path, rules=("lasting", "ending", "new")) as outage:
+        for node in cluster.nodes:
+            node.stop()
+            node.binary = BINARY
+            node.start()
         outage.source.set(lasting=9, ending=9)
         outage.statuses("lasting", 1), outage.statuses("ending", 1)
         outage.wait_for_copies()
