@@ -34,4 +34,9 @@ QByteArray provisioningHashSuffix(bool mayHaveNamedTrees)
     return mayHaveNamedTrees ? " current with trees" : " current";
 }
 
+Result<void> markSwitchesAsCopied(Database &copy)
+{
+    return copy.run(u"ALTER TABLE compatibility ADD COLUMN copy_hash BIGINT"_s);
+}
+
 } // namespace mdash

@@ -15,4 +15,7 @@ void reportFeatureLevel(JsonWriter &heartbeat);
 /// What 0.5.0 appends to the fingerprint of the provisioning files. With another hash, the releases would apply the files in turns.
 [[nodiscard]] QByteArray provisioningHashSuffix(bool mayHaveNamedTrees);
 
+/// For a new local copy. After a rollback during an outage, 0.5.0 reads its switches there, but only from a table that is marked as copied.
+[[nodiscard]] Result<void> markSwitchesAsCopied(Database &copy);
+
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/operations/dbmigration/tablecopy.h"
+#include "platform/cluster/previousrelease.h"
 #include "platform/storage/migrationlock.h"
 #include "platform/storage/sqlfailure.h"
 
@@ -21,6 +22,7 @@ Result<std::unique_ptr<Database>> CopyWriter::openCopy()
         m_storedTime = 0;
         TRY(copy->run(u"PRAGMA synchronous = OFF"_s));
         TRY(migrateCopy(*copy));
+        TRY(markSwitchesAsCopied(*copy));
         for (const TableDeclaration &table : declaredTables()) {
             if (table.hasCopiedRows())
                 TRY(TableSync::prepare(*copy, table));
