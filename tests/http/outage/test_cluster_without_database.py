@@ -13,11 +13,10 @@ from apiclients.metrics import metric
 from failovers import readiness, try_to_save
 from node import PASSWORD
 from apiclients.person import COOKIE, Person
-from ports import ENFORCES_TIME_LIMITS, time_limit, wait_until
+from ports import time_limit, wait_until
 from standbys import set_read_only
 
 PATIENCE = 2.3  # s: two, and how often the network looks
-ADMISSION_PATIENCE = 1.5  # s
 SILENCE = 5.5  # s: until a database that does not respond counts as unavailable
 
 
@@ -106,9 +105,7 @@ def test_a_request_that_waits_is_answered_when_the_database_returns(pair, databa
     with ThreadPoolExecutor(1) as pool:
         waiting = pool.submit(person.request, "GET", "/api/user")
         database_server.thaw()
-        answer = waiting.result()
-    # How soon the server accepts connections again depends on the machine. The request must not give up before its patience ends.
-    assert answer.status == 200 or (not ENFORCES_TIME_LIMITS and answer.seconds >= ADMISSION_PATIENCE)
+        assert waiting.result().status == 200
 
 
 def flood(node, person, count):
