@@ -14778,6 +14778,10 @@
         <source>The file is not valid %1. Choose its encoding, and load it again.</source>
         <translation>Die Datei ist kein gültiges %1. Wählen Sie ihre Kodierung, und laden Sie sie erneut.</translation>
     </message>
+    <message id="alerting.prometheusLabels">
+        <source>Labels as in Prometheus, without grafana_folder and __name__</source>
+        <translation>Labels wie in Prometheus, ohne grafana_folder und __name__</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -20561,11 +20565,6 @@ Browser: %3</translation>
         <translation>Ausdruck %1</translation>
     </message>
     <message>
-        <source>expression %1: %2</source>
-        <comment>evaluation.expressionFailed</comment>
-        <translation>Ausdruck %1: %2</translation>
-    </message>
-    <message>
         <source>a series has %1 bytes of labels: at most %2 are accepted</source>
         <comment>evaluation.labelsTooLarge</comment>
         <translation>eine Serie hat %1 Bytes an Labels: Erlaubt sind höchstens %2</translation>
@@ -23624,16 +23623,6 @@ Browser: %3</translation>
         <source>%1 removed the licence.</source>
         <comment>nodes.licenceRemoved</comment>
         <translation>%1 hat die Lizenz entfernt.</translation>
-    </message>
-    <message>
-        <source>%1 did not respond: it is busy, disconnected, or runs an older release.</source>
-        <comment>nodes.namedNoResponse</comment>
-        <translation>%1 hat nicht geantwortet: Er ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
-    </message>
-    <message>
-        <source>The node did not respond: it is busy, disconnected, or runs an older release.</source>
-        <comment>nodes.noResponse</comment>
-        <translation>Der Knoten hat nicht geantwortet: Er ist beschäftigt, abgeschnitten oder von einem älteren Release.</translation>
     </message>
     <message>
         <source>Node &quot;%1&quot; not found</source>
@@ -28881,11 +28870,6 @@ Browser: %3</translation>
         <translation>%1 wurde über /api/convert angelegt und kann nur dort geändert werden</translation>
     </message>
     <message>
-        <source>notifications to this webhook fail, because its URL does not start with http:// or https://</source>
-        <comment>routing.webhookWithoutScheme</comment>
-        <translation>Benachrichtigungen an diesen Webhook schlagen fehl, weil seine URL nicht mit http:// oder https:// beginnt</translation>
-    </message>
-    <message>
         <source>%1 posts alerts with a password, which fails during a database outage.</source>
         <comment>cluster.postedWithPassword</comment>
         <translation>%1 sendet Alarme mit einem Passwort. Das schlägt bei einem Datenbankausfall fehl.</translation>
@@ -29149,11 +29133,6 @@ Browser: %3</translation>
         <source>Outage mode is off on %1.</source>
         <comment>checks.outageModeOff</comment>
         <translation>Der Notbetrieb ist auf %1 ausgeschaltet.</translation>
-    </message>
-    <message>
-        <source>Run version 0.3.0 or later with [database] outage_mode = true.</source>
-        <comment>checks.outageModeOffAdvice</comment>
-        <translation>Verwenden Sie Version 0.3.0 oder neuer mit [database] outage_mode = true.</translation>
     </message>
     <message>
         <source>Each node has a current copy of the database and reaches the others.</source>
@@ -30996,11 +30975,6 @@ Browser: %3</translation>
         <translation>Richtlinienbaum „%1“</translation>
     </message>
     <message>
-        <source>the proxy is not used until an administrator saves this contact point</source>
-        <comment>routing.proxyNotApproved</comment>
-        <translation>der Proxy wird erst verwendet, wenn ein Administrator diesen Kontaktpunkt speichert</translation>
-    </message>
-    <message>
         <source>expected a token, because a webhook cannot reply to its messages</source>
         <comment>routing.threadNeedsToken</comment>
         <translation>erwartet wird ein Token, weil ein Webhook nicht auf seine Nachrichten antworten kann</translation>
@@ -32799,6 +32773,31 @@ Browser: %3</translation>
         <source>Patroni would promote a standby, but no other one could confirm its commits, so nothing could be saved.</source>
         <comment>checks.successorWithoutSpare</comment>
         <translation>Patroni würde einen Standby hochstufen, aber kein anderer könnte dessen Commits bestätigen, sodass nichts gespeichert werden könnte.</translation>
+    </message>
+    <message>
+        <source>Set [database] outage_mode = true.</source>
+        <comment>checks.turnOutageModeOn</comment>
+        <translation>Setzen Sie [database] outage_mode = true.</translation>
+    </message>
+    <message>
+        <source>Incident key</source>
+        <comment>integrationOptions.incidentKey</comment>
+        <translation>Vorfallschlüssel</translation>
+    </message>
+    <message>
+        <source>Choose alertmanager to close incidents that Alertmanager or Grafana opened. Open incidents keep their key.</source>
+        <comment>integrationOptions.incidentKeyHelp</comment>
+        <translation>Wählen Sie alertmanager, um Vorfälle zu schließen, die Alertmanager oder Grafana eröffnet hat. Offene Vorfälle behalten ihren Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 did not respond: it is busy or disconnected.</source>
+        <comment>nodes.namedNoResponse</comment>
+        <translation>%1 hat nicht geantwortet: Er ist ausgelastet oder nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>The node did not respond: it is busy or disconnected.</source>
+        <comment>nodes.noResponse</comment>
+        <translation>Der Knoten hat nicht geantwortet: Er ist ausgelastet oder nicht verbunden.</translation>
     </message>
 </context>
 <context>

@@ -14713,6 +14713,10 @@
         <source>The file is not valid %1. Choose its encoding, and load it again.</source>
         <translation>该文件不是有效的 %1。请选择其编码后重新加载。</translation>
     </message>
+    <message id="alerting.prometheusLabels">
+        <source>Labels as in Prometheus, without grafana_folder and __name__</source>
+        <translation>标签与 Prometheus 一致，不含 grafana_folder 和 __name__</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -20496,11 +20500,6 @@ IP 地址：%2
         <translation>表达式 %1</translation>
     </message>
     <message>
-        <source>expression %1: %2</source>
-        <comment>evaluation.expressionFailed</comment>
-        <translation>表达式 %1：%2</translation>
-    </message>
-    <message>
         <source>a series has %1 bytes of labels: at most %2 are accepted</source>
         <comment>evaluation.labelsTooLarge</comment>
         <translation>某个序列的标签有 %1 字节：最多允许 %2 字节</translation>
@@ -23559,16 +23558,6 @@ IP 地址：%2
         <source>%1 removed the licence.</source>
         <comment>nodes.licenceRemoved</comment>
         <translation>%1 移除了许可证。</translation>
-    </message>
-    <message>
-        <source>%1 did not respond: it is busy, disconnected, or runs an older release.</source>
-        <comment>nodes.namedNoResponse</comment>
-        <translation>%1 没有响应：它繁忙、失联或版本较旧。</translation>
-    </message>
-    <message>
-        <source>The node did not respond: it is busy, disconnected, or runs an older release.</source>
-        <comment>nodes.noResponse</comment>
-        <translation>节点没有响应：它正忙、已断开或版本较旧。</translation>
     </message>
     <message>
         <source>Node &quot;%1&quot; not found</source>
@@ -28816,11 +28805,6 @@ IP 地址：%2
         <translation>%1 是通过 /api/convert 提交的，只能在那里更改</translation>
     </message>
     <message>
-        <source>notifications to this webhook fail, because its URL does not start with http:// or https://</source>
-        <comment>routing.webhookWithoutScheme</comment>
-        <translation>发往此 Webhook 的通知会失败，因为其 URL 不是以 http:// 或 https:// 开头</translation>
-    </message>
-    <message>
         <source>%1 posts alerts with a password, which fails during a database outage.</source>
         <comment>cluster.postedWithPassword</comment>
         <translation>%1 使用密码推送告警，这在数据库故障期间会失败。</translation>
@@ -29084,11 +29068,6 @@ IP 地址：%2
         <source>Outage mode is off on %1.</source>
         <comment>checks.outageModeOff</comment>
         <translation>%1 上的应急模式已关闭。</translation>
-    </message>
-    <message>
-        <source>Run version 0.3.0 or later with [database] outage_mode = true.</source>
-        <comment>checks.outageModeOffAdvice</comment>
-        <translation>请运行 0.3.0 或更高版本，并设置 [database] outage_mode = true。</translation>
     </message>
     <message>
         <source>Each node has a current copy of the database and reaches the others.</source>
@@ -30931,11 +30910,6 @@ IP 地址：%2
         <translation>策略树“%1”</translation>
     </message>
     <message>
-        <source>the proxy is not used until an administrator saves this contact point</source>
-        <comment>routing.proxyNotApproved</comment>
-        <translation>管理员保存此联络点后才会使用代理</translation>
-    </message>
-    <message>
         <source>expected a token, because a webhook cannot reply to its messages</source>
         <comment>routing.threadNeedsToken</comment>
         <translation>需要令牌，因为 Webhook 无法回复自己的消息</translation>
@@ -32734,6 +32708,31 @@ IP 地址：%2
         <source>Patroni would promote a standby, but no other one could confirm its commits, so nothing could be saved.</source>
         <comment>checks.successorWithoutSpare</comment>
         <translation>Patroni 会提升一台备用服务器，但没有其他备用服务器能确认其提交，因此将无法保存任何内容。</translation>
+    </message>
+    <message>
+        <source>Set [database] outage_mode = true.</source>
+        <comment>checks.turnOutageModeOn</comment>
+        <translation>请设置 [database] outage_mode = true。</translation>
+    </message>
+    <message>
+        <source>Incident key</source>
+        <comment>integrationOptions.incidentKey</comment>
+        <translation>事件键</translation>
+    </message>
+    <message>
+        <source>Choose alertmanager to close incidents that Alertmanager or Grafana opened. Open incidents keep their key.</source>
+        <comment>integrationOptions.incidentKeyHelp</comment>
+        <translation>选择 alertmanager 可关闭由 Alertmanager 或 Grafana 创建的事件。未关闭的事件保留原有的键。</translation>
+    </message>
+    <message>
+        <source>%1 did not respond: it is busy or disconnected.</source>
+        <comment>nodes.namedNoResponse</comment>
+        <translation>%1 没有响应：它正忙或已断开连接。</translation>
+    </message>
+    <message>
+        <source>The node did not respond: it is busy or disconnected.</source>
+        <comment>nodes.noResponse</comment>
+        <translation>节点没有响应：它正忙或已断开连接。</translation>
     </message>
 </context>
 <context>

@@ -497,6 +497,8 @@ qtTrId("alerting.moreSettings");
 // editor/sections
 //% "Its alerts keep the name %1 from the imported file (alert_name in YAML)."
 qtTrId("alerting.alertName");
+//% "Labels as in Prometheus, without grafana_folder and __name__"
+qtTrId("alerting.prometheusLabels");
 //% "Add contact point"
 qtTrId("alerting.addPoint");
 //% "Name"

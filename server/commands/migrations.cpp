@@ -9,6 +9,7 @@
 #include "runtime/datafolder.h"
 #include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
+#include "runtime/rulemigration.h"
 #include "runtime/switchmigration.h"
 
 #include <QFile>
@@ -71,6 +72,7 @@ Result<void> migrateNow(const NodeOptions &options, const QString &by, bool acce
     };
     TRY(migrate(**database, migration));
     TRY(turnSwitchesOff(**database));
+    TRY(migrateRules(**database));
     if (options.database.kind == DatabaseKind::Sqlite)
         return {};
     return recordNewStart(**database, {NewStart::Command::Migrate, by, clusterOfCopyIn(options.dataPath),

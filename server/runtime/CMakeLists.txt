@@ -5,7 +5,7 @@ mdash_add_library(mdash_runtime
             dbmigrationwatcher.cpp eventbuswarnings.cpp httpoptionsof.cpp knowndatabase.cpp log.cpp logfile.cpp migrateddatabase.cpp
             nodeaddress.cpp nodefeatures.cpp nodefigures.cpp nodeoptions.cpp nodeschema.cpp ownprogram.cpp periodicjobs.cpp
             publishedsettings.cpp restarthost.cpp secretkey.cpp serverruntime.cpp sharedsecretkey.cpp stopsignals.cpp watchdog.cpp
-            successionexchange.cpp switchmigration.cpp workergraph.cpp
+            rulemigration.cpp successionexchange.cpp switchmigration.cpp workergraph.cpp
     LINKS mdash_feature mdash_maintenance mdash_outage mdash_routes mdash_http)
 set_target_properties(mdash_runtime PROPERTIES AUTOMOC ON)
 # This library includes every feature part, so a hook without `override` fails here (see platform/feature/part.h).

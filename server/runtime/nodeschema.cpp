@@ -5,6 +5,7 @@
 #include "platform/cluster/schemaupgrade.h"
 #include "platform/storage/dialect.h"
 #include "runtime/databaserights.h"
+#include "runtime/rulemigration.h"
 #include "runtime/switchmigration.h"
 
 #include <QDebug>
@@ -39,7 +40,7 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
         advanceLaggingSequences(database);
     MigrationOptions migration = clusterMigration(node.name(), nodeId);
     migration.patience = patience;
-    if (hasTables && !*hasTables) // there is no earlier release to go back to
+    if (hasTables && !*hasTables) // there is nothing to roll back to
         migration.until = MigrationPhase::Contract;
     migration.report = [&, logged = QString()](const MigrationProgress &progress) mutable {
         onMigration();
@@ -51,6 +52,7 @@ Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString
     if (const auto migrated = migrate(database, migration); !migrated)
         return tl::unexpected(explainRefusal(migrated.error(), database));
     TRY(turnSwitchesOff(database));
+    TRY(migrateRules(database));
     node.health.setProgress({}, QString::number(schemaRelease));
     return features.onSchema(database);
 }

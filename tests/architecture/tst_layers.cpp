@@ -110,6 +110,11 @@ QList<Include> includes()
 }
 
 /// The feature that a file belongs to, such as "identity/quotas", or "alerting/." in a domain's own directory. Empty if none.
+bool isMigration(const QString &path)
+{
+    return path.endsWith("migration.cpp"_L1) || path.endsWith("migration.h"_L1);
+}
+
 QString featureOf(const QString &path)
 {
     const QStringList names = path.split(u'/');
@@ -253,8 +258,17 @@ private Q_SLOTS:
         QVERIFY(fileOf.size() > 20);
         const QRegularExpression names(fileOf.keys().join(u'|'));
         for (const QString &path : sources().filter(u"server/"_s)) {
-            for (const QRegularExpressionMatch &match : names.globalMatch(textOf(path).remove(comment)))
+            for (const QRegularExpressionMatch &match : names.globalMatch(isMigration(path) ? QString() : textOf(path).remove(comment)))
                 QCOMPARE(path, fileOf[match.captured()]);
+        }
+    }
+
+    void earlierReleases_areNamedOnlyInMigrations()
+    {
+        static const QRegularExpression release(uR"((?<![\d."])0\.\d\.0(?!\.\d)|[Rr]elease [2-4]\b)"_s);
+        for (const QString &path : sources()) {
+            if (!isMigration(path) && !path.contains("/previousrelease."_L1))
+                QVERIFY2(!textOf(path).contains(release), qPrintable(path));
         }
     }
 

@@ -29,7 +29,7 @@ Result<OrgId> organisationToFill(GrafanaImportRun &run, const ImportedOrganisati
     return MembersStore(run.deps.database).list(id, {.limit = 1}).map([&](const auto &page) { return page.total <= 1 ? id : OrgId(); });
 }
 
-/// With some versions of libmariadb, the previous release read timestamps from MySQL as empty and derived uids from the empty values.
+/// A previous import may have derived its uids from empty timestamps, which some versions of libmariadb returned.
 Result<void> recogniseUidsWithoutTime(GrafanaImportRun &run)
 {
     if (run.source.kind() != DatabaseKind::Mysql)

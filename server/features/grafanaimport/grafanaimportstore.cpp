@@ -15,7 +15,7 @@ Result<qint64> GrafanaImportStore::firstId(const QString &sql, const SqlValues &
     });
 }
 
-/// Earlier releases recorded no progress. Their imports count as completed.
+/// An import without a record of its progress counts as completed.
 Result<bool> GrafanaImportStore::hasCompletedImport()
 {
     return firstId(u"SELECT COUNT(*) FROM org_origin WHERE origin = 'completed'"
@@ -103,7 +103,7 @@ Result<bool> GrafanaImportStore::hasTokenNamed(OrgId orgId, const QString &name)
     return firstId(u"SELECT id FROM api_token WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
 }
 
-/// Earlier releases did not write deleted_org, so the audit log is all that remains of their deleted organisations.
+/// Some deleted organisations have no row in deleted_org, and only the audit log names them.
 Result<std::set<OrgId>> GrafanaImportStore::usedOrganisationIds()
 {
     std::set<OrgId> ids;

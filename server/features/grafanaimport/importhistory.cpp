@@ -9,7 +9,7 @@ namespace {
 
 // In place of a hash:
 const QString foreignMark = u"foreign"_s; // no import has created it
-const QString unknownMark = u"unknown"_s; // an earlier release imported it, and the sides differed when they were first compared
+const QString unknownMark = u"unknown"_s; // its import left no record, and the sides differed when they were first compared
 
 /// Exists if every imported object of the organisation has a record. Its name is "first" until a first import is complete.
 ImportRecordId progressOf(OrgId orgId)
@@ -136,7 +136,7 @@ Result<void> ImportHistory::compare(const GrafanaImportSubject &subject, const I
     if (hasChangedThere && (!hasChangedHere || comparison.revokesAccess))
         return update(subject, comparison, now);
     if (base.ours == unknownMark)
-        note(subject, comparison, u"unknown"_s, u"differs, and is kept, because an earlier release imported it"_s);
+        note(subject, comparison, u"unknown"_s, u"differs, and is kept, because there is no record of how it was imported"_s);
     else if (hasChangedThere)
         note(subject, comparison, u"both"_s, changeInGrafana(comparison, base) + u" and changed here, so it is kept"_s);
     else if (hasChangedHere && (comparison.isComparable || !ours))

@@ -33,7 +33,7 @@ enum class Presence {
     Existing, // an object that was here already. Without a record, no import has created it
     Foreign, // it belongs to an object that no import has created
     Link, // it may appear and disappear on its own, as a membership does
-    Extra, // the same, and a first import adds it. Earlier releases left it out
+    Extra, // the same, and a first import adds it. An import without records has left it out
 };
 
 /// One aspect of an object, as it is in Grafana and here.
@@ -48,7 +48,7 @@ struct ImportComparison
     bool isComparable = true; // false: the two sides use different forms for the same value
     bool isAlwaysUpdated = false; // also without --update
     bool givesAccess = false; // so a change here is never undone, even if Grafana made the same one
-    bool revokesAccess = false; // so it is updated even if an earlier release imported it
+    bool revokesAccess = false; // so it is updated even if its import left no record
 };
 
 /// Remembers what both sides had at earlier imports from one Grafana, and so tells which side has changed. Writes nothing in a dry run.

@@ -7,8 +7,8 @@
 
 namespace mdash {
 
-// Grafana 13 stores templates and additional policy trees outside `alertmanager_config`. Earlier releases imported each such tree as a
-// policy that matches this label. Their organisations keep it, because a change of labels would give each alert a new identity.
+// Grafana 13 stores templates and additional policy trees outside `alertmanager_config`. An organisation may have each such tree as a
+// policy that matches this label. It keeps that form, because a change of labels would give each alert a new identity.
 constexpr std::string_view policyTreeLabel = "policy_tree";
 
 /// Returns the alert_configuration @p stored with `managed_templates` merged into `template_files` and `managed_routes` merged into

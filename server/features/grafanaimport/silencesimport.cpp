@@ -18,7 +18,7 @@ ComparedValue comparedSilence(const std::optional<Silence> &silence, TimePoint n
 {
     if (!silence || silence->isExpiredAt(now))
         return std::nullopt;
-    return comparedFields({fromUtf8(matchersJson(storedMatchers(silence->matchers))), QString::number(epochMillisOf(silence->startsAt)),
+    return comparedFields({fromUtf8(matchersJson(silence->matchers)), QString::number(epochMillisOf(silence->startsAt)),
                            QString::number(epochMillisOf(silence->endsAt)), silence->comment});
 }
 

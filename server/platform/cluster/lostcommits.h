@@ -18,7 +18,7 @@ inline constexpr QLatin1StringView timelineIdSql{
 /// @p missing names for the log what was committed and is gone, such as "a cluster event".
 Result<void> recordLostCommits(Database &database, const QString &missing);
 
-/// Call at the end of a restore. Does nothing if the backup is of an earlier release, because the schema migration then starts one.
+/// Call at the end of a restore. Does nothing if the backup has no such table, because the schema migration then starts one.
 Result<void> startNewTimeline(Database &database);
 
 [[nodiscard]] Finding lostCommitsWarning(TimePoint noticedAt);

@@ -18,8 +18,8 @@ struct NewStart
 };
 
 Result<void> recordNewStart(Database &database, const NewStart &start);
-/// Whether a command since @p time is meant for the nodes of @p clusterId. It names or has restored that cluster. Or it names none, as in
-/// earlier releases, and the database has been restored or initialised since then, with their @p secretKey.
+/// Whether a command since @p time is meant for the nodes of @p clusterId. It names or has restored that cluster. Or it names none,
+/// and the database has been restored or initialised since then, with their @p secretKey.
 [[nodiscard]] Result<bool> hasNewStartFor(Database &database, const QString &clusterId, const Secret &secretKey, TimePoint time);
 
 } // namespace mdash

@@ -34,6 +34,12 @@ QByteArray provisioningHashSuffix(bool mayHaveNamedTrees)
     return mayHaveNamedTrees ? " current with trees" : " current";
 }
 
+void writeSwitchesOfIntegration(JsonWriter &integration, bool usesAlertmanagerIncidentKey)
+{
+    integration.member("proxyApproved", true).member("keepsEmptyTexts", true).member("linksAlertPages", true);
+    integration.member("origin", usesAlertmanagerIncidentKey ? "imported" : "created");
+}
+
 Result<void> markSwitchesAsCopied(Database &copy)
 {
     return copy.run(u"ALTER TABLE compatibility ADD COLUMN copy_hash BIGINT"_s);

@@ -15,6 +15,10 @@ void reportFeatureLevel(JsonWriter &heartbeat);
 /// What 0.5.0 appends to the fingerprint of the provisioning files. With another hash, the releases would apply the files in turns.
 [[nodiscard]] QByteArray provisioningHashSuffix(bool mayHaveNamedTrees);
 
+/// Adds the hidden switches that make 0.5.0 treat a stored integration as this release does. While 0.5.0 can write, notificationmigration.h
+/// also converts each document as it is read.
+void writeSwitchesOfIntegration(JsonWriter &integration, bool usesAlertmanagerIncidentKey);
+
 /// For a new local copy. After a rollback during an outage, 0.5.0 reads its switches there, but only from a table that is marked as copied.
 [[nodiscard]] Result<void> markSwitchesAsCopied(Database &copy);
 

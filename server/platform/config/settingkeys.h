@@ -32,7 +32,7 @@ struct SettingKey
     QString sentence;
     QStringList choices;               // of Enum
     std::optional<qint64> least, most; // of Integer, and of Duration in ms
-    bool isLenient = false; // an invalid value does not stop the node, because earlier releases ignored the key
+    bool isLenient = false; // an invalid value does not stop the node, because Grafana's files may hold anything there
     bool isRaised = false; // a duration below `least` is replaced by that
     bool isInheritable = true;
     QString inheritedFrom; // the section that declares the key, if that is another one

@@ -61,7 +61,7 @@ std::vector<HostVisit> visitAllHosts(const DatabaseOptions &options, const Succe
 
 bool isBetterPrimary(const SurveyedHost &host, const SurveyedHost &other, const std::optional<ServerFacts> &inUse)
 {
-    // Nodes of 0.5.0 follow a failover without making an entry.
+    // During an upgrade, the other nodes may have followed a failover without making an entry.
     const bool haveSameEntry = host.server.storedEntry == other.server.storedEntry;
     if (haveSameEntry && (hasNewerHeartbeats(host, other) || hasNewerHeartbeats(other, host)))
         return hasNewerHeartbeats(host, other);

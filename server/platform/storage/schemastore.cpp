@@ -74,6 +74,20 @@ Result<void> SchemaStore::setContracted(int release)
         .map([](qint64) {});
 }
 
+Result<bool> SchemaStore::isDone(DataStep step)
+{
+    return m_database
+        .selectOne(u"SELECT one FROM schema_state WHERE data_steps >= ?"_s, {std::to_underlying(step)}, [](const Row &) { return true; })
+        .map([](const std::optional<bool> &row) { return row.has_value(); });
+}
+
+Result<void> SchemaStore::setDone(DataStep step)
+{
+    const int number = std::to_underlying(step);
+    return m_database.execute(u"UPDATE schema_state SET data_steps = ? WHERE one = 1 AND data_steps = ?"_s, {number, number - 1})
+        .map([](qint64) {});
+}
+
 Result<void> SchemaStore::claimKeyCheck(const QString &keyCheck)
 {
     return m_database.execute(u"UPDATE schema_state SET key_check = ? WHERE one = 1 AND key_check = ''"_s, {keyCheck}).map([](qint64) {});

@@ -25,6 +25,9 @@ struct SchemaState
     int contracted = 0; // release that a program needs at least: what older ones use is gone, or may go at any moment
 };
 
+/// The migrations that SQL cannot express, in the order in which they finish. Each must be safe to repeat.
+enum class DataStep { RuleDefinitions = 1, NotificationDocuments = 2 };
+
 /// The tables `schema_state` and `schema_step`.
 class SchemaStore
 {
@@ -41,6 +44,9 @@ public:
     /// Shuts out programs of releases before @p release. What the backfills up to it have done is to be done once more, for
     /// those programs have written rows since.
     Result<void> setContracted(int release);
+    Result<bool> isDone(DataStep step);
+    /// Does nothing unless the step before it is done.
+    Result<void> setDone(DataStep step);
     /// Makes @p keyCheck what the cluster remembers of its secret key, unless it remembers one.
     Result<void> claimKeyCheck(const QString &keyCheck);
     /// What the cluster remembers of its secret key; empty before the first node served.

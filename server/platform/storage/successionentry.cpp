@@ -63,7 +63,7 @@ Standing standingOf(const ServerFacts &server, const std::optional<SuccessionEnt
     if (server.identity.isEmpty())
         return Standing::Unknown;
     const auto stored = server.entry();
-    if (!stored && newest && isOnEarlierTimeline(server.identity, newest->identity)) // it failed before the upgrade from 0.5.0
+    if (!stored && newest && isOnEarlierTimeline(server.identity, newest->identity)) // it failed before the first entry was made
         return Standing::Superseded;
     if (server.hasEarlierSchema)
         return Standing::Unknown;

@@ -155,13 +155,17 @@ def snapshot_of_alertmanager(place: pathlib.Path, silence: dict) -> str:
     (place / "alertmanager.yml").write_text("route: {receiver: none}\nreceivers: [{name: none}]")
     address = f"127.0.0.1:{free_port()}"
     process = Process(["prometheus-alertmanager", f"--config.file={place}/alertmanager.yml", f"--storage.path={place}",
-                       f"--web.listen-address={address}", "--cluster.listen-address="], place / "alertmanager.log").start()
+                       f"--web.listen-address={address}", "--cluster.listen-address=", "--data.maintenance-interval=100ms"],
+                      place / "alertmanager.log").start()
+    snapshot = place / "silences"
     try:
         wait_until(lambda: "Listening on" in process.text(), 60, "Alertmanager")
         requests.post(f"http://{address}/api/v2/silences", json=silence, timeout=30).raise_for_status()
+        # It serves requests before it handles SIGTERM, so its last snapshot cannot be relied on.
+        wait_until(lambda: snapshot.exists() and snapshot.stat().st_size > 0, 60, "a snapshot with the silence")
     finally:
         process.stop()
-    return base64.b64encode((place / "silences").read_bytes()).decode()
+    return base64.b64encode(snapshot.read_bytes()).decode()
 
 
 def test_a_first_import_brings_what_people_use_daily(make_node, tmp_path):

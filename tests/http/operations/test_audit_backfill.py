@@ -1,11 +1,9 @@
 """The upgrade from 0.5.0 renames the routes of stored audit events, and drops the compatibility switches, however often it is killed."""
-import contextlib
 import itertools
 import time
 
 import pytest
-import requests
-from test_releases import RELEASES, restore, run_script
+from test_releases import RELEASES, has_ended_or_upgraded, restore, run_script
 
 from ports import wait_until
 
@@ -19,17 +17,6 @@ RENAMED = {
     "POST /api/alerting/notifications/k/settle": "POST /api/alerting/notifications/k/resolve",
     "POST /api/folders/trial/move": "POST /api/folders/trial/move",
 }
-
-
-def has_ended_or_upgraded(node):
-    """Orders the contract phase, which would otherwise wait for a day."""
-    with contextlib.suppress(requests.RequestException):
-        if (cluster := node.api()("GET", "/api/cluster")).ok:
-            jobs = {each["name"] for each in cluster.json()["jobs"] if each["name"].startswith("schema-")}
-            for name in jobs:
-                node.api()("POST", f"/api/cluster/jobs/{name}/run")
-            return "up to date" in node.run("migrate", "--dry-run").stdout
-    return not node.is_running
 
 
 def test_an_upgrade_that_is_killed_again_and_again_renames_the_routes_of_stored_events(make_node):

@@ -51,6 +51,17 @@ def restore(node, release):
     return json.loads((release / f"{kind}.json").read_text())
 
 
+def has_ended_or_upgraded(node):
+    """Orders the contract phase, which would otherwise wait for a day."""
+    with contextlib.suppress(requests.RequestException):
+        if (cluster := node.api()("GET", "/api/cluster")).ok:
+            jobs = {each["name"] for each in cluster.json()["jobs"] if each["name"].startswith("schema-")}
+            for name in jobs:
+                node.api()("POST", f"/api/cluster/jobs/{name}/run")
+            return "up to date" in node.run("migrate", "--dry-run").stdout
+    return not node.is_running
+
+
 def in_old_format(now, then):
     """Removes the fields that were added since, and uses the old values of time-dependent fields."""
     if isinstance(now, dict) and isinstance(then, dict):

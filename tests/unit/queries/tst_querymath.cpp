@@ -357,9 +357,9 @@ private Q_SLOTS:
         QFETCH(QByteArray, expected);
         const auto model =
             JsonDocument::parse(uR"({"type":"%1","params":[%2,"%3"]})"_s.arg(QLatin1StringView(kind)).arg(low).arg(high).toStdString());
-        ExpressionProblems problems;
-        const Comparison comparison = readComparison(ExpressionField(model->root(), problems));
-        QCOMPARE(problems.fatal + problems.tolerated, QString());
+        UserText problem;
+        const Comparison comparison = readComparison(ExpressionField(model->root(), problem));
+        QCOMPARE(problem, QString());
         const auto result = mdash::threshold(set({series({{"a", "b"}}, {1, 2, 3, 4, notANumber, std::nullopt})}), comparison);
         const auto &got = std::get<Series>(result.values[0]);
         QCOMPARE(got.labels, (Labels{{"a", "b"}}));

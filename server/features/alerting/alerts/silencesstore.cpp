@@ -125,7 +125,7 @@ Result<std::optional<Silence>> SilencesStore::find(OrgId orgId, const QString &i
 Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
 {
     const ColumnValues changes{
-        {"matchers", SqlValue::text(matchersJson(storedMatchers(silence.matchers)))},
+        {"matchers", SqlValue::text(matchersJson(silence.matchers))},
         {"starts_at", silence.startsAt},
         {"ends_at", silence.endsAt},
         {"created_by", silence.createdBy},

@@ -127,7 +127,7 @@ void Backtest::takeHistory(const PastInstance &past)
 
 void Backtest::addRuleReplay(const AlertRule &rule, Changes &changes)
 {
-    const auto prepared = std::make_shared<const PreparedRule>(rule, PreparedRule::Purpose::Backtest);
+    const auto prepared = std::make_shared<const PreparedRule>(rule, PreparedRule::Purpose::Request);
     if (rule.isPaused || prepared->settings.recording)
         return;
     RuleReplay &replay = m_replays.emplace_back(RuleReplay{prepared, changes});

@@ -238,7 +238,7 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
 Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form, TimePoint now, const QueryResults &results,
                                                 bool isServerAdmin)
 {
-    const PreparedRule prepared(rule, PreparedRule::Purpose::Preview);
+    const PreparedRule prepared(rule, PreparedRule::Purpose::Request);
     const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
     auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, now, results), memory, isServerAdmin));
     if (form == Form::Preview)

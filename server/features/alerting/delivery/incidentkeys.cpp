@@ -1,7 +1,7 @@
 #include "features/alerting/delivery/incidentkeys.h"
 
 #include "base/json.h"
-#include "features/alerting/integrationtypes/integrationtypes.h"
+#include "features/alerting/routing/integrationsettings.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/batchwrite.h"
 
@@ -33,12 +33,14 @@ Result<std::string> IncidentKeys::of(const std::string &groupId, const Integrati
         m_open[integration.uid] = TRY(readOpen(integration.uid));
     const std::string theirs = sha256Hex(alertmanagerKey).toStdString();
     const OpenIncidents &open = m_open[integration.uid];
-    if (integrationTypeOf(integration.type).wasOnlyStored()) // no release has sent them another key
-        return open.contains(groupId) && !open.at(groupId).key.empty() ? open.at(groupId).key : theirs;
-    if (!open.contains(groupId))
-        return integration.isShadowed || integration.origin == IntegrationOrigin::Imported ? theirs : groupId;
-    const OpenIncident &incident = open.at(groupId);
-    return !incident.key.empty() ? incident.key : incident.isShadowed ? theirs : groupId;
+    const auto incident = open.find(groupId);
+    if (incident != open.end() && !incident->second.key.empty())
+        return incident->second.key;
+    const IntegrationSettings settings(integration);
+    if (incident == open.end())
+        return integration.isShadowed || settings.usesAlertmanagerIncidentKey() ? theirs : groupId;
+    // Its notification stored no key, so it was opened with the type's default.
+    return incident->second.isShadowed || !settings.type().option(incidentKeySetting) ? theirs : groupId;
 }
 
 } // namespace mdash

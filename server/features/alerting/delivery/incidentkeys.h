@@ -5,9 +5,8 @@
 
 namespace mdash {
 
-/// The key that identifies a group's incident at the service. An open incident keeps its key. A new incident of an imported integration
-/// gets the key that Alertmanager and Grafana use, the SHA-256 of their group key, because the old system may have opened it. All others
-/// get the group id, which is what nodes of release 2 always send.
+/// The key that identifies a group's incident at the service. An open incident keeps its key. A new one gets the group id, or the key that
+/// Alertmanager and Grafana use, the SHA-256 of their group key, so that an incident of the old system can be closed.
 class IncidentKeys
 {
 public:

@@ -95,9 +95,9 @@ bool isLabelOfEveryAlert(const std::string &name)
 PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
     : rule(std::move(given)), schedule(EvaluationSchedule::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
       kind(kindOf(rule)), hasPrometheusLabels(mdash::hasPrometheusLabels(rule)), selected(selectedMetricsOf(rule)),
-      expressions(kind == RuleKind::Grafana ? expressionsOf(rule) : std::vector<DataQuery>(), {.isStored = purpose != Purpose::Preview}),
+      expressions(kind == RuleKind::Grafana ? expressionsOf(rule) : std::vector<DataQuery>()),
       memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
-      note(expressions.warning().toStdString()), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
+      m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
     for (AlertQuery one : rule.data) {
         if (one.datasourceUid != "__expr__")

@@ -27,8 +27,7 @@ public:
 
     enum class Purpose {
         Evaluation,
-        Backtest, // uses the memory budget of requests
-        Preview, // like Backtest, and rejects what is tolerated only in stored rules
+        Request, // a preview or backtest, which uses the memory budget of requests
     };
 
     explicit PreparedRule(AlertRule given, Purpose purpose = Purpose::Evaluation);
@@ -48,7 +47,7 @@ public:
                                               .object = rule.uid.toStdString(),
                                               .version = rule.version,
                                               .caller = "rule:" + std::to_string(rule.id)});
-    std::string note; // errors in its expressions, labels and annotations; otherwise empty
+    std::string note; // errors in its labels and annotations; otherwise empty
     /// One of its data sources charges for requests, so only one node evaluates it. Set before its first query.
     mutable std::atomic<bool> isBilled{false};
     /// Its expressions have taken so long that they must take turns with other work.

@@ -160,7 +160,7 @@ Result<void> AlertRuleFiles::adopt(const std::function<std::vector<ProvisioningF
     return adoptFolders(wanted.groups);
 }
 
-/// Remembers the folders in which release 4 left the rules.
+/// Remembers the folders of provisioned rules for which none is recorded.
 Result<void> AlertRuleFiles::adoptFolders(const std::vector<Group> &groups)
 {
     for (const Group &group : groups) {

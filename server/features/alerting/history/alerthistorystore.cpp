@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::days endedKeptFor{1}; // see PastAlerting
 
-/// Transitions written by older releases have no labels of their own.
+/// A transition without labels has those of its alert.
 constexpr Columns transitionColumns({"t.org_id",
                                      "t.rule_uid",
                                      "t.labels_hash",

@@ -43,19 +43,12 @@ private:
         return end;
     }
 
-    /// Up to version 0.3.0, an edit restarted the period without a transition. A failing query lets it run, but delays the firing.
+    /// A failing query lets the period run, but delays the firing.
     Result<void> addLastPeriod(TimePoint since)
     {
         const TimePoint firedAt = m_alert.since;
         const bool isLate = firedAt >= endOfPeriod(since) + m_rule.interval;
         const std::vector<PendingPeriodPart> failures = TRY(isLate ? readFailures(since, firedAt) : std::vector<PendingPeriodPart>());
-        const auto explainsDelay = [&](const PastRule &each) {
-            const Millis afterEdit = firedAt - m_rule.pendingFor - each.rule.updatedAt; // an evaluation can run after its time
-            return each.rule.version > 1 && each.rule.updatedAt > since && afterEdit > -m_rule.interval && afterEdit <= 2 * m_rule.interval;
-        };
-        const bool hasFailedToTheEnd = std::ranges::count(failures, firedAt, &PendingPeriodPart::to) > 0;
-        if (isLate && !hasFailedToTheEnd && std::ranges::any_of(m_versions, explainsDelay))
-            m_parts.push_back({std::exchange(since, firedAt - m_rule.pendingFor), firedAt - m_rule.pendingFor, Edited});
         const TimePoint dueAt = endOfPeriod(since);
         m_parts.push_back({since, dueAt, Pending});
         std::ranges::copy(failures, std::back_inserter(m_parts));

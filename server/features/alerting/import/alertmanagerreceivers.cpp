@@ -229,8 +229,7 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
             (path == "http_config.authorization.type"_L1 && !names.contains(path) &&
              names.contains(u"http_config.authorization.credentials"_s)))
             continue;
-        const bool mayBeUnknownSecret = path.startsWith("http_config."_L1) && !type->option(path.toStdString());
-        const bool isKept = names.contains(path) || (type->wasOnlyStored() && !path.endsWith("_file"_L1) && !mayBeUnknownSecret);
+        const bool isKept = names.contains(path) || (type->acceptsImportedNames && type->isKnownSetting(path.toStdString()));
         const auto done = isKept ? mapped.set(names.value(path, path), value)
                                  : fail(ErrorCode::InvalidInput, skipReasonOfSetting(path, value, names.keys() << u"send_resolved"_s));
         if (done)

@@ -34,11 +34,23 @@ QStringList importedObject(const NotificationTemplate &text)
     return {u"template"_s, text.name, fromUtf8(text.text), text.provenance};
 }
 
+/// Without the setting that the import adds, which the file has no part in.
+std::string settingsFromFile(const StoredIntegration &integration)
+{
+    const std::string added = std::string("\"") + incidentKeySetting + R"(":"alertmanager")";
+    for (const std::string &start : {'{' + added + ',', '{' + added}) {
+        if (integration.settings.starts_with(start))
+            return '{' + integration.settings.substr(start.size());
+    }
+    return integration.settings;
+}
+
 QStringList importedObject(const StoredContactPoint &point)
 {
     QStringList object{userText("import.contactPoint", u"contact point"_s), point.name};
     for (const StoredIntegration &each : point.integrations) {
-        object << each.uid << fromUtf8(each.type) << fromUtf8(each.settings) << QString::number(each.sendResolved) << each.provenance;
+        object << each.uid << fromUtf8(each.type) << fromUtf8(settingsFromFile(each)) << QString::number(each.sendResolved)
+               << each.provenance;
         for (const auto &[name, encrypted] : each.secrets)
             object << fromUtf8(name) << QString::fromLatin1(encrypted.toBase64());
     }
@@ -158,7 +170,7 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
     while (isTaken())
         uid = m_origin.uidOf({point.name, uid, QString::number(number)});
     draft.integration.isShadowed = m_isShadowed;
-    draft.integration.origin = IntegrationOrigin::Imported;
+    draft.integration.settings = withAlertmanagerIncidentKey(draft.integration);
     const StoredIntegration *stored = m_document.integration(uid).second; // it supplies what the file has redacted
     TRY(m_encrypt(draft, stored));
     if (auto integration = completed(draft, stored, {.isAdministrator = true}))

@@ -27,8 +27,7 @@ void setHttpConfig(EgressRequest &request, const IntegrationSettings &settings)
     const bool hasSecretInBody = settings.type().hasSecretInBody;
     request.redirects = !settings.isOn("http_config.follow_redirects") ? None : hasSecretInBody ? SameOrigin : AnyOrigin;
     setTlsConfig(request, settings, "tlsConfig.");
-    if (settings.mayUseProxy())
-        setProxyConfig(request, settings, "http_config.");
+    setProxyConfig(request, settings, "http_config.");
 }
 
 } // namespace mdash

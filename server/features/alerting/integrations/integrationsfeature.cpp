@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/integrationsfeature.h"
 
-#include "features/alerting/routing/plainsecretsstore.h"
+#include "features/alerting/routing/notificationmigration.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/identity/people/authproxyheaders.h"
 #include "platform/cluster/eventbus.h"
@@ -44,7 +44,7 @@ void IntegrationsNode::encryptStoredSettings()
     if (m_node.outage.isOnCopy())
         return;
     m_workers->run([](Worker &worker) {
-        if (const auto done = encryptPlainSecrets(worker.deps.database, worker.configs); !done)
+        if (const auto done = migrateNotifications(worker.deps.database, worker.configs); !done)
             qWarning().noquote() << "secrets of contact points may stay unencrypted until the next start:" << done.error().detail;
     });
 }

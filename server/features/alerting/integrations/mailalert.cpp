@@ -130,7 +130,7 @@ std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message)
             if (name != "summary" && name != "description" && (name != "runbook_url" || !isHttpUrl(value.string())))
                 mail.annotations.emplace_back(fromUtf8(name), value.text());
         }
-        if (message.linksAlertPages && mail.isFiring)
+        if (mail.isFiring)
             addMailedLink(mail.links, u"View alert"_s, alertPageUrl(message, alert));
         addMailedLinks(mail, alert, activeAlerts);
     }

@@ -237,8 +237,7 @@ tmpl::RunOptions messageRunOptions(const NotificationData &data, const tmpl::Def
             .maxOutputLength = maxMessageTextLength,
             .definitions = &definitions,
             .rootUrl = data.subject.rootUrl,
-            .orgId = data.subject.orgId.value,
-            .linksAlertPages = data.subject.integration && data.subject.integration->linksAlertPages};
+            .orgId = data.subject.orgId.value};
 }
 
 NotificationTexts notificationTexts(const NotificationData &data, const IntegrationSettings &settings)

@@ -11,7 +11,7 @@ namespace mdash {
 
 OutgoingNotification::OutgoingNotification(ClaimedNotification message, const Integration &integration,
                                            const TemplateLibrary::Files &templates)
-    : claim(std::move(message)), settings(integration), linksAlertPages(integration.linksAlertPages),
+    : claim(std::move(message)), settings(integration),
       m_payload(JsonDocument::parse(claim.payload))
 {
     for (const IntegrationOption &option : settings.type().options) {

@@ -44,7 +44,6 @@ public:
 
     const ClaimedNotification claim;
     const IntegrationSettings settings;
-    const bool linksAlertPages;
     std::string receipt; // SendOutcome::receipt of an earlier attempt, or of the notification that this one edits
     bool followsAmbiguousAttempt = false; // with EarlierReceipt::Always: an attempt since that receipt may have arrived
     std::string image; // PNG; empty if it was not rendered in time

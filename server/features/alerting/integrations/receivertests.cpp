@@ -117,14 +117,7 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
         draft.integration.secrets[name] = {};
     const auto whole = TRY(completed(draft, stored.integration(draft.integration.uid).second,
                                      {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false}));
-    Integration integration{.uid = whole.uid,
-                            .type = whole.type,
-                            .settings = whole.settings,
-                            .secrets = draft.secrets,
-                            .origin = whole.origin,
-                            .isProxyApproved = whole.isProxyApproved,
-                            .keepsEmptyTexts = whole.keepsEmptyTexts,
-                            .linksAlertPages = whole.linksAlertPages};
+    Integration integration{.uid = whole.uid, .type = whole.type, .settings = whole.settings, .secrets = draft.secrets};
     for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;

@@ -37,6 +37,14 @@ IntegrationOption matchReOption()
                      u"One label=regex per line. Alertmanager formats these differently in its group keys."_s)};
 }
 
+IntegrationOption incidentKeyOption()
+{
+    return {incidentKeySetting, IntegrationOption::Kind::Choice, userText("integrationOptions.incidentKey", u"Incident key"_s), "group",
+            userText("integrationOptions.incidentKeyHelp",
+                     u"Choose alertmanager to close incidents that Alertmanager or Grafana opened. Open incidents keep their key."_s),
+            "group alertmanager"};
+}
+
 UserText sendsTo(std::string_view service)
 {
     return userText("integrationTypes.sendsTo", u"Sends notifications to %1"_s, service);

@@ -22,6 +22,7 @@ template<auto value>
 [[nodiscard]] IntegrationOption descriptionOption();
 [[nodiscard]] IntegrationOption secretWebhookOption();
 [[nodiscard]] IntegrationOption matchReOption();
+[[nodiscard]] IntegrationOption incidentKeyOption();
 /// The description of a type that needs no more words.
 [[nodiscard]] UserText sendsTo(std::string_view service);
 /// The problem with the first of @p names that is not set, or empty.

@@ -98,7 +98,7 @@ IntegrationType completedType(IntegrationType descriptor)
     });
     std::ranges::copy(deliveryOptions(), std::back_inserter(descriptor.options));
     ReceiverImport::Texts aliases = settingNamesIn(descriptor.aliases);
-    if (descriptor.wasOnlyStored() && !descriptor.import.kinds.empty()) // imports kept Alertmanager's names
+    if (descriptor.acceptsImportedNames)
         aliases.insert(descriptor.importedNames());
     for (IntegrationOption &option : descriptor.options) {
         if (option.kind == IntegrationOption::Kind::Choice)
@@ -144,24 +144,12 @@ bool IntegrationType::isGroup(std::string_view settingName) const
 bool IntegrationType::isSecret(std::string_view settingName) const
 {
     const IntegrationOption *known = option(settingName);
-    return known ? known->isSecret : wasOnlyStored() && isCredentialName(settingName.substr(settingName.rfind('.') + 1));
-}
-
-bool IntegrationType::isRequiredToSave(const IntegrationOption &option) const
-{
-    return formerOptions.empty() ? option.isRequired : isAmongNames(option.name, formerlyRequired);
+    return known ? known->isSecret : isCredentialName(settingName.substr(settingName.rfind('.') + 1));
 }
 
 bool IntegrationType::isKnownSetting(std::string_view settingName) const
 {
     return option(settingName) || isAmongNames(settingName, toleratedSettings);
-}
-
-bool IntegrationType::isShownToViewers(std::string_view settingName) const
-{
-    if (formerOptions.empty())
-        return isKnownSetting(settingName);
-    return isDeliverySetting(settingName) || isAmongNames(settingName, formerOptions);
 }
 
 bool isDeliverySetting(std::string_view name)

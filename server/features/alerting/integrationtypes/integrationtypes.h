@@ -73,7 +73,7 @@ struct ReceiverImport
     using Texts = QMap<QString, QString>; // by setting name
 
     std::vector<std::string_view> kinds; // Alertmanager's names, without `_configs`
-    std::vector<ForeignName> settings; // a type that was only stored also keeps others
+    std::vector<ForeignName> settings; // besides those that have the name of an option
     bool sendResolved = true; // the default of send_resolved
     Result<void> (*adapt)(Texts &) = nullptr; // for settings whose meaning differs
 };
@@ -97,9 +97,8 @@ struct IntegrationType
     // Settings
     std::vector<IntegrationOption> options; // completedType() adds those of the transport and of delivery
     std::vector<ForeignName> aliases; // further names of options
+    bool acceptsImportedNames = false; // as aliases
     std::vector<std::string_view> toleratedSettings; // not options, but no reason for a warning
-    /// For a type that release 0.3 only stored: its options there, which alone Viewers see, and those of them that a save requires.
-    std::vector<std::string_view> formerOptions, formerlyRequired;
     bool hasSecretInPath = false, hasSecretInBody = false; // of its requests
     Result<void> (*check)(const IntegrationSettings &, bool isChanged) = nullptr; // an error refuses a save
     OfSettings<UserText> problem = nullptr; // why it cannot send, apart from missing options and invalid URLs
@@ -138,21 +137,18 @@ struct IntegrationType
     /// Whether only the group that has notified an alert can close what the service has opened for it.
     [[nodiscard]] bool holdsIncidents() const { return hasIncidents || opensIncidentsByGroupKey; }
     [[nodiscard]] bool isMail() const { return transport == Transport::Mail; }
-    /// Whether settings may have been stored without a check. Their defects are warnings.
-    [[nodiscard]] bool wasOnlyStored() const { return !formerOptions.empty() || !isDeliverable(); }
     /// By name or alias. Null if there is none.
     [[nodiscard]] const IntegrationOption *option(std::string_view optionName) const;
     /// Whether @p settingName is an object that holds options, such as `hmacConfig`.
     [[nodiscard]] bool isGroup(std::string_view settingName) const;
-    /// For a type that was only stored, an unknown setting whose name looks like a credential is a secret.
+    /// An unknown setting whose name looks like a credential is a secret.
     [[nodiscard]] bool isSecret(std::string_view settingName) const;
-    [[nodiscard]] bool isRequiredToSave(const IntegrationOption &option) const;
     [[nodiscard]] bool isKnownSetting(std::string_view settingName) const;
-    [[nodiscard]] bool isShownToViewers(std::string_view settingName) const;
     /// Our setting names by Alertmanager's paths.
     [[nodiscard]] ReceiverImport::Texts importedNames() const;
 };
 
+inline constexpr char incidentKeySetting[] = "incidentKey";
 inline constexpr std::string_view defaultTitleTemplate = R"({{ template "default.title" . }})";
 inline constexpr std::string_view defaultMessageTemplate = R"({{ template "default.message" . }})";
 

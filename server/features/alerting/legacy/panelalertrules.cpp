@@ -86,7 +86,7 @@ Result<QString> PanelAlertRules::put(const Pass &pass, const PanelModel &panel, 
         rule.condition = previous->condition;
         rule.execErrState = previous->execErrState;
     }
-    // release 2 appended these to make titles unique; the title is in `rulename`
+    // A rule whose title has such an addition keeps it, because the title is in the label `rulename`.
     for (const QString &addition : {u"panel %1"_s.arg(rule.panelId), uid}) {
         if (previous && previous->title == u"%1 (%2)"_s.arg(rule.title, addition))
             rule.title = previous->title;

@@ -56,7 +56,7 @@ struct NotificationLogEntry
 };
 
 /// Why an alert that is routed elsewhere is still a member of its former group: a service has an incident under that group's key. Stored
-/// in alert_group_member.missed_stored_at, where release 4 ignores it.
+/// in alert_group_member.missed_stored_at, as a negative number.
 enum class Departure {
     KeepsIncident = -1, // the service still gets the alert, so the incident closes when that resolves
     ClosesIncident = -2,

@@ -154,12 +154,11 @@ bool hasTemplatedHost(std::string_view url)
                                 fixed.find_first_of("/?#", scheme + 3) == fixed.npos);
 }
 
-Result<void> checkSettingValues(const IntegrationSettings &settings, CheckedSettings checked)
+Result<void> checkSettingValues(const IntegrationSettings &settings)
 {
     for (const IntegrationOption &option : settings.type().options) {
-        if (checked == CheckedSettings::All)
-            TRY(checkJsonTypeOfSetting(option, settings.value(option.name)));
-        if (settings.isSet(option.name) && (checked == CheckedSettings::All || isDeliverySetting(option.name)))
+        TRY(checkJsonTypeOfSetting(option, settings.value(option.name)));
+        if (settings.isSet(option.name))
             TRY(checkSettingValue(settings, option));
     }
     return {};

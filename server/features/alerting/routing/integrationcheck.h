@@ -4,11 +4,9 @@
 
 namespace mdash {
 
-enum class CheckedSettings { All, OfDelivery };
-
 /// Checks that each setting of a new or changed integration has a valid value. Fails with InvalidInput
 /// that names the setting and, for a template, the line.
-[[nodiscard]] Result<void> checkSettingValues(const IntegrationSettings &settings, CheckedSettings checked);
+[[nodiscard]] Result<void> checkSettingValues(const IntegrationSettings &settings);
 
 /// Fails with InvalidInput if labels could decide which host gets the integration's credentials.
 [[nodiscard]] Result<void> checkHostIsFixed(const IntegrationSettings &settings);

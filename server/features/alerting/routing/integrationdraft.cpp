@@ -116,7 +116,7 @@ Result<std::set<std::string>> restoreRedactedValues(StoredIntegration &integrati
     integration.settings = changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) {
         const std::string json = value.json();
         const IntegrationOption *option = type.option(name);
-        if (json.find(redacted) == json.npos || (option && option->isTemplate() && !type.wasOnlyStored()) || json == whole[name])
+        if (json.find(redacted) == json.npos || (option && option->isTemplate()) || json == whole[name])
             return json;
         const auto known = JsonDocument::parse(whole[name]);
         const auto complete =
@@ -142,7 +142,7 @@ std::set<std::string> addKeptSecrets(StoredIntegration &integration, const Integ
             continue;
         if (const auto encrypted = stored.secrets.find(name); encrypted != stored.secrets.end())
             integration.secrets.insert(*encrypted);
-        else // an earlier release stored it as an unknown setting
+        else // it has not been encrypted yet
             integration.settings = withSetting(integrationTypeOf(integration.type), integration.settings, name, leaves.at(name));
         added.insert(name);
     }
@@ -185,14 +185,6 @@ Result<void> checkProxyIsKept(const StoredIntegration &integration, const Stored
                 withLabel(wanted.rbegin()->first, userText("routing.proxyNeedsAdmin", u"only administrators may set a proxy"_s)));
 }
 
-bool changesOptionalText(const StoredIntegration &integration, const StoredIntegration *stored)
-{
-    const IntegrationSettings after = settingsOfStored(integration), before = settingsOfStored(stored ? *stored : StoredIntegration());
-    return std::ranges::any_of(after.type().options, [&](const IntegrationOption &option) {
-        return option.mayBeEmpty && after.value(option.name).string() != before.value(option.name).string();
-    });
-}
-
 /// Empty if nothing is missing.
 UserText missingSetting(const IntegrationSettings &settings, bool isChanged)
 {
@@ -200,8 +192,7 @@ UserText missingSetting(const IntegrationSettings &settings, bool isChanged)
     const std::string oauth2[] = {"http_config.oauth2.token_url", "http_config.oauth2.client_id", "http_config.oauth2.client_secret"};
     const bool hasOAuth2 = isChanged && std::ranges::any_of(oauth2, isGiven);
     for (const IntegrationOption &option : settings.type().options) {
-        if ((settings.type().isRequiredToSave(option) || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) &&
-            !isGiven(option.name))
+        if ((option.isRequired || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) && !isGiven(option.name))
             return withLabel(option.name, userText("validation.valueMissing", u"expected a value, got none"_s));
     }
     return {};
@@ -211,21 +202,19 @@ Result<void> checkValuesOfDraft(const StoredIntegration &integration, const Inte
                                 bool hasNewSecrets)
 {
     const IntegrationType &type = settings.type();
-    if (type.wasOnlyStored())
-        return isChanged ? checkSettingValues(settings, CheckedSettings::OfDelivery) : Result<void>();
     for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
         if (type.isGroup(name) && json != "null" && json != R"("")")
             return fail(ErrorCode::InvalidInput,
                         withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
     if (isChanged)
-        TRY(checkSettingValues(settings, CheckedSettings::All));
+        TRY(checkSettingValues(settings));
     if (type.check)
         TRY(type.check(settings, isChanged));
     return isChanged || hasNewSecrets ? checkHostIsFixed(settings) : Result<void>();
 }
 
-/// Lenient unless @p isChanged, because settings that an earlier release accepted must not block other changes.
+/// Unless @p isChanged, only the secrets have changed, and only what depends on them is checked.
 Result<void> checkSettings(const StoredIntegration &integration, const IntegrationDraft &draft, bool isChanged)
 {
     Integration checked{.type = integration.type, .settings = integration.settings, .secrets = draft.secrets};
@@ -276,7 +265,6 @@ IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsOmittedFields)
     StoredIntegration &integration = draft.integration;
     integration.uid = body.text("uid");
     integration.type = body.text("type").toStdString();
-    integration.origin = IntegrationOrigin::Created;
     const auto disablesResolved = asBoolean(body.value("disableResolveMessage"));
     integration.sendResolved = !(disablesResolved ? *disablesResolved : body.boolean("disableResolveMessage"));
     if (!integration.uid.isEmpty()) {
@@ -322,7 +310,6 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
     StoredIntegration integration = draft.integration;
     const bool isSameType = stored && stored->type == integration.type;
     integration.isShadowed = integration.isShadowed || (stored && stored->isShadowed);
-    integration.origin = isSameType ? stored->origin : integration.origin;
     TRY(keepHiddenValues(integration, draft, stored, permissions));
     if (!permissions.isAdministrator)
         TRY(checkProxyIsKept(integration, isSameType ? stored : nullptr));
@@ -331,24 +318,18 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
         integration.settings = stored->settings;
         integration.sealedSettings = stored->sealedSettings;
     }
-    integration.keepsEmptyTexts =
-        (isSameType && stored->keepsEmptyTexts) || changesOptionalText(integration, isSameType ? stored : nullptr);
-    integration.linksAlertPages =
-        isSameType ? stored->linksAlertPages : integration.origin == IntegrationOrigin::Created && integration.provenance != "file"_L1;
     integration.lostSecrets = draft.isOneOfAll && !isChanged ? stored->lostSecrets : draft.redacted;
     for (const std::string &name : secretNamesOf(integration))
         integration.lostSecrets.erase(name);
-    const bool approvesProxy = permissions.isAdministrator && (isChanged || !draft.isOneOfAll || !draft.secrets.empty());
-    integration.isProxyApproved = integrationTypeOf(integration.type).wasOnlyStored() && !proxySettingsOf(integration).empty() &&
-                                  (approvesProxy || (isSameType && stored->isProxyApproved));
-    TRY(checkSettings(integration, draft, isChanged));
+    // What is stored already must not block other changes.
+    if (isChanged || !draft.secrets.empty() || secretNamesOf(integration) != secretNamesOf(*stored))
+        TRY(checkSettings(integration, draft, isChanged));
     return integration;
 }
 
 StoredIntegration withoutSecretValues(const IntegrationDraft &draft)
 {
     StoredIntegration integration = draft.integration;
-    integration.isProxyApproved = true; // only the stored integration knows
     std::set<std::string> names = draft.kept;
     for (const auto &[name, secret] : draft.secrets)
         names.insert(name);

@@ -84,21 +84,19 @@ bool hasCredentialPair(const SettingPairs &pairs)
 }
 
 IntegrationSettings::IntegrationSettings(const Integration &integration)
-    : m_type(&integrationTypeOf(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets),
-      m_origin(integration.origin), m_isProxyApproved(integration.isProxyApproved), m_keepsEmptyTexts(integration.keepsEmptyTexts)
+    : m_type(&integrationTypeOf(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets)
 {}
 
 bool IntegrationSettings::mayBeEmpty(std::string_view name) const
 {
-    const IntegrationOption *option = m_keepsEmptyTexts ? m_type->option(name) : nullptr;
+    const IntegrationOption *option = m_type->option(name);
     return option && option->mayBeEmpty;
 }
 
 JsonValue IntegrationSettings::value(std::string_view name) const
 {
     const JsonValue root = m_document ? m_document->root() : JsonValue(), own = settingValueIn(root, name);
-    const IntegrationOption *option =
-        m_type->wasOnlyStored() && (own.isObject() || settingText(own).empty()) ? m_type->option(name) : nullptr;
+    const IntegrationOption *option = own.isObject() || settingText(own).empty() ? m_type->option(name) : nullptr;
     if (option && option->name != name)
         return value(option->name);
     for (const std::string &alias : option ? std::span(option->aliases) : std::span<const std::string>()) {
@@ -172,9 +170,9 @@ SettingPairs IntegrationSettings::pairs(std::string_view name) const
     return all;
 }
 
-bool IntegrationSettings::isOnUnlessSet(std::string_view name, bool wasOn) const
+bool IntegrationSettings::usesAlertmanagerIncidentKey() const
 {
-    return isSet(name) ? isOn(name) : wasOn == (m_origin == IntegrationOrigin::Release2);
+    return !m_type->option(incidentKeySetting) || text(incidentKeySetting) == "alertmanager";
 }
 
 bool IntegrationSettings::hasCredentials() const

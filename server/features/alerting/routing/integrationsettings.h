@@ -31,11 +31,10 @@ public:
     {
         return m_type->*function ? (m_type->*function)(*this) : T();
     }
-    /// False for a proxy that any Editor could have stored while its type sent nothing.
-    [[nodiscard]] bool mayUseProxy() const { return m_isProxyApproved || !m_type->wasOnlyStored(); }
-    /// Whether the text of that setting is left out if it is blank or renders as nothing. Up to 0.4.0 the default replaced it, and still
-    /// does until such a setting of the integration is changed.
+    /// Whether the text of that setting is left out if it is blank or renders as nothing. Otherwise the default replaces it.
     [[nodiscard]] bool mayBeEmpty(std::string_view name) const;
+    /// For a type with incidents. A type without the option `incidentKey` always does.
+    [[nodiscard]] bool usesAlertmanagerIncidentKey() const;
     /// For a setting of the kind TemplateJson. Fails with InvalidInput unless it is a list or an object.
     [[nodiscard]] Result<JsonDocument> structure(std::string_view name) const;
     /// Also reads secrets. Trims white space, and returns a choice in its canonical spelling.
@@ -46,9 +45,6 @@ public:
     [[nodiscard]] qint64 number(std::string_view name) const;
     /// The configured pairs, and the default pairs that they do not override.
     [[nodiscard]] SettingPairs pairs(std::string_view name) const;
-    /// For a boolean whose default has changed. The default is @p wasOn for an integration stored by release 2, and the opposite for a
-    /// newer one.
-    [[nodiscard]] bool isOnUnlessSet(std::string_view name, bool wasOn) const;
     /// Whether requests carry a secret, or a credential in their URL or headers.
     [[nodiscard]] bool hasCredentials() const;
     /// Removes secrets and credentials from @p text, because receivers echo them in errors. @p expandedUrl is the result of a URL template.
@@ -61,8 +57,6 @@ private:
     const IntegrationType *m_type;
     Result<JsonDocument> m_document;
     std::map<std::string, Secret> m_secrets;
-    IntegrationOrigin m_origin;
-    bool m_isProxyApproved, m_keepsEmptyTexts;
 };
 
 /// Splits at commas, trims the parts and drops empty ones.

@@ -39,12 +39,12 @@ void writeWithoutCredentials(JsonWriter &json, const JsonValue &value, bool isCr
     }
 }
 
-/// Templates are not redacted, because the notification log shows their output anyway. Those of types that were only stored always were.
+/// Templates are not redacted, because the notification log shows their output anyway.
 std::string settingWithoutCredentials(const IntegrationType &type, const std::string &name, const JsonValue &value)
 {
     using enum IntegrationOption::Kind;
     const IntegrationOption *option = type.option(name);
-    if (option && !type.wasOnlyStored() && (option->isTemplate() || option->kind == TemplatePairs))
+    if (option && (option->isTemplate() || option->kind == TemplatePairs))
         return value.json();
     if (std::string concealed = concealedSetting(type, name, value); concealed != value.json())
         return concealed;
@@ -75,19 +75,15 @@ std::set<std::string> unusedListMembers(const IntegrationSettings &settings)
     return unused;
 }
 
-/// What a save does not refuse, because earlier releases accepted it.
-UserTextList uncheckedSettingWarnings(const IntegrationSettings &settings)
+/// A save does not check all of this, and checks nothing of an integration that it leaves unchanged.
+UserTextList warningsAboutValues(const IntegrationSettings &settings)
 {
-    UserTextList warnings;
     const std::string_view type = settings.type().type;
     if (const UserText problem = settingsProblem(settings); !problem.isEmpty())
-        warnings.append(userText("routing.cannotSend", u"the %1 integration cannot send: %2"_s, type, problem));
-    else if (const auto valid = checkSettingValues(settings, CheckedSettings::All); !valid)
-        warnings.append(withLabel(type, valid.error().detail));
-    if (settings.isSet("http_config.proxy_url") && settings.type().option("http_config.proxy_url") && !settings.mayUseProxy())
-        warnings.append(withLabel(
-            type, userText("routing.proxyNotApproved", u"the proxy is not used until an administrator saves this contact point"_s)));
-    return warnings;
+        return {userText("routing.cannotSend", u"the %1 integration cannot send: %2"_s, type, problem)};
+    if (const auto valid = checkSettingValues(settings); !valid)
+        return {withLabel(type, valid.error().detail)};
+    return {};
 }
 
 } // namespace
@@ -118,7 +114,7 @@ std::string shownSettings(const StoredIntegration &integration, SettingsView vie
     if (view == SettingsView::Editor && !integration.provenance.isEmpty())
         view = SettingsView::Reader;
     return changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
-        if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !type.isShownToViewers(name)))
+        if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !type.isKnownSetting(name)))
             return std::nullopt;
         const bool isFull = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
         return isFull ? value.json() : settingWithoutCredentials(type, name, value);
@@ -143,13 +139,13 @@ UserTextList integrationWarnings(const StoredIntegration &integration)
     if (!integration.sealedSettings.isEmpty())
         return {userText("routing.settingsUnreadable", u"its URLs and headers cannot be decrypted: enter them again"_s)};
     auto leaves = settingLeaves(type, integration.settings);
-    Integration checked{.type = integration.type, .settings = integration.settings, .isProxyApproved = integration.isProxyApproved};
+    Integration checked{.type = integration.type, .settings = integration.settings};
     for (const auto &[name, encrypted] : integration.secrets) {
         leaves.emplace(name, "true");
         checked.secrets.try_emplace(name);
     }
     const IntegrationSettings settings(checked);
-    UserTextList warnings = type.wasOnlyStored() ? uncheckedSettingWarnings(settings) : UserTextList();
+    UserTextList warnings = warningsAboutValues(settings);
     for (const std::string &name : integration.lostSecrets)
         warnings.append(userText("routing.secretLost", u"the secret %1 is missing, because it was redacted in the export: enter it again"_s,
                                  fromUtf8(name).left(maxNameLength)));

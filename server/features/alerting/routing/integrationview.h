@@ -20,7 +20,7 @@ enum class SettingsView {
 };
 [[nodiscard]] SettingsView settingsViewOf(const Principal &caller);
 
-/// The names of the encrypted secrets, and of secrets that an earlier release stored as unknown settings.
+/// The names of the encrypted secrets, and of any that are still among the settings.
 [[nodiscard]] std::set<std::string> secretNamesOf(const StoredIntegration &integration);
 /// JSON without the secrets.
 [[nodiscard]] std::string shownSettings(const StoredIntegration &integration, SettingsView view);

@@ -3,6 +3,7 @@
 #include "api/codec/bodyreader.h"
 #include "base/commontexts.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/matchermigration.h"
 #include "features/alerting/routing/matcherpattern.h"
 #include "features/alerting/routing/routingproblems.h"
 
@@ -51,7 +52,7 @@ LabelMatcher createMatcher(std::string label, LabelMatcher::Operator op, std::st
 {
     LabelMatcher matcher{std::move(label), op, std::move(value)};
     if (matcher.isRegex()) {
-        matcher.value = MatcherPattern::restored(std::move(matcher.value));
+        matcher.value = originalPatternOf(std::move(matcher.value));
         matcher.pattern = MatcherPattern::of(matcher.value);
     }
     return matcher;
@@ -144,13 +145,9 @@ std::string matchersJson(const std::vector<LabelMatcher> &matchers)
     return json;
 }
 
-std::vector<LabelMatcher> storedMatchers(std::vector<LabelMatcher> matchers)
+std::string identityOfValue(const LabelMatcher &matcher)
 {
-    for (LabelMatcher &matcher : matchers) {
-        if (matcher.isRegex())
-            matcher.value = patternOfMatcher(matcher)->stored;
-    }
-    return matchers;
+    return matcher.isRegex() ? patternOfMatcher(matcher)->identity : matcher.value;
 }
 
 } // namespace mdash

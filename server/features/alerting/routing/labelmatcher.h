@@ -57,7 +57,7 @@ enum class MatchOutcome { No, Yes, Failed };
 /// names the field.
 [[nodiscard]] Result<std::vector<LabelMatcher>> readMatchers(JsonValue array, ReadFrom source = ReadFrom::Input);
 [[nodiscard]] std::string matchersJson(const std::vector<LabelMatcher> &matchers);
-/// Converts the values to ones that nodes of schema release 2 can compile. createMatcher() restores them.
-[[nodiscard]] std::vector<LabelMatcher> storedMatchers(std::vector<LabelMatcher> matchers);
+/// What the value contributes to the UID of a route.
+[[nodiscard]] std::string identityOfValue(const LabelMatcher &matcher);
 
 } // namespace mdash

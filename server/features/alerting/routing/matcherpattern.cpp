@@ -1,8 +1,9 @@
 #include "features/alerting/routing/matcherpattern.h"
 
 #include "base/utf8.h"
+#include "features/alerting/routing/matchermigration.h"
 
-#include <QRegularExpression>
+#include <QDebug>
 
 #include <mutex>
 #include <unordered_map>
@@ -13,40 +14,6 @@ namespace mdash {
 namespace {
 
 using MatcherPatternPtr = std::shared_ptr<const MatcherPattern>;
-constexpr std::string_view originalPatternMark = "(?#re2:";
-
-bool compilesInRelease2(const std::string &pattern)
-{
-    return Regex::compile("^(?:" + pattern + ")$").has_value();
-}
-
-/// `[\w-.]` becomes `[\w\-.]`, and `\x{1F525}` the character itself.
-std::string inPcreFormat(const std::string &pattern)
-{
-    static const QRegularExpression escape(uR"(\\x\{([[:xdigit:]]{1,6})\}|(\\[dDsSwW]|\\[pP](?:\w|\{\^?\w+\})|:\])-|\\.)"_s);
-    const QString text = fromUtf8(pattern);
-    QString spelled;
-    qsizetype copied = 0;
-    for (const QRegularExpressionMatch &found : escape.globalMatch(text)) {
-        spelled += text.sliced(copied, found.capturedStart() - copied);
-        copied = found.capturedEnd();
-        const char32_t code = found.captured(1).toUInt(nullptr, 16);
-        if (found.capturedLength(1) > 0)
-            spelled += QRegularExpression::escape(QString::fromUcs4(&code, 1));
-        else
-            spelled += found.capturedLength(2) > 0 ? found.captured(2) + u"\\-"_s : found.captured();
-    }
-    return (spelled + text.sliced(copied)).toStdString();
-}
-
-std::string storedFormOfPattern(const std::string &pattern)
-{
-    if (compilesInRelease2(pattern))
-        return pattern;
-    const std::string comment = std::string(originalPatternMark) + QByteArray::fromStdString(pattern).toBase64().toStdString() + ')';
-    const std::string spelled = comment + inPcreFormat(pattern);
-    return compilesInRelease2(spelled) ? spelled : comment + "(?!)";
-}
 
 MatcherPatternPtr compileMatcherPattern(const std::string &pattern)
 {
@@ -57,7 +24,7 @@ MatcherPatternPtr compileMatcherPattern(const std::string &pattern)
                      u"the regular expression \"%1\" is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit"_s,
                      fromUtf8(pattern).left(60));
     else if (compiled.regex)
-        compiled.stored = storedFormOfPattern(pattern);
+        compiled.identity = pcreSpellingOf(pattern);
     return std::make_shared<const MatcherPattern>(std::move(compiled));
 }
 
@@ -108,15 +75,6 @@ MatcherPatternPtr MatcherPattern::of(const std::string &pattern)
     if (!compiled->warning.isEmpty())
         qWarning().noquote() << QString(compiled->warning).replace(u'\n', u' ');
     return cache.add(pattern, std::move(compiled));
-}
-
-std::string MatcherPattern::restored(std::string text)
-{
-    if (!text.starts_with(originalPatternMark))
-        return text;
-    const std::string encoded = text.substr(originalPatternMark.size(), text.find(')') - originalPatternMark.size());
-    std::string original = QByteArray::fromBase64(QByteArray::fromStdString(encoded)).toStdString();
-    return of(original)->stored == text ? original : text; // it may have been edited on an older node
 }
 
 } // namespace mdash

@@ -32,6 +32,8 @@ private:
 
 std::string canonicalText(std::vector<LabelMatcher> matchers)
 {
+    for (LabelMatcher &matcher : matchers)
+        matcher.value = identityOfValue(matcher);
     std::ranges::sort(matchers, {}, [](const LabelMatcher &each) { return std::tie(each.label, each.op, each.value); });
     HashedText text;
     for (const LabelMatcher &matcher : matchers) {
@@ -46,7 +48,7 @@ void nameRoutesBelow(NotificationRoute &parent)
 {
     std::map<std::string, int> equalOnes;
     for (NotificationRoute &route : parent.routes) {
-        const std::string matchers = canonicalText(storedMatchers(route.matchers));
+        const std::string matchers = canonicalText(route.matchers);
         HashedText text;
         text.add(parent.uid);
         text.add(matchers);

@@ -16,9 +16,6 @@
 
 namespace mdash {
 
-/// How an integration was created. Some defaults depend on this, so that an upgrade does not change stored integrations.
-enum class IntegrationOrigin { Release2, Created, Imported };
-
 /// One entry of a contact point, such as a webhook or a list of e-mail addresses.
 struct Integration
 {
@@ -32,10 +29,6 @@ struct Integration
     bool isShadowed = false; // shadow mode: notifications are created but not sent
     std::optional<Millis> fallbackAfter; // how long a notification may stay undelivered before the fallback is notified
     QString fallbackTo; // the fallback contact point; empty: the next integration of this contact point
-    IntegrationOrigin origin = IntegrationOrigin::Release2;
-    bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
-    bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
-    bool linksAlertPages = false; // in its default message; not if it is older than those pages, or comes from a file
 };
 
 struct ContactPoint

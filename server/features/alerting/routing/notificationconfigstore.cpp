@@ -68,10 +68,6 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.sendResolved = stored.sendResolved;
     integration.provenance = stored.provenance;
     integration.isShadowed = stored.isShadowed;
-    integration.origin = stored.origin;
-    integration.isProxyApproved = stored.isProxyApproved;
-    integration.keepsEmptyTexts = stored.keepsEmptyTexts;
-    integration.linksAlertPages = stored.linksAlertPages;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
     integration.isAtLeastOnce = lowered(settings["delivery"].string()) != "at_most_once";

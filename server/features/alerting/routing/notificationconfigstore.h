@@ -46,7 +46,6 @@ public:
     [[nodiscard]] static Result<std::map<OrgId, NotificationDocument>> allDocuments(Database &database);
     /// The organisations that have saved a configuration.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
-    /// The compatibility switch, on which the default of `singleEmail` depends.
 
 private:
     using StoredText = std::optional<std::pair<qint64, std::string>>; // with its version

@@ -2,13 +2,22 @@
 
 #include "api/codec/jsonmembers.h"
 #include "base/utf8.h"
+#include "features/alerting/routing/integrationsettings.h"
+#include "features/alerting/routing/notificationmigration.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/timeinterval.h"
+#include "platform/cluster/previousrelease.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+bool usesAlertmanagerIncidentKey(const StoredIntegration &integration)
+{
+    return integrationTypeOf(integration.type).option(incidentKeySetting) &&
+           IntegrationSettings({.type = integration.type, .settings = integration.settings}).usesAlertmanagerIncidentKey();
+}
 
 void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
 {
@@ -21,15 +30,8 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
         json.member("sealedSettings", integration.sealedSettings.toBase64().toStdString());
     if (integration.isShadowed)
         json.member("withheld", true);
-    if (integration.isProxyApproved)
-        json.member("proxyApproved", true);
-    if (integration.keepsEmptyTexts)
-        json.member("keepsEmptyTexts", true);
-    if (integration.linksAlertPages)
-        json.member("linksAlertPages", true);
     writeSome(json, "lostSecrets", std::vector(integration.lostSecrets.begin(), integration.lostSecrets.end()), writeValue<std::string>);
-    if (integration.origin != IntegrationOrigin::Release2)
-        json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
+    writeSwitchesOfIntegration(json, usesAlertmanagerIncidentKey(integration));
     json.endObject();
 }
 
@@ -45,13 +47,9 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.sendResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
     integration.isShadowed = object["withheld"].boolean();
-    integration.isProxyApproved = object["proxyApproved"].boolean();
-    integration.keepsEmptyTexts = object["keepsEmptyTexts"].boolean();
-    integration.linksAlertPages = object["linksAlertPages"].boolean();
     for (const JsonValue &name : object["lostSecrets"].elements())
         integration.lostSecrets.emplace(name.string());
-    if (const std::string_view origin = object["origin"].string(); !origin.empty())
-        integration.origin = origin == "imported" ? IntegrationOrigin::Imported : IntegrationOrigin::Created;
+    migrateSwitches(integration, object);
     return integration;
 }
 
@@ -63,11 +61,10 @@ void writeStoredMuteTiming(JsonWriter &json, const MuteTiming &muteTiming)
 
 MuteTiming readStoredMuteTiming(const JsonValue &object)
 {
-    const JsonValue asWritten = object["intervalsAsWritten"];
-    return {object["name"].text(), (asWritten.exists() ? asWritten : object["intervals"]).json(), object["provenance"].text()};
+    return {object["name"].text(), writtenIntervalsOf(object).json(), object["provenance"].text()};
 }
 
-/// Has no size limit, and allows more depth than any request that earlier releases wrapped and stored.
+/// Has no size limit, and allows more depth than a request, whose parts are stored inside further objects.
 Result<JsonDocument> parseStoredNotifications(std::string_view text, std::size_t depth = 256)
 {
     return JsonDocument::parse(text, {.bytes = std::max(JsonLimits().bytes, text.size()), .depth = depth});
@@ -132,6 +129,13 @@ bool isPlaceholder(const StoredIntegration &integration)
 {
     static const StoredIntegration standard = defaultNotifications().contactPoints.front().integrations.front();
     return integration.type == standard.type && integration.settings == standard.settings;
+}
+
+std::string withAlertmanagerIncidentKey(const StoredIntegration &integration)
+{
+    if (!integrationTypeOf(integration.type).option(incidentKeySetting) || !rawMember(integration.settings, incidentKeySetting).empty())
+        return integration.settings;
+    return withMembersOfObject(integration.settings, {{incidentKeySetting, R"("alertmanager")"}});
 }
 
 std::string notificationsText(const NotificationDocument &document)

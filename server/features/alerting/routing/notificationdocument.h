@@ -32,10 +32,6 @@ struct StoredIntegration
     bool sendResolved = true;
     QString provenance;
     bool isShadowed = false; // shadow mode: notifications are created but not sent
-    IntegrationOrigin origin = IntegrationOrigin::Release2;
-    bool isProxyApproved = false; // see IntegrationSettings::mayUseProxy()
-    bool keepsEmptyTexts = false; // see IntegrationSettings::mayBeEmpty()
-    bool linksAlertPages = false; // in its default message; not if it is older than those pages, or comes from a file
     std::set<std::string> lostSecrets{}; // they were redacted where it came from
     /// The encrypted `settings`, which then hold only their harmless parts. Empty once NotificationConfigStore has decrypted them.
     QByteArray sealedSettings{};
@@ -88,6 +84,8 @@ struct NotificationDocument
 [[nodiscard]] NotificationDocument defaultNotifications();
 /// Whether it has the example address of the default configuration.
 [[nodiscard]] bool isPlaceholder(const StoredIntegration &integration);
+/// Its settings with `incidentKey: alertmanager` put first, if the type has that option and it is not set.
+[[nodiscard]] std::string withAlertmanagerIncidentKey(const StoredIntegration &integration);
 extern const QString defaultContactPoint; // "grafana-default-email"
 /// "empty". Unless a user has created it, it has no integrations, and is stored only while a policy uses it.
 extern const QString emptyContactPoint;

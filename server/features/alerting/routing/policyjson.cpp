@@ -30,7 +30,7 @@ void writePolicyFields(JsonWriter &json, const NotificationPolicy &policy, bool 
 {
     writeText(json, "receiver", policy.receiver.toStdString());
     writeSome(json, "group_by", policy.groupBy, writeValue<std::string>);
-    writeSome(json, "object_matchers", isStored ? storedMatchers(policy.matchers) : policy.matchers, writeMatcher);
+    writeSome(json, "object_matchers", policy.matchers, writeMatcher);
     writeFlag(json, "continue", policy.continues);
     writeSome(json, "mute_time_intervals", policy.muteTimings, writeValue<std::string>);
     writeSome(json, "active_time_intervals", policy.activeTimings, writeValue<std::string>);

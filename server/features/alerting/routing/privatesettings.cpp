@@ -58,7 +58,7 @@ std::string concealedPairLines(const JsonValue &lines)
     return shown;
 }
 
-/// Also accepts the redacted forms of earlier releases, which files may still hold.
+/// Also accepts a URL in which only the credentials are redacted, as in the audit log and in error messages.
 std::string restoredValue(const JsonValue &sent, const JsonValue &stored, bool &isLost)
 {
     if (sent.isObject() || sent.isArray()) {

@@ -18,7 +18,7 @@ public:
     /// "months":["may:august"],"years":["2026:2027"],"location":"Europe/Berlin"}`. Every field is optional. Fails with InvalidInput that
     /// names the field and the value.
     [[nodiscard]] static Result<TimeInterval> read(JsonValue json);
-    /// Also accepts what only earlier releases accepted: unknown or mistyped fields, which it ignores.
+    /// Ignores unknown and mistyped fields, so that a stored interval keeps muting.
     [[nodiscard]] static Result<TimeInterval> readStored(JsonValue json);
     /// As Grafana returns it: months as numbers, weekdays in lower case, no empty fields.
     void write(JsonWriter &json) const;

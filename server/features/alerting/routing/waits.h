@@ -2,8 +2,6 @@
 
 #include "base/usertext.h"
 
-#include <string>
-
 // The durations of rules and routes. Unlike time ranges, they have no unit for months, so `5M` is a typing mistake.
 namespace mdash {
 
@@ -12,7 +10,5 @@ inline constexpr const char *routeWaitNames[] = {"group_wait", "group_interval",
 
 /// Why @p text is refused if it is a duration with the unit M. Otherwise empty.
 [[nodiscard]] UserText problemWithMonths(const QString &text);
-/// @p json with the waits of its routes in days instead of months. Releases up to 0.4.0 stored a rule's routes as they were written.
-[[nodiscard]] std::string withoutWaitsInMonths(std::string json);
 
 } // namespace mdash

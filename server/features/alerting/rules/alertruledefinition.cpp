@@ -1,7 +1,6 @@
 #include "features/alerting/rules/alertruledefinition.h"
 
 #include "base/asciitext.h"
-#include "features/alerting/routing/waits.h"
 
 #include <array>
 
@@ -130,7 +129,7 @@ void readDefinition(std::string_view text, AlertRule &rule)
     rule.labels = definedLabels(root["labels"]);
     rule.annotations = definedLabels(root["annotations"]);
     if (root["other"].isObject())
-        rule.otherSettings = withoutWaitsInMonths(root["other"].json());
+        rule.otherSettings = root["other"].json();
 }
 
 } // namespace mdash

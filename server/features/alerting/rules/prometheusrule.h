@@ -8,8 +8,7 @@ namespace mdash {
 inline constexpr char externalLabelPrefix[] = "__external_";
 
 // A Prometheus rule is stored and exchanged in the form that Grafana converts it to: an instant query and, for an alerting rule, two fixed
-// expressions. Every API client preserves that form, and nodes of schema release 3 can evaluate it. This release never runs the
-// expressions.
+// expressions. Every API client preserves that form. The expressions are never run.
 
 enum class RuleKind {
     Grafana, // queries, expressions and a condition
@@ -24,8 +23,8 @@ inline constexpr char prometheusQueryRefId[] = "query";
 /// Sets the steps and the condition of @p rule. Its `record` setting must already be set if it has one. The query gets no data source.
 void setPrometheusQuery(AlertRule &rule, const QString &expression, std::chrono::seconds offset);
 
-/// Whether the rule's results have exactly the labels that Prometheus gives them. Without this flag, which rules imported before schema
-/// release 4 lack, alerts also have `grafana_folder` and `__name__`.
+/// Whether the rule's results have exactly the labels that Prometheus gives them. Without this setting, `prometheusLabels`, alerts also
+/// have `grafana_folder` and `__name__`.
 [[nodiscard]] bool hasPrometheusLabels(const AlertRule &rule);
 void setPrometheusLabels(AlertRule &rule);
 

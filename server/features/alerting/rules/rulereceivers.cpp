@@ -162,7 +162,7 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
                                  withLabel(u"policy"_s, userText("routing.treeNotFound", u"there is no policy tree \"%1\""_s, tree))));
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
             const auto problem = validateOwnRoute(route, defined);
-            // files that an older release accepted must not prevent startup
+            // A file must not prevent startup.
             if (problem && isFromFile)
                 qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, *problem);
             else if (problem)

@@ -27,7 +27,7 @@ struct RuleSettings
 /// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<RuleSettings> settingsOf(const AlertRule &rule);
 
-/// `notification_settings.policy` is stored under this name, which older releases ignore, and as the label that routes the alerts.
+/// `notification_settings.policy` is stored under this name, and as the label that routes the alerts.
 inline constexpr std::string_view chosenTreeField = "notification_policy";
 /// The named policy tree that @p rule has chosen, or empty.
 [[nodiscard]] QString chosenTreeOf(const AlertRule &rule);

@@ -9,7 +9,7 @@ namespace mdash {
 Result<bool> OutageRecovery::isInProgress(bool wasDisconnected)
 {
     TimePoint now, leaseUntil, resumedAt, unfinishedSince;
-    // Owners of an earlier release do not call finish(), but they advance evaluated_to.
+    // A shard has also recovered once it is evaluated beyond the time of resuming.
     TRY(m_database.forEach(u"SELECT DBNOW, MAX(lease_until), MAX(resumed_at),"
                            " MAX(CASE WHEN evaluated_to < resumed_at THEN resumed_at ELSE 0 END) FROM alert_shard"_s,
                            {}, [&](const Row &row) {

@@ -39,7 +39,7 @@ constexpr std::string_view builtInTexts = R"go(
 {{ end }}Labels:
 {{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
 {{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
-{{ end }}{{ if and (eq .Status "firing") .RuleUID linksAlertPages }}Acknowledge or silence: {{ template "alert.url" . }}
+{{ end }}{{ if and (eq .Status "firing") .RuleUID }}Acknowledge or silence: {{ template "alert.url" . }}
 {{ else if eq .Status "firing" }}Silence: {{ .SilenceURL }}
 {{ end }}{{ with .DashboardURL }}Dashboard: {{ . }}
 {{ end }}{{ with .PanelURL }}Panel: {{ . }}

@@ -21,7 +21,6 @@ struct RunOptions
     bool isOfRule = false; // in rule templates, `now` is a number and `title` keeps capitals
     qint64 orgId = 0;
     bool isHtmlDocument = false; // escape by HTML context instead of with `escape`
-    bool linksAlertPages = false;
 };
 
 /// Executes templates within one budget of steps, depth, CPU time and output.

@@ -101,7 +101,7 @@ constexpr Function textTable[] = {
     {"base64encode", 1, 1, toBase64},
     {"base64decode", 1, 1, fromBase64},
     {"tenantID", 0, 0, [](const Call &call) { return Value{std::to_string(call.run.options().orgId)}; }},
-    {"linksAlertPages", 0, 0, [](const Call &call) { return Value{call.run.options().linksAlertPages}; }},
+    {"linksAlertPages", 0, 0, [](const Call &) { return Value{true}; }},
     {"routeLabels", 1, 1, [](const Call &) { return Value{std::string()}; }}, // Grafana's policies have no labels
     {"trimSpace", 1, 1, [](const Call &call) { return Value{fromUtf8(call.text(0)).trimmed().toStdString()}; }},
     {"match", 2, 2, [](const Call &call) { return Value{Pattern(call, 0).matches(call.text(1))}; }},

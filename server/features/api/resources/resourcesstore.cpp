@@ -158,7 +158,7 @@ ResourcesStore::Resources ResourcesStore::trash(qint64 belowId, qint64 limit)
 }
 
 /// Uses a single statement, so that a change cannot move between tables from one read to the next. Current rows and tombstones cover the
-/// changes that create no version: new labels, a new uid and writes by older nodes.
+/// changes that create no version: new labels and a new uid.
 ResourcesStore::Resources ResourcesStore::changes(qint64 since, qint64 until)
 {
     QString sql = present() + u" AND o.changed_seq > ? AND o.changed_seq <= ? UNION ALL "_s + logged() +

@@ -21,7 +21,7 @@ struct TrashItem
     qint64 createdAt = 0, deletedAt = 0; // database ms
     UserId deletedById;
     QString deletedBy; // login
-    /// 0 at the top level. Unset if a node of schema release 2 deleted the item. In that case only its latest version is left.
+    /// 0 at the top level. Unset for an item of which only the latest version is left.
     std::optional<FolderId> folderId;
     RolePermissions roles; // at the time of deletion
 

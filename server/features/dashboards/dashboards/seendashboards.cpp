@@ -6,7 +6,7 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t mostDashboards = 5'000;
-/// For changes without an event: by hand in the database, and stars and public links by nodes of older releases.
+/// For changes without an event, such as those made by hand in the database.
 constexpr std::chrono::seconds longestTrust{10};
 
 } // namespace

@@ -27,7 +27,7 @@ Error asLibraryNameTaken(const Error &error)
             {}};
 }
 
-/// Returns General for a missing folder, because older nodes without library panels can delete folders too.
+/// Returns General for a missing folder, so that its library panels can still be found.
 const ContentPermission &libraryFolderIn(const ContentPermissions &folders, qint64 id)
 {
     return folders.at(folders.contains(id) ? id : 0);

@@ -26,7 +26,7 @@ QString IdentitiesStore::hashOf(const QString &subject)
     return QString::fromLatin1(sha256Hex(subject.toUtf8()));
 }
 
-/// Skips the links of users that a node of an older release has deleted.
+/// Skips the links of users that no longer exist.
 Result<std::vector<LinkedIdentity>> IdentitiesStore::where(const QString &condition, const SqlValues &values)
 {
     return m_database.select(

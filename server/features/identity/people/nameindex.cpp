@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::size_t trigramLength = 3;
 constexpr std::size_t maxCachedNameIndexes = 256;
-/// Indexes expire, because nodes of the previous release delete rows without updating the change mark.
+/// Indexes expire, because a row that is deleted by hand does not update the change mark.
 constexpr std::chrono::minutes maxCachedNamesLength{1};
 
 ListPage<qint64> pageOfIds(const std::vector<qint64> &ids, const ListFilter &filter)

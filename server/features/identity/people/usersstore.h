@@ -13,7 +13,7 @@ namespace mdash {
 class UsersStore
 {
 public:
-    /// Without @p policy it reads no links, so that commands also work on the schema of an earlier release.
+    /// Without @p policy it reads no links, so that commands also work before the schema is migrated.
     explicit UsersStore(Database &database, NameIndexCache *kept = nullptr, const CurrentSignInPolicy *policy = nullptr)
         : m_database(database), m_names(database, kept), m_policy(policy)
     {}

@@ -235,7 +235,7 @@ Result<void> PermissionsStore::forgetInherited(OrgId orgId, const SecuredObject 
 
 Result<void> PermissionsStore::noteInherited(OrgId orgId, const SecuredObject &object)
 {
-    TRY(forgetInherited(orgId, object)); // a restore by release 4 leaves them
+    TRY(forgetInherited(orgId, object)); // some may be left from an earlier deletion
     if (object.folders.empty())
         return {};
     SqlValues values{inheritedKindText(object), object.id, orgId};

@@ -17,7 +17,7 @@ struct OperatorSignInCode
 
 /// Implements `admin sign-in-code`. Creates a single-use code for userForSignInCode(), which is valid for 90 seconds on any node. If there
 /// is no such user and no administrator, it creates one without a password, named after @p login or @p defaultLogin. Also fails with
-/// Conflict if the database is from an older release.
+/// Conflict if the schema has not been migrated.
 [[nodiscard]] Result<OperatorSignInCode> createSignInCode(Database &database, const QString &login, const QString &defaultLogin);
 
 } // namespace mdash

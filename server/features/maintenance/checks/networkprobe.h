@@ -41,7 +41,7 @@ public:
 private:
     struct Responder
     {
-        Result<QString> nodeId; // empty for a node of an earlier release
+        Result<QString> nodeId; // empty if the response names none
         std::string certificate{};
         bool isServing = false; // neither a node that is not ready, nor the load balancer's own refusal
         QString claimedId{}; // also of a node that is not listed

@@ -66,7 +66,7 @@ struct NetworkReport
     bool hasStranger = false; // something else than a node of this cluster also responds at the public URL
     bool hasWrongCertificate = false; // for another host, or not valid yet
     int databaseHosts = 0, reachedDatabaseHosts = 0; // the former is 0 until they have been tried
-    std::vector<DatabaseHost> hosts{}; // version 0.4.0 only counts them
+    std::vector<DatabaseHost> hosts{};
     bool verifiesDatabase = false; // its certificate
     std::optional<PatroniReport> patroni{}; // if the node is told of it
     friend bool operator==(const NetworkReport &, const NetworkReport &) = default;

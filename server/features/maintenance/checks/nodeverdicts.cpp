@@ -76,7 +76,7 @@ CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts)
         return notProbedYet();
     if (const QString nodes = nodeNamesWhere(facts, [](const CheckedNode &node) { return !node.outage; }); !nodes.isEmpty())
         return {CheckState::Bad, userText("checks.outageModeOff", u"Outage mode is off on %1."_s, nodes),
-                userText("checks.outageModeOffAdvice", u"Run version 0.3.0 or later with [database] outage_mode = true."_s)};
+                userText("checks.turnOutageModeOn", u"Set [database] outage_mode = true."_s)};
     const auto lacksCopy = [&](const CheckedNode &node) {
         return node.outage && Millis(facts.cluster.now - node.outage->copiedAt) > oldestCurrentCopy;
     };

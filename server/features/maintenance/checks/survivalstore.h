@@ -19,7 +19,7 @@ struct CheckedNode
     qint64 startedAt = 0;
     QString url, publicUrl; // the latter is empty if the node does not probe it
     std::optional<OutageHeartbeat> outage;
-    std::optional<NetworkReport> network; // absent before release 0.3.0
+    std::optional<NetworkReport> network; // absent until the node has reported it
     QStringList failingReplicas{};
 };
 template<>

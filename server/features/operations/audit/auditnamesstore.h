@@ -21,7 +21,7 @@ public:
     [[nodiscard]] QString userOfResetCode(const QString &code);
     /// Like current(). For a deleted object, returns the name in its latest event.
     [[nodiscard]] QString lastKnown(const QString &kind, qint64 orgId, const QString &key);
-    /// Adds the organisation names, and the object names that an older node did not record.
+    /// Adds the organisation names, and the object names that were not recorded.
     void complete(std::vector<AuditEvent> &events);
     /// Restricts to events whose actor, names, key, reason or affected objects contain @p word, ignoring case.
     void requireWord(SqlConditions &where, const QString &word) const;

@@ -61,7 +61,7 @@ constexpr Columns auditEventColumns({"id", "created_at", "actor", "actor_kind", 
                                      "object_kind", "object_key", "status", "message", "reason", "trace_id", "old_state", "new_state",
                                      "object_name", "related_name"});
 
-/// Earlier releases marked every request that had this parameter, although only the resource API heeds it.
+/// Only the resource API heeds this parameter, but stored events of other routes can have the mark.
 QString withoutFalseDryRun(const QString &action)
 {
     constexpr auto mark = "?dryRun"_L1;

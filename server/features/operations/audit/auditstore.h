@@ -32,7 +32,7 @@ public:
     /// Sets the object, names, status, message and states of an event that has no status yet. Other events are never modified.
     Result<void> complete(const AuditEvent &event);
 
-    /// Hides credentials that an earlier release stored.
+    /// Hides any credentials in the stored events.
     [[nodiscard]] Result<AuditPage> page(const AuditFilter &filter, qint64 limit);
     /// Deletes at most @p limit events that are older than @p kept, and as many of their objects. Returns the number of rows.
     Result<qint64> prune(std::chrono::milliseconds kept, qint64 limit);

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Describes @p event as its route declares. That is looked up on each read, so it also covers the events of earlier releases.
+/// Describes @p event as its route declares. That is looked up on each read, so stored events need no wording.
 [[nodiscard]] AuditWording wordingOf(const AuditEvent &event, const Router &router);
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Writes one snapshot of @p database to @p path without blocking its writers. The schema may be of an earlier release.
+/// Writes one snapshot of @p database to @p path without blocking its writers. The schema need not have been migrated.
 [[nodiscard]] Result<void> writeBackup(Database &database, const QString &path, const TableCopy::Progress &progress);
 /// Likewise. After a failure, what @p sink has received must be discarded, even if it looks complete.
 [[nodiscard]] Result<void> streamBackup(Database &database, const BackupSink &sink, const TableCopy::Progress &progress);

@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// This table marks a restore while the schema is being created. After that, restoreClaim() does, which earlier releases also respect.
+/// This table marks a restore while the schema is being created. After that, restoreClaim() does.
 const QString restoreMarker = u"restore_in_progress"_s;
 
 StoredDbMigration restoreClaim()

@@ -57,7 +57,7 @@ Reply NodeReportsWorker::requestFromNode(const QString &nodeId, ClusterRequest r
         if (found.empty())
             return fail(
                 ErrorCode::Timeout,
-                userText("nodes.namedNoResponse", u"%1 did not respond: it is busy, disconnected, or runs an older release."_s, name),
+                userText("nodes.namedNoResponse", u"%1 did not respond: it is busy or disconnected."_s, name),
                 u"cluster.nodeSilent"_s);
         return respond(found.begin()->second);
     });

@@ -34,7 +34,7 @@ FolderName literalFolderName(const DashboardProvider &provider, const QString &p
     return {title.isEmpty() ? QStringList() : QStringList{title}, provider.folderUid};
 }
 
-/// Whether release 4 would choose @p folder for @p name, if it were at the top level.
+/// Whether @p folder has the UID or the last title of @p name.
 bool fitsFolderName(const std::optional<FolderEntry> &folder, const FolderName &name)
 {
     if (!folder || name.titles.isEmpty())
@@ -109,7 +109,8 @@ Result<void> DashboardPlaces::record(const DashboardProvider &provider, const QS
     return m_places.setPlace(id, isHeld ? anotherPlace : placeOfDashboardFile(provider, path));
 }
 
-/// Release 4 kept only the checksum, which cannot tell an edited file from a provider with another folder. In doubt, nothing moves.
+/// Without a recorded place there is only the checksum, which cannot tell an edited file from a provider with another folder.
+/// In doubt, nothing moves.
 Result<DashboardPlaces::Evidence> DashboardPlaces::evidenceOf(const DashboardProvider &provider, const PlacesStore::Placed &dashboard)
 {
     const auto folder = TRY(m_folders.find(provider.orgId, dashboard.folderUid));

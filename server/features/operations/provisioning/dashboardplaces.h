@@ -8,7 +8,7 @@ namespace mdash {
 
 /// The titles of the directories above a provider's file.
 [[nodiscard]] QStringList directoriesOf(const QString &path);
-/// Changes with the bytes of a dashboard's file, and with the provider's folder. Release 4 computes the same.
+/// Changes with the bytes of a dashboard's file, and with the provider's folder. It is stored, so it must not change.
 [[nodiscard]] QString checksumOfFile(const DashboardProvider &provider, const QByteArray &bytes);
 
 /// Decides which folder a provisioned dashboard is in. It moves only when the files name another place for it. One per worker.
@@ -35,7 +35,7 @@ public:
     Result<std::optional<PlacesStore::Placed>> predecessor(const DashboardProvider &provider, const FormerDashboards::File &file);
     /// Call in the transaction that saves the dashboard, after it is marked as provisioned.
     Result<void> record(const DashboardProvider &provider, const QString &path, DashboardId id, bool isHeld);
-    /// Records the places and folders of the dashboards that release 4 provisioned. Call before the provider's files are applied.
+    /// Records the places and folders of the dashboards that have none. Call before the provider's files are applied.
     Result<void> adopt(const DashboardProvider &provider);
 
 private:

@@ -35,13 +35,13 @@ public:
     {
         DashboardId id;
         QString provider, path, checksum; // empty unless it is provisioned
-        QString place; // empty if release 4 wrote the row last
+        QString place; // empty if none was recorded with the last write
         QString folderUid, uid, title;
     };
     [[nodiscard]] Result<std::optional<Placed>> dashboard(OrgId orgId, const QString &uid);
     /// The provisioned dashboards, and those that were released to users.
     [[nodiscard]] Result<std::vector<Placed>> fromFiles(OrgId orgId);
-    /// The provider's dashboards that release 4 wrote last.
+    /// The provider's dashboards whose last write recorded no place.
     [[nodiscard]] Result<std::vector<Placed>> withoutPlace(OrgId orgId, const QString &provider);
     Result<void> setPlace(DashboardId id, const QString &place);
 

@@ -83,7 +83,7 @@ public:
     /// Applies the combined content of all files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
     /// unread, which already lists the unreadable files. Returns false if something could not be saved. That is reported and retried.
     virtual Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) = 0;
-    /// Records what release 4 did not record when it applied the files that @p read returns. Changes no object.
+    /// Records the missing facts about the applied files, which @p read returns. Changes no object.
     virtual Result<void> adopt(const std::function<std::vector<ProvisioningFile>()> & /*read*/) { return {}; }
 };
 using ProvisionedKinds = std::vector<ProvisionedKind *>;

@@ -6,7 +6,7 @@
 #include "features/datasources/datasources/datasourcesservice.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/operations/provisioning/filesecrets.h"
-#include "features/operations/provisioning/flattenedfolders.h"
+#include "features/operations/provisioning/foldermigration.h"
 #include "features/operations/provisioning/missingfiles.h"
 #include "features/operations/provisioning/provisioningfiles.h"
 #include "features/operations/provisioning/provisioningstore.h"
@@ -37,7 +37,7 @@ public:
     Result<bool> applyDashboards(const Rules &rules);
     /// What features brought files for.
     Result<bool> applyOthers(const Rules &rules);
-    /// For files that release 4 may have applied: records their folders and secrets, and moves flattened dashboards when they may move.
+    /// For files that are already applied: records their folders and secrets, and moves flattened dashboards when they may move.
     /// Unlike applying the files again, it reverts no edit of a user.
     Result<void> catchUp(const Rules &rules);
     [[nodiscard]] Result<bool> mayMoveFlattened() { return m_flattened.mayMove(); }

@@ -71,7 +71,7 @@ public:
         return m_hash;
     }
 
-    /// How far this node has completed what release 4 applied.
+    /// How far this node has come with the records and folders of files that were already applied.
     enum class CaughtUp { No, ExceptFlattened, Yes };
     std::atomic<CaughtUp> caughtUp{CaughtUp::No};
 

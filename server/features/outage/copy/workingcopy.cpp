@@ -54,7 +54,7 @@ Result<CopyHeader> createWorkingCopy(const OutageFiles &files, TimePoint now)
 Result<SqliteSubstitute> restrictionsOf(Database &copy)
 {
     SqliteSubstitute restrictions;
-    // An earlier release may have made the copy without the rows of a table.
+    // The program that made the copy may have left out the rows of a table.
     const auto restrict = [&](const Row &row) {
         const Copied copied = declarationOf(row.text(0)).copied;
         if (copied != Copied::Empty && (copied == Copied::No || !row.truth(1)))

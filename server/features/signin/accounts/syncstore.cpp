@@ -22,7 +22,7 @@ Result<QStringList> SyncStore::methodsByLatestSignIn(UserId userId)
                                methods.append(row.text(0));
                                latest = row.text(1);
                            }));
-    if (latest.isEmpty() && methods.size() > 1) { // release 3 recorded it only in the audit log
+    if (latest.isEmpty() && methods.size() > 1) { // the audit log may still know it
         TRY(m_database.forEach(u"SELECT operation FROM audit_event WHERE object_key = ? AND object_kind = 'session' AND status = 200"
                                " AND operation LIKE 'sign in with %' ORDER BY id DESC LIMIT 1"_s,
                                {QString::number(userId.value)}, [&](const Row &row) { latest = row.text(0).section(u' ', -1); }));

@@ -136,7 +136,7 @@ Result<OAuthTokens> refreshTokens(ProviderClient &client, const OAuthTokens &cur
     OAuthTokens tokens = TRY(requestTokens(client, form, configuredBasicAuth(client.settings()).value_or(current.usedBasicAuth)));
     tokens.refresh = tokens.refresh.isEmpty() ? current.refresh : tokens.refresh;
     tokens.lifetime = tokens.lifetime.value_or(std::chrono::hours(1)); // keep checking that the provider still accepts the user
-    tokens.signInClaims = current.signInClaims.isEmpty() ? claimNamesOf(current) : current.signInClaims; // release 3 stores none
+    tokens.signInClaims = current.signInClaims.isEmpty() ? claimNamesOf(current) : current.signInClaims;
     return tokens;
 }
 

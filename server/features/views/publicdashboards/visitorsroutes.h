@@ -14,7 +14,7 @@ public:
         : m_store(database), m_shared(shared), m_panels(panels)
     {}
     void declare(Router &router);
-    /// Links of schema release 4 showed guessed data sources. This stores those guesses, as a link's first visit also does.
+    /// Stores the guessed data sources of links that have no stored choice, as a link's first visit also does.
     void storeGuessedSources();
 
 private:

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"UPDATE alert_outbox SET payload = '{}'"_s)); // release 2 stored no key
 
         auto imported = std::make_shared<NotificationConfig>(*rows.config);
-        imported->contactPoints[0].integrations[0].origin = IntegrationOrigin::Imported;
+        imported->contactPoints[0].integrations[0].settings = R"({"incidentKey":"alertmanager"})";
         rows.config = imported;
         rows.resolve("x");
         QCOMPARE(nextKey(), rows.groupId);

@@ -173,16 +173,11 @@ private Q_SLOTS:
         QCOMPARE(readAlertValues(values()).at("C0"), 7.0);
     }
 
-    void storedRule_keepsADefaultThatANewOneMayNotHave()
+    void invalidThreshold_isAnErrorThatBlocksNoOtherEdit()
     {
         const AlertRule rule =
             ruleWith(R"({"type":"threshold","expression":"B","conditions":[{"evaluator":{"type":"gt","params":[null]}}]})");
-        const PreparedRule stored(rule);
-        QCOMPARE(evaluateResults(stored, fromEpochMillis(10'000), onResult({series("a", {1})})).series.at(0).condition,
-                 AlertOutcome::Condition::Alerting);
-        QCOMPARE(stored.note, "expression C: conditions[0].evaluator.params[0]: expected a number, got null");
-        QVERIFY(evaluateResults(PreparedRule(rule, PreparedRule::Purpose::Preview), fromEpochMillis(10'000), onResult({series("a", {1})}))
-                    .error->isError);
+        QVERIFY(evaluateResults(PreparedRule(rule), fromEpochMillis(10'000), onResult({series("a", {1})})).error->isError);
         QVERIFY(checkRuleExpressions(rule, nullptr)
                     .error()
                     .detail.endsWith(u"data[2].model.conditions[0].evaluator.params[0]: expected a number, got null"));

@@ -113,14 +113,13 @@ private Q_SLOTS:
         QVERIFY(Inhibitors(rules, firing).of({.ruleUid = u"other"_s, .labels = labels}).empty());
     }
 
-    void storedMatchers_workOnNodesOfRelease2()
+    void pcreSpelling_isReadAndStillIdentifiesARoute()
     {
-        for (const auto &[pattern, label] : {std::pair("[\\w-.]+", "db-1.example"), std::pair("[\\x{1F300}-\\x{1F6FF}]", "\U0001F525")}) {
-            const std::string stored = storedMatchers({{"a", Matches, pattern}}).front().value;
-            QVERIFY(Regex::compile("^(?:" + stored + ")$").value().matches(label));
-            QCOMPARE(createMatcher("a", Matches, stored).value, pattern);
-        }
-        QCOMPARE(storedMatchers({{"a", Matches, "db|web"}}).front().value, "db|web");
+        const std::string spelt = R"((?#re2:W1x3LS5dKw==)[\w\-.]+)"; // as 0.5.0 stores it
+        const LabelMatcher matcher = createMatcher("a", Matches, spelt);
+        QCOMPARE(matcher.value, R"([\w-.]+)");
+        QCOMPARE(identityOfValue(matcher), spelt);
+        QCOMPARE(identityOfValue({"a", Matches, "db|web"}), "db|web");
     }
 
     void parseMatchers_passesTheSharedVectors()

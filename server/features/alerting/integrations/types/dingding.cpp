@@ -54,8 +54,6 @@ IntegrationType dingDingIntegration()
         .name = "DingDing",
         .description = sendsTo("DingDing"),
         .options = dingDingOptions(),
-        .formerOptions = {"url", "msgType", "title", "message"},
-        .formerlyRequired = {"url"},
         .titleOption = "title",
         .messageOption = "message",
         .maxBytes = 18'000, // the whole request may have 20,000

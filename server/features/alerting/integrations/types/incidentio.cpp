@@ -57,8 +57,8 @@ IntegrationType incidentIoIntegration()
         .description = sendsTo("incident.io"),
         .options = incidentIoOptions(),
         .aliases = {{"maxAlerts", "max_alerts"}},
+        .acceptsImportedNames = true,
         .toleratedSettings = {"http_config.authorization.type"},
-        .formerOptions = {"url", "max_alerts"},
         .maxBytes = 500u << 10, // the request may have 512 KiB
         .mayRepeat = false,
         .opensIncidentsByGroupKey = true,

@@ -83,8 +83,6 @@ IntegrationType kafkaIntegration()
         .name = "Kafka REST Proxy",
         .description = sendsTo("Kafka REST Proxy"),
         .options = kafkaOptions(),
-        .formerOptions = {"kafkaRestProxy", "kafkaTopic", "username", "description", "details"},
-        .formerlyRequired = {"kafkaRestProxy", "kafkaTopic"},
         .problem = kafkaProblem,
         .titleOption = "description",
         .messageOption = "details",

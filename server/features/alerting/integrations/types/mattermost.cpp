@@ -115,7 +115,7 @@ IntegrationType mattermostIntegration()
         .name = "Mattermost",
         .description = sendsTo("Mattermost"),
         .options = mattermostOptions(),
-        .formerOptions = {"channel", "username", "text"},
+        .acceptsImportedNames = true,
         .titleOption = "title",
         .messageOption = "text",
         .maxLength = 16'383,

@@ -147,7 +147,6 @@ IntegrationType mqttIntegration()
         .description = sendsTo("MQTT"),
         .transport = IntegrationType::Transport::Socket,
         .options = mqttOptions(),
-        .formerOptions = {"brokerUrl", "topic", "message", "username"},
         .problem = mqttProblem,
         .messageOption = "message",
         .allowsEmptyTexts = true,

@@ -42,7 +42,6 @@ IntegrationType onCallIntegration()
         .name = "Grafana OnCall",
         .description = sendsTo("Grafana OnCall"),
         .options = onCallOptions(),
-        .formerOptions = {"url", "httpMethod", "username", "authorization_scheme", "title", "message"},
         .hasSecretInPath = true,
         .titleOption = "title",
         .messageOption = "message",

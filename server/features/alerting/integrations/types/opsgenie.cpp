@@ -29,6 +29,7 @@ std::vector<IntegrationOption> opsgenieOptions()
         {"responders", TemplatePairs, userText("integrationOptions.responders", u"Responders"_s), "",
          userText("integrationOptions.respondersHelp",
                   u"One per line, such as team: ops. The types are team, user, escalation and schedule."_s)},
+        incidentKeyOption(),
         matchReOption(),
     };
 }
@@ -202,7 +203,7 @@ IntegrationType opsgenieIntegration()
                    {{"api_key", "apiKey"}, {"api_url", "apiUrl"}, {"message"}, {"description"}, {"priority"}, {"responders"}},
                    true,
                    adaptOpsgenieImport},
-        .terraformNames = {{"priority", ""}, {"apiUrl", "url"}},
+        .terraformNames = {{incidentKeySetting, ""}, {"priority", ""}, {"apiUrl", "url"}},
     };
 }
 

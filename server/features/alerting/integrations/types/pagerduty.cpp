@@ -33,6 +33,7 @@ std::vector<IntegrationOption> pagerDutyOptions()
          userText("integrationOptions.imagesHelp", u"One name: value per line. The names are 1.src, 1.alt, 1.href, 2.src and so on."_s),
          "src alt href"},
         {"url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://events.pagerduty.com/v2/enqueue"},
+        incidentKeyOption(),
         matchReOption(),
     };
 }
@@ -141,7 +142,7 @@ IntegrationType pagerDutyIntegration()
                     {"images"}},
                    true,
                    adaptPagerDutyImport},
-        .terraformNames = {{"links", ""}, {"images", ""}},
+        .terraformNames = {{incidentKeySetting, ""}, {"links", ""}, {"images", ""}},
     };
 }
 

@@ -27,7 +27,7 @@ std::vector<IntegrationOption> pushoverOptions()
         {"okSound", Template, userText("integrationOptions.resolvedSound", u"Sound when resolved"_s)},
         titleOption(),
         messageOption(),
-        {"html", Choice, userText("integrationOptions.messageAsHtml", u"Show the message as HTML"_s), "", {}, "true false"},
+        {"html", Choice, userText("integrationOptions.messageAsHtml", u"Show the message as HTML"_s), "true", {}, "true false"},
         {"uploadImage", Switch, userText("integrationOptions.attachImage", u"Attach the image"_s), "true"},
         {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.pushover.net/1/messages.json"},
     };
@@ -67,7 +67,7 @@ ServiceRequests pushoverRequests(const OutgoingNotification &message)
         form.emplace_back("device", device);
     if (const std::string_view sound = message.rendered(message.isFiring() ? "sound" : "okSound"); !sound.empty() && sound != "default")
         form.emplace_back("sound", sound);
-    if (settings.isOnUnlessSet("html", false))
+    if (settings.isOn("html"))
         form.emplace_back("html", "1");
     if (constexpr std::size_t maxImageBytes = 5u << 20; !message.image.empty() && message.image.size() <= maxImageBytes) {
         form.emplace_back("attachment_base64", QByteArray::fromStdString(message.image).toBase64().toStdString());
@@ -98,7 +98,7 @@ IntegrationType pushoverIntegration()
         .titleOption = "title",
         .messageOption = "message",
         .maxLength = 1'024,
-        .escape = [](const IntegrationSettings &settings) { return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr; },
+        .escape = [](const IntegrationSettings &settings) { return settings.isOn("html") ? tmpl::escapedHtml : nullptr; },
         .uploadsImage = [](const IntegrationSettings &settings) { return settings.isOn("uploadImage"); },
         .requests = pushoverRequests,
         .readResponse = readPushoverResponse,

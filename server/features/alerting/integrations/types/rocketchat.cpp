@@ -82,8 +82,8 @@ IntegrationType rocketChatIntegration()
         .name = "Rocket.Chat",
         .description = sendsTo("Rocket.Chat"),
         .options = rocketChatOptions(),
+        .acceptsImportedNames = true,
         .toleratedSettings = {"link_names"},
-        .formerOptions = {"api_url", "channel", "title", "text"},
         .titleOption = "title",
         .messageOption = "text",
         .maxLength = 5'000, // the default of Message_MaxAllowedSize

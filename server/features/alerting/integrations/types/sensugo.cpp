@@ -61,8 +61,6 @@ IntegrationType sensuGoIntegration()
         .name = "Sensu Go",
         .description = sendsTo("Sensu Go"),
         .options = sensuGoOptions(),
-        .formerOptions = {"url", "entity", "check", "handler", "namespace", "message"},
-        .formerlyRequired = {"url"},
         .messageOption = "message",
         .mayRepeat = false,
         .requests = sensuGoRequests,

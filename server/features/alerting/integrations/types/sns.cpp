@@ -150,8 +150,8 @@ IntegrationType snsIntegration()
                     {"accessKey", "sigv4.access_key"},
                     {"secretKey", "sigv4.secret_key"},
                     {"body", "message"}},
+        .acceptsImportedNames = true,
         .toleratedSettings = {"authProvider", "sigv4.external_id"},
-        .formerOptions = {"api_url", "sigv4.region", "topic_arn", "subject", "message"},
         .hasSecretInBody = true, // in effect: the signature is valid for one host
         .problem = snsProblem,
         .warning = snsWarning,

@@ -18,7 +18,7 @@ std::vector<IntegrationOption> telegramOptions()
         {"message_thread_id", Number, userText("integrationOptions.threadId", u"Thread ID"_s)},
         messageOption(),
         {"parse_mode", Choice, userText("integrationOptions.markup", u"Markup"_s), "HTML", {}, "HTML Markdown MarkdownV2 None"},
-        {"escapeValues", Choice, userText("integrationOptions.escapeHtml", u"Escape values in HTML templates"_s), "", {}, "true false"},
+        {"escapeValues", Choice, userText("integrationOptions.escapeHtml", u"Escape values in HTML templates"_s), "false", {}, "true false"},
         {"disable_web_page_preview", Switch, userText("integrationOptions.disableLinkPreviews", u"Disable link previews"_s)},
         {"protect_content", Switch, userText("integrationOptions.protectContent", u"Prevent forwarding and saving"_s)},
         {"disable_notifications", Switch, userText("integrationOptions.silent", u"Send silently"_s)},
@@ -39,7 +39,7 @@ IntegrationType::Escape telegramEscape(const IntegrationSettings &settings)
 
 bool escapesTelegramValues(const IntegrationSettings &settings)
 {
-    return settings.text("parse_mode") == "HTML" && settings.isOnUnlessSet("escapeValues", true);
+    return settings.text("parse_mode") == "HTML" && settings.isOn("escapeValues");
 }
 
 Result<void> adaptTelegramImport(ReceiverImport::Texts &settings)

@@ -52,8 +52,6 @@ IntegrationType threemaIntegration()
         .name = "Threema Gateway",
         .description = sendsTo("Threema Gateway"),
         .options = threemaOptions(),
-        .formerOptions = {"gateway_id", "recipient_id", "api_secret", "title", "description"},
-        .formerlyRequired = {"gateway_id", "recipient_id", "api_secret"},
         .hasSecretInBody = true,
         .problem = threemaProblem,
         .titleOption = "title",

@@ -17,6 +17,7 @@ std::vector<IntegrationOption> victorOpsOptions()
          userText("integrationOptions.messageTypeHelp", u"CRITICAL, WARNING or INFO."_s), "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
         titleOption(),
         descriptionOption(),
+        incidentKeyOption(),
         matchReOption(),
     };
 }
@@ -81,6 +82,7 @@ IntegrationType victorOpsIntegration()
                     {"state_message", "description"}},
                    true,
                    adaptVictorOpsImport},
+        .terraformNames = {{incidentKeySetting, ""}},
     };
 }
 

@@ -81,14 +81,6 @@ Result<void> checkWebhookSettings(const IntegrationSettings &settings, bool isCh
     return {};
 }
 
-UserText webhookWarning(const IntegrationSettings &settings)
-{
-    return isBareHostName(settings.text("url"))
-               ? userText("routing.webhookWithoutScheme",
-                          u"notifications to this webhook fail, because its URL does not start with http:// or https://"_s)
-               : UserText();
-}
-
 Result<void> adaptWebhookImport(ReceiverImport::Texts &settings)
 {
     settings.insert(u"payloadFormat"_s, u"alertmanager"_s);
@@ -141,7 +133,6 @@ IntegrationType webhookIntegration()
         .description = userText("integrationTypes.webhook", u"Sends notifications to a URL as JSON"_s),
         .options = webhookOptions(),
         .check = checkWebhookSettings,
-        .warning = webhookWarning,
         .titleOption = "title",
         .messageOption = "message",
         .allowsEmptyTexts = true,

@@ -46,7 +46,7 @@ IntegrationType weChatIntegration()
         .name = "WeChat",
         .description = sendsTo("WeChat"),
         .options = weChatOptions(),
-        .formerOptions = {"api_url", "corp_id", "agent_id", "to_user", "message"},
+        .acceptsImportedNames = true,
         .messageOption = "message",
         .maxBytes = WeComPost::maxContentBytes,
         .escape = always<escapedForChat>,

@@ -86,7 +86,6 @@ IntegrationType weComIntegration()
         .name = "WeCom",
         .description = sendsTo("WeCom"),
         .options = weComOptions(),
-        .formerOptions = {"agent_id", "corp_id", "touser", "msgtype", "title", "message"},
         .problem = weComProblem,
         .titleOption = "title",
         .messageOption = "message",

@@ -17,25 +17,21 @@ bool fires(const ClassicConditions::Condition &condition, const Maybe &value)
 
 ClassicConditions::Condition readClassicCondition(const ExpressionField &json, bool isFirst)
 {
-    using enum ExpressionField::Severity;
     ClassicConditions::Condition condition{.reducer = "avg"};
     if (const auto params = json["query"]["params"].elements(); params.empty())
         json["query"]["params"].reject(userText("expected.queryName", u"the name of a query"_s));
     else
         condition.refId = params.front().text(userText("expected.queryName", u"the name of a query"_s));
-    if (const ExpressionField reducer = json["reducer"]["type"]; !reducer.json().isNull()) {
-        const std::string name = reducer.oneOf({"avg", "min", "max", "sum", "count", "last", "median", "diff", "diff_abs", "percent_diff",
-                                                "percent_diff_abs", "count_non_null"},
-                                               reducer.json().isString() ? Fatal : Tolerated);
-        condition.reducer = name.empty() ? condition.reducer : name;
-    }
+    if (const ExpressionField reducer = json["reducer"]["type"]; !reducer.json().isNull())
+        condition.reducer = reducer.oneOf({"avg", "min", "max", "sum", "count", "last", "median", "diff", "diff_abs", "percent_diff",
+                                           "percent_diff_abs", "count_non_null"});
     if (json["evaluator"]["type"].json().string() != "no_value") {
         Comparison &comparison = condition.comparison.emplace(readComparison(json["evaluator"]));
         if (comparison.isRange() && comparison.first > comparison.second)
             std::swap(comparison.first, comparison.second);
     }
-    if (!isFirst) {
-        const std::string name = json["operator"]["type"].oneOf({"and", "or", "logic-or"}, Tolerated);
+    if (!isFirst && !json["operator"]["type"].json().isNull()) { // the alerts of old dashboards can lack it
+        const std::string name = json["operator"]["type"].oneOf({"and", "or", "logic-or"});
         condition.joinedBy = name == "or" ? ClassicOperator::Or : name == "logic-or" ? ClassicOperator::LogicOr : ClassicOperator::And;
     }
     return condition;
@@ -111,10 +107,10 @@ ClassicConditions readClassicConditions(const ExpressionField &model)
 
 Result<ClassicConditions> readClassicConditions(const JsonValue &model)
 {
-    ExpressionProblems problems;
-    ClassicConditions result = readClassicConditions(ExpressionField(model, problems));
-    if (!problems.fatal.isEmpty())
-        return fail(ErrorCode::InvalidInput, problems.fatal);
+    UserText problem;
+    ClassicConditions result = readClassicConditions(ExpressionField(model, problem));
+    if (!problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, problem);
     return result;
 }
 

@@ -38,9 +38,9 @@ Comparison readComparison(const ExpressionField &evaluator)
                                                : userText("expressions.needsNumber", u"%1 needs a number"_s, name));
         return {};
     }
-    comparison.first = limits[0].number(ExpressionField::Severity::Tolerated);
+    comparison.first = limits[0].number();
     if (comparison.isRange())
-        comparison.second = limits[1].number(ExpressionField::Severity::Tolerated);
+        comparison.second = limits[1].number();
     return comparison;
 }
 

@@ -58,7 +58,6 @@ ExpressionCommand readMath(const ExpressionField &model)
 
 ReduceOptions readReduceOptions(const ExpressionField &model)
 {
-    using enum ExpressionField::Severity;
     const ExpressionField::Choices reducers{"sum", "mean", "median", "min", "max", "count", "last"};
     ReduceOptions options{.reducer = lowered(model["reducer"].json().string())};
     if (std::ranges::find(reducers, options.reducer) == reducers.end())
@@ -66,12 +65,12 @@ ReduceOptions readReduceOptions(const ExpressionField &model)
     const ExpressionField mode = model["settings"]["mode"];
     if (mode.json().isNull() || mode.json().string("?").empty())
         return options;
-    const std::string name = mode.oneOf({"strict", "dropNN", "replaceNN"}, mode.json().isString() ? Fatal : Tolerated);
+    const std::string name = mode.oneOf({"strict", "dropNN", "replaceNN"});
     if (name == "dropNN")
         options.mode = ReduceMode::DropNonNumbers;
     if (name == "replaceNN") {
         options.mode = ReduceMode::ReplaceNonNumbers;
-        options.replacement = model["settings"]["replaceWithValue"].number(Fatal);
+        options.replacement = model["settings"]["replaceWithValue"].number();
     }
     return options;
 }
@@ -109,12 +108,8 @@ ExpressionCommand readThreshold(const ExpressionField &model)
     }
     const Comparison comparison = readComparison(conditions.front()["evaluator"]);
     // A recovery threshold is used only in the condition of an alert rule, where it is evaluated as a separate threshold.
-    if (const JsonValue recovery = conditions.front()["unloadEvaluator"].json(); !recovery.isNull()) {
-        ExpressionProblems problems;
-        std::ignore = readComparison(ExpressionField(recovery, problems, u"conditions[0].unloadEvaluator"_s));
-        if (const UserText &problem = problems.tolerated.isEmpty() ? problems.fatal : problems.tolerated; !problem.isEmpty())
-            model.record(problem, ExpressionField::Severity::Tolerated);
-    }
+    if (const ExpressionField recovery = conditions.front()["unloadEvaluator"]; !recovery.json().isNull())
+        std::ignore = readComparison(recovery);
     return {{name}, [name, comparison](const CommandContext &context) {
                 const ValueSet &input = context.inputs.at(name);
                 return computedWithin(context.budget, sizeOf(input), [&] { return threshold(input, comparison); });
@@ -166,10 +161,10 @@ ExpressionCommand readExpressionCommand(std::string_view model)
 {
     const auto document = JsonDocument::parse(model);
     if (!document)
-        return {.problems = {.fatal = document.error().detail}};
-    ExpressionProblems problems;
-    ExpressionCommand command = readByType(ExpressionField(document->root(), problems));
-    command.problems = std::move(problems);
+        return {.problem = document.error().detail};
+    UserText problem;
+    ExpressionCommand command = readByType(ExpressionField(document->root(), problem));
+    command.problem = std::move(problem);
     return command;
 }
 

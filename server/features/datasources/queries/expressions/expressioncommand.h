@@ -18,8 +18,8 @@ struct ExpressionCommand
     };
 
     std::set<std::string> needs; // refIds
-    std::function<Result<ValueSet>(const Context &)> run; // do not call after a fatal problem
-    ExpressionProblems problems{};
+    std::function<Result<ValueSet>(const Context &)> run; // do not call if there is a problem
+    UserText problem{}; // starts with the field's path
 };
 
 [[nodiscard]] ExpressionCommand readExpressionCommand(std::string_view model);

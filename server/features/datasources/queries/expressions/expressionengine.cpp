@@ -145,20 +145,16 @@ bool isExpression(const DataQuery &query)
 
 UserText problemWithExpression(std::string_view model)
 {
-    const ExpressionProblems problems = readExpressionCommand(model).problems;
-    return problems.fatal.isEmpty() ? problems.tolerated : problems.fatal;
+    return readExpressionCommand(model).problem;
 }
 
-PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressions, ExpressionOptions options)
+PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressions)
 {
     for (const DataQuery &query : expressions) {
         Result<ExpressionCommand> command = readExpressionCommand(query.model);
-        const auto [fatal, tolerated] = command->problems;
-        if (const UserText &problem = fatal.isEmpty() && !options.isStored ? tolerated : fatal; !problem.isEmpty())
+        if (const UserText problem = command->problem; !problem.isEmpty())
             command = fail(ErrorCode::InvalidInput,
                            userText("expressions.parseFailed", u"failed to parse expression '%1': %2"_s, query.refId, problem));
-        else if (!tolerated.isEmpty() && m_warning.isEmpty())
-            m_warning = userText("evaluation.expressionFailed", u"expression %1: %2"_s, query.refId, tolerated);
         m_steps.push_back({query.refId, std::move(command), query.range});
     }
 }

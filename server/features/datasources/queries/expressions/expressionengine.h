@@ -12,11 +12,6 @@ namespace mdash {
 /// Empty if it is valid.
 [[nodiscard]] UserText problemWithExpression(std::string_view model);
 
-struct ExpressionOptions
-{
-    bool isStored = false; // a value that schema release 2 replaced by a default still is; else it is an error
-};
-
 /// Expressions that are read once and evaluated again and again, as those of alert rules. Immutable, thread-safe.
 class PreparedExpressions
 {
@@ -24,18 +19,15 @@ public:
     using Values = std::map<std::string, Result<ValueSet>>;
     struct Step; // one expression
 
-    explicit PreparedExpressions(const std::vector<DataQuery> &expressions, ExpressionOptions options = {});
+    explicit PreparedExpressions(const std::vector<DataQuery> &expressions);
     ~PreparedExpressions();
 
     /// Values of the expressions, and of the queries in @p data that they need, by refId; an expression that needs a failed one fails too
     /// and names it. The expressions' time ranges are moved by @p shift.
     [[nodiscard]] Values evaluate(const QueryResults &data, const MemoryBudget &budget, Millis shift = Millis(0)) const;
-    /// Names the first value that was replaced by a default; else empty.
-    [[nodiscard]] const UserText &warning() const { return m_warning; }
 
 private:
     std::vector<Step> m_steps;
-    UserText m_warning;
 };
 
 /// Evaluates @p expressions on @p data, the results of the request's other queries, in the order of what they need; answers

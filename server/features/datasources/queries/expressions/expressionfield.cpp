@@ -12,8 +12,8 @@ namespace mdash {
 ExpressionField ExpressionField::operator[](std::string_view key) const
 {
     if (!m_value.isNull() && !m_value.isObject())
-        reject(userText("expected.object", u"an object"_s), Severity::Tolerated);
-    return {m_value[key], m_problems, (m_path.isEmpty() ? m_path : m_path + u'.') + fromUtf8(key)};
+        reject(userText("expected.object", u"an object"_s));
+    return {m_value[key], m_problem, (m_path.isEmpty() ? m_path : m_path + u'.') + fromUtf8(key)};
 }
 
 std::vector<ExpressionField> ExpressionField::elements() const
@@ -22,7 +22,7 @@ std::vector<ExpressionField> ExpressionField::elements() const
         reject(userText("expected.list", u"a list"_s));
     std::vector<ExpressionField> readers;
     for (const JsonValue &element : m_value.elements())
-        readers.emplace_back(element, m_problems, u"%1[%2]"_s.arg(m_path).arg(readers.size()));
+        readers.emplace_back(element, m_problem, u"%1[%2]"_s.arg(m_path).arg(readers.size()));
     return readers;
 }
 
@@ -34,34 +34,34 @@ std::string ExpressionField::text(const UserText &expected) const
     return read.toStdString();
 }
 
-double ExpressionField::number(Severity severity) const
+double ExpressionField::number() const
 {
     const auto read = asNumber(m_value);
     if (!read)
-        reject(userText("expected.number", u"a number"_s), severity);
+        reject(userText("expected.number", u"a number"_s));
     return read.value_or(0);
 }
 
-std::string ExpressionField::oneOf(Choices choices, Severity severity) const
+std::string ExpressionField::oneOf(Choices choices) const
 {
     if (std::ranges::find(choices, m_value.string()) != choices.end())
         return std::string(m_value.string());
     QStringList names;
     for (const std::string_view choice : choices)
         names.append(fromUtf8(choice));
-    reject(userText("expected.oneOf", u"one of %1"_s, names.join(u", "_s)), severity);
+    reject(userText("expected.oneOf", u"one of %1"_s, names.join(u", "_s)));
     return {};
 }
 
-void ExpressionField::reject(const UserText &expected, Severity severity) const
+void ExpressionField::reject(const UserText &expected) const
 {
-    record(userText("validation.expectedGot", u"expected %1, got %2"_s, expected, shownValue({}, m_value)), severity);
+    record(userText("validation.expectedGot", u"expected %1, got %2"_s, expected, shownValue({}, m_value)));
 }
 
-void ExpressionField::record(const UserText &problem, Severity severity) const
+void ExpressionField::record(const UserText &problem) const
 {
-    if (UserText &first = severity == Severity::Fatal ? m_problems.fatal : m_problems.tolerated; first.isEmpty())
-        first = m_path.isEmpty() ? problem : m_path + u": "_s + problem;
+    if (m_problem.isEmpty())
+        m_problem = m_path.isEmpty() ? problem : m_path + u": "_s + problem;
 }
 
 } // namespace mdash

@@ -14,7 +14,7 @@ import { RouteMatches } from '../routing/grouping'
 import { instanceColumns } from '../rules/instancecolumns'
 import { QueryChart } from './querychart'
 import { StepResults } from './stepresults'
-import { isExpression, isQueryEmpty, lacksThreshold, ownRoutes } from './steps'
+import { hasPrometheusLabels, isExpression, isQueryEmpty, lacksThreshold, ownRoutes } from './steps'
 
 /** The maximum number of alerts whose routing is previewed. Each needs one request. */
 const MAX_ROUTED = 10
@@ -29,12 +29,11 @@ async function findAllRouteMatches(requests: RouteRequest[], signal: AbortSignal
 }
 
 function routeRequests(rule: Rule, instances: Preview['instances']): RouteRequest[] {
-  const hasFolderLabel = !rule.data.some((step) => step.model['prometheusLabels'])
   const alerts = (instances.length > 0 ? instances.slice(0, MAX_ROUTED) : [rule]).map(({ labels }) => ({
     labels: { alertname: rule.alert_name ?? rule.title, ...labels },
     ruleUid: rule.uid,
     notification_settings: rule.notification_settings,
-    folderUid: hasFolderLabel ? rule.folderUID : '', // the server adds the folder label, which may be a path
+    folderUid: hasPrometheusLabels(rule) ? '' : rule.folderUID, // the server adds the folder label, which may be a path
   }))
   const own = ownRoutes(rule).map((route) => ({ labels: {}, ...alerts[0], notification_settings: route }))
   return own.length > 0 || rule.notification_routes ? own : alerts

@@ -21,7 +21,7 @@ import { SegmentedControl } from '../parts'
 import { GroupingFields } from '../routing/grouping'
 import { AnnotationFields } from './annotationfields'
 import { AdvancedSteps, SimpleSteps } from './stepfields'
-import { fitsSimpleForm, ownRoutes, withRecording } from './steps'
+import { fitsSimpleForm, hasPrometheusLabels, ownRoutes, withPrometheusLabels, withRecording } from './steps'
 import type { SectionProps } from './sectionprops'
 import { TreeField } from '../routing/treefield'
 
@@ -144,6 +144,13 @@ function LocationFields({ rule, change, showErrors, folders }: SectionProps & { 
       </div>
       {formerFolder && rule.folderUID !== formerFolder && <AccessGain moved={{ folders: [formerFolder] }} folderUid={rule.folderUID} />}
       <PairFields legend={t('alerting.labels')} value={rule.labels} onValue={(labels) => change({ labels })} />
+      {(rule.data[0]?.refId === 'query' || hasPrometheusLabels(rule)) && (
+        <Check
+          label={t('alerting.prometheusLabels')}
+          checked={hasPrometheusLabels(rule)}
+          onChecked={(isOn) => change(withPrometheusLabels(rule, isOn))}
+        />
+      )}
       {name !== undefined && (
         <FormDialog
           narrow

@@ -198,3 +198,14 @@ export function withResampledRanges(steps: Step[]): Step[] {
 export const isThresholdUnset = (evaluator: Evaluator): boolean => thresholdsOf(evaluator).length > 0 && evaluator.params.length === 0
 export const lacksThreshold = (step: Step): boolean =>
   expressionOf(step)?.type === 'threshold' && Boolean(expressionOf(step)?.conditions?.some(({ evaluator }) => isThresholdUnset(evaluator)))
+
+/** Whether the rule's alerts lack `grafana_folder` and `__name__`, as in Prometheus. The setting is stored in the model of a step. */
+export const hasPrometheusLabels = (rule: Rule): boolean => rule.data.some((step) => step.model['prometheusLabels'] === true)
+
+export function withPrometheusLabels(rule: Rule, isOn: boolean): Pick<Rule, 'data'> {
+  const data = rule.data.map((step, index) => {
+    const { prometheusLabels: _, ...model } = step.model
+    return { ...step, model: isOn && index === rule.data.length - 1 ? { ...model, prometheusLabels: true } : model }
+  })
+  return { data }
+}

@@ -1,4 +1,4 @@
-#include "features/operations/provisioning/flattenedfolders.h"
+#include "features/operations/provisioning/foldermigration.h"
 
 #include "base/try.h"
 #include "features/dashboards/folders/folderrules.h"
