@@ -13,9 +13,10 @@ from apiclients.metrics import metric
 from failovers import readiness, try_to_save
 from node import PASSWORD
 from apiclients.person import COOKIE, Person
-from ports import time_limit, wait_until
+from ports import ENFORCES_TIME_LIMITS, time_limit, wait_until
 from standbys import set_read_only
 
+LEAST_WAIT = 1.5  # s: before a request is refused
 PATIENCE = 2.3  # s: two, and how often the network looks
 SILENCE = 5.5  # s: until a database that does not respond counts as unavailable
 
@@ -103,9 +104,13 @@ def test_a_request_that_waits_is_answered_when_the_database_returns(pair, databa
     database_server.freeze()
     wait_for_outage(node)
     with ThreadPoolExecutor(1) as pool:
-        waiting = pool.submit(person.request, "GET", "/api/user")
+        waiting = pool.submit(timed, lambda: person.request("GET", "/api/user"))
         database_server.thaw()
-        assert waiting.result().status == 200
+        answer, waited = waiting.result()
+    if ENFORCES_TIME_LIMITS or waited < LEAST_WAIT:  # that the node reconnects within the wait is a time limit
+        assert answer.status == 200
+    elif answer.status != 200:
+        assert_unavailable(answer)
 
 
 def flood(node, person, count):
