@@ -21,7 +21,7 @@ namespace {
 /// What the handler needs, prepared beforehand: it must neither allocate nor lock.
 struct CrashSetup
 {
-    std::string file, id, node, version, program;
+    std::string file, reserve, id, node, version, program;
     int spareDescriptor = open("/dev/null", O_RDONLY | O_CLOEXEC); // in case the process has used up all others
     std::array<struct sigaction, NSIG> previous{};
     std::terminate_handler previousTerminate = nullptr;
@@ -138,8 +138,11 @@ void onFatalSignal(int signal, siginfo_t *info, void *)
     std::array<void *, 48> all{};
     const auto frames = std::span(all.begin() + ownFrames, all.begin() + std::max(ownFrames, backtrace(all.data(), all.size())));
     close(crashSetup->spareDescriptor);
-    for (const int descriptor : {open(crashSetup->file.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600), STDERR_FILENO})
-        CrashWriter(descriptor).writeReport(signal, originOfSignal(signal, *info), frames);
+    rename(crashSetup->reserve.c_str(), crashSetup->file.c_str());
+    const int file = open(crashSetup->file.c_str(), O_WRONLY | O_CREAT, 0600); // in place, because the disk may be full
+    CrashWriter(file).writeReport(signal, originOfSignal(signal, *info), frames);
+    [[maybe_unused]] const int cut = ftruncate(file, lseek(file, 0, SEEK_CUR));
+    CrashWriter(STDERR_FILENO).writeReport(signal, originOfSignal(signal, *info), frames);
     sigaction(signal, &crashSetup->previous[static_cast<std::size_t>(signal)], nullptr);
     sigset_t none{};
     pthread_sigmask(SIG_SETMASK, &none, nullptr);
@@ -190,9 +193,15 @@ void reportCrashesTo(const QString &file, const QString &node, const QString &ve
 {
     if (crashSetup)
         return;
-    crashSetup =
-        new CrashSetup{QFile::encodeName(file).toStdString(), QUuid::createUuid().toString(QUuid::Id128).toStdString(), node.toStdString(),
-                       version.toStdString(), QFile::symLinkTarget(QStringLiteral("/proc/self/exe")).toStdString()};
+    QFile reserve(file + QLatin1StringView(".reserve"));
+    if (reserve.open(QIODevice::ReadWrite, QFile::ReadOwner | QFile::WriteOwner))
+        posix_fallocate(reserve.handle(), 0, 32 << 10);
+    crashSetup = new CrashSetup{QFile::encodeName(file).toStdString(),
+                                reserve.size() > 0 ? QFile::encodeName(reserve.fileName()).toStdString() : std::string(),
+                                QUuid::createUuid().toString(QUuid::Id128).toStdString(),
+                                node.toStdString(),
+                                version.toStdString(),
+                                QFile::symLinkTarget(QStringLiteral("/proc/self/exe")).toStdString()};
     crashSetup->previousTerminate = std::set_terminate(onTerminate);
     void *frame = nullptr;
     backtrace(&frame, 1); // the first call loads a library
