@@ -55,8 +55,9 @@ void awaitAwsAttempt(const std::shared_ptr<AwsCall> &call, const QFuture<Result<
 
 bool isTemporaryAwsError(const EgressResponse &response)
 {
-    static const QRegularExpression temporary(uR"((<Code>|"__type": ?"([\w.]+#)?)(\w*Throttl|TooManyRequests|RequestLimitExceeded|)"
-                                              "RequestTimeout|PriorRequestNotComplete|SlowDown|IDPCommunicationError)"_s);
+    static const QRegularExpression temporary(
+        uR"((<Code>|"__type": ?"([\w.]+#)?)(\w*Throttl|TooManyRequests|RequestLimitExceeded|)"
+        "RequestTimeout|PriorRequestNotComplete|SlowDown|IDPCommunicationError|InvalidIdentityToken)"_s);
     constexpr int statuses[] = {429, 500, 502, 503, 504};
     constexpr std::size_t searched = 2'000;
     return std::ranges::count(statuses, response.status) > 0 ||

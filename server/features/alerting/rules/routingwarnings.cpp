@@ -1,5 +1,6 @@
 #include "features/alerting/rules/routingwarnings.h"
 
+#include "api/alerting/policytreelabel.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/routing/integrationview.h"
@@ -28,7 +29,9 @@ public:
         const RuleSettings settings = settingsOf(rule).value_or(RuleSettings());
         if (rule.isPaused || settings.recording)
             return;
-        if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !m_trees.contains(tree))
+        const auto label = rule.labels.find(namedTreeLabel);
+        const QString tree = label == rule.labels.end() ? QString() : QString::fromStdString(label->second);
+        if (!tree.isEmpty() && !tree.contains(u"{{"_s) && !m_trees.contains(tree))
             add(userText("routing.ruleLacksTree", u"The rule \"%1\" uses the default tree, because there is no policy tree \"%2\"."_s,
                          rule.title, tree));
         for (const NotificationPolicy &route : settings.routes.value_or(std::vector<NotificationPolicy>())) {

@@ -18,7 +18,7 @@ std::vector<IntegrationOption> mattermostOptions()
         titleOption(),
         omissibleOption(
             {"title_link", Template, userText("integrationOptions.titleLink", u"Title link"_s), R"({{ template "__alertmanagerURL" . }})"}),
-        {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
+        omissibleOption({"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate}),
         {"pretext", Template, userText("integrationOptions.pretext", u"Text above the message"_s)},
         omissibleOption(
             {"fallback", Template, userText("integrationOptions.pushText", u"Text of push notifications"_s), defaultTitleTemplate}),
