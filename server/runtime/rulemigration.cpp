@@ -64,7 +64,8 @@ std::string conditionWithDefaults(const JsonValue &condition)
         defaults.emplace_back("unloadEvaluator", recovery.isObject() ? evaluatorWithNumbers(recovery) : std::string("null"));
     if (!hasTextOrNothing(condition["reducer"], "type"))
         defaults.emplace_back("reducer", R"({"type":"avg"})");
-    if (const std::string_view name = condition["operator"]["type"].string(); condition["operator"].exists() && name != "or" && name != "logic-or")
+    if (const std::string_view name = condition["operator"]["type"].string();
+        condition["operator"].exists() && name != "or" && name != "logic-or")
         defaults.emplace_back("operator", R"({"type":"and"})");
     return withMembersOfObject(condition.json(), defaults);
 }
@@ -130,8 +131,11 @@ std::string migratedRuleDefinition(const std::string &definition)
         if (isExpression({.datasourceUid = step.datasourceUid}))
             step.model = expressionWithDefaults(step.model);
     }
-    const bool isSame =
-        rule.otherSettings == stored.otherSettings && std::ranges::equal(rule.data, stored.data, {}, &AlertQuery::model, &AlertQuery::model);
+    if (rule.labels.contains("__converted_prometheus_rule__") && rule.execErrState == ExecErrState::Ok &&
+        !rawMember(rawMember(rule.otherSettings, "metadata"), "prometheus_rule").empty())
+        rule.execErrState = ExecErrState::KeepLast;
+    const bool isSame = rule.execErrState == stored.execErrState && rule.otherSettings == stored.otherSettings &&
+                        std::ranges::equal(rule.data, stored.data, {}, &AlertQuery::model, &AlertQuery::model);
     return isSame ? definition : definitionOf(rule);
 }
 

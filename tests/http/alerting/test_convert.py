@@ -85,14 +85,15 @@ def test_a_group_is_read_back_as_posted_and_a_repeat_changes_nothing(client):
 
 
 @on_sqlite
-def test_rules_get_the_settings_that_grafana_gives_them(client):
+def test_rules_get_the_settings_that_grafana_gives_them_but_keep_alerts_on_errors(client):
     groups = [group_of(DOWN, SUM, labels={"tier": "2", "team": "db"}), group_of(FULL, name="now", query_offset="0s", limit=0)]
     assert client("POST", body={"prod": groups}, extra_labels="team=x, env=a=b", recording_rules_paused="true",
                   target_datasource_uid="target").ok
     down, recording, full = (client.stored()[title] for title in ("Down", "job:up", "Full"))
     assert down["uid"] == str(uuid.uuid5(uuid.NAMESPACE_OID, f"1|{down['folderUID']}|hosts|0"))
     assert down["labels"] == {"tier": "1", "team": "db", "env": "a=b", "__converted_prometheus_rule__": "true"}
-    assert (down["provenance"], down["noDataState"], down["execErrState"], down["isPaused"]) == ("converted_prometheus", "OK", "OK", False)
+    assert (down["provenance"], down["noDataState"], down["execErrState"], down["isPaused"]) == ("converted_prometheus", "OK", "KeepLast",
+                                                                                                  False)
     assert down["annotations"] == DOWN["annotations"]
     assert [each["data"][0]["relativeTimeRange"] for each in (down, full)] == [{"from": 660, "to": 60}, {"from": 600, "to": 0}]
     assert recording["isPaused"] and recording["record"] == {"metric": "job:up", "from": "query", "target_datasource_uid": "target"}

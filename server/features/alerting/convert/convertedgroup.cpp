@@ -23,7 +23,6 @@ constexpr char postedRuleSetting[] = "prometheus_rule", postedGroupSetting[] = "
 void applyConversionOptions(AlertRule &rule, const ConversionOptions &options)
 {
     rule.data.front().datasourceUid = options.sourceUid.toStdString();
-    rule.execErrState = ExecErrState::Ok;
     if (const auto uid = rule.labels.find("__grafana_alert_rule_uid__"); uid != rule.labels.end())
         rule.uid = QString::fromStdString(uid->second);
     rule.labels.insert(options.extraLabels.begin(), options.extraLabels.end());
