@@ -14,7 +14,7 @@ namespace mdash {
 struct UnknownMetric
 {
     std::string name;
-    qint64 lastSeen = 0; // 0: not within the last 14 days; -1: the data source could not tell
+    qint64 lastSeen = 0; // 0: not within the last 14 days; -1: the search for it failed; -2: the metric could not be checked
     UserText notice{};
 };
 template<>

@@ -8,15 +8,19 @@ import requests
 from apiclients.alertscenario import PROVISIONING, AlertScenario, threshold_rule
 from ports import wait_until
 from receiver import Receiver
+from mockservices.httpmock import HttpMock
 from mockservices.scriptedprometheus import ScriptedPrometheus, empty_prometheus
 from sidebyside.remotewrite import write_series
 from sidebyside.scenario import Series
 
 GONE_AT = int(time.time()) - 1200
-UNKNOWN = {"misspelt": ["upp"], "gone": ["old_total"], "both": ["no_a", "no_b"], "joined": ["no_a"]}
+UNKNOWN = {"misspelt": ["upp"], "gone": ["old_total"], "both": ["no_a", "no_b"], "joined": ["no_a"],
+           "ratios": ["no_a", "no_b"]}
 EXPRESSIONS = {"known": "up == 0", "misspelt": "upp == 0", "gone": "rate(old_total[5m]) > 1", "both": "no_a > 1 or no_b > 1",
                "joined": "up and on (job) no_a", "absent": "absent(no_a) or no_a > 1", "default": "(sum(no_a) or vector(0)) > 5",
-               "either": "no_a > 1 or up == 0", "recorded": "job:later > 1", "pattern": '{__name__=~"no_.*"} > 1', "alerts": "ALERTS > 5"}
+               "either": "no_a > 1 or up == 0", "recorded": "job:later > 1", "pattern": '{__name__=~"no_.*"} > 1', "alerts": "ALERTS > 5",
+               "ratios": "no_a / up > 1 or no_b / up > 1", "nested": "(no_a or up) > 1 or no_b > 1", "unless": "up > 5 unless no_a",
+               "late": "old_total offset 20m > 1", "sparse": "increase(old_total[1h]) > 5"}
 RULES = [{"record": "job:later", "expr": "up > 5"}, *({"alert": name, "expr": text} for name, text in EXPRESSIONS.items())]
 FILES = [{"name": "rules.yml", "content": json.dumps({"groups": [{"name": "checked", "rules": RULES}]})}]
 
@@ -50,7 +54,7 @@ def test_the_report_the_list_and_the_page_name_the_metrics_that_a_rule_needs(sce
     assert (never["lastSeen"], "never been seen" in never["notice"], "gone since" in gone["notice"]) == (0, True, True)
     assert 0 <= gone["lastSeen"] / 1000 - GONE_AT <= 60
     assert "upp" in scenario.notified("UnknownMetric", 1, rulename="misspelt")[0]["commonAnnotations"]["summary"]
-    wait_until(lambda: "md_alert_rules_with_unknown_metrics 4" in scenario.api("GET", "/metrics").text, 30, "the metric", 0.3)
+    wait_until(lambda: "md_alert_rules_with_unknown_metrics 5" in scenario.api("GET", "/metrics").text, 30, "the metric", 0.3)
 
     rule = scenario.call("GET", f"{PROVISIONING}/alert-rules/{found['misspelt']['uid']}")
     rule["data"][0]["model"]["expr"] = "up == 0"
@@ -67,6 +71,19 @@ def test_a_preview_names_an_unknown_metric_unless_the_source_cannot_tell(scenari
     with ScriptedPrometheus() as mock:
         scenario.call("POST", "/api/datasources", {"name": "mock", "uid": "mock", "type": "prometheus", "access": "proxy", "url": mock.url})
         assert warning("upp", "mock") == ""
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_metric_is_shown_as_not_checked_if_the_source_refuses_the_check(scenario):
+    def respond(request):
+        if "label_replace" in request.target + request.body:
+            return 422, {"status": "error", "errorType": "execution", "error": "too many series"}
+        return 200, {"status": "success", "data": {"resultType": "vector", "result": []}}
+
+    with HttpMock(respond) as mock:
+        scenario.call("POST", "/api/datasources", {"name": "shy", "uid": "shy", "type": "prometheus", "access": "proxy", "url": mock.url})
+        preview = scenario.call("POST", "/api/alerting/preview", {"rule": threshold_rule("upp", "shy", uid="new")})
+    assert "upp could not be checked" in preview["warning"]
 
 
 @pytest.mark.only_on("sqlite")

@@ -149,9 +149,12 @@ Result<QFuture<AlertImportReport>> AlertImportService::importAndCheck(const Prin
     const auto promise = std::make_shared<QPromise<AlertImportReport>>();
     promise->start();
     check->run(now, [promise, places = std::move(places), report = std::move(report)](MetricCheck::Findings findings) mutable {
+        bool hasFailure = false; // one note about it is enough
         for (const auto &[uid, place] : places) {
-            for (const UnknownMetric &each : findings[uid])
-                report.files.at(place.file).notes.push_back({place.field, each.notice});
+            for (const UnknownMetric &each : findings[uid]) {
+                if (each.lastSeen != metricNotChecked || !std::exchange(hasFailure, true))
+                    report.files.at(place.file).notes.push_back({place.field, each.notice});
+            }
         }
         promise->addResult(std::move(report));
         promise->finish();

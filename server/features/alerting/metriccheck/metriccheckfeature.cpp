@@ -3,7 +3,6 @@
 #include "api/alerting/policytreelabel.h"
 #include "base/commontexts.h"
 #include "base/try.h"
-#include "features/alerting/rules/metriccheck.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/rules/unknownmetricsstore.h"
 #include "platform/cluster/eventbus.h"
@@ -101,7 +100,7 @@ Result<void> MetricCheckNode::checkNext(Worker &worker, const std::shared_ptr<Pa
     }
     const OrgId orgId = pass->remaining.back();
     auto earlier = TRY(store.of(orgId));
-    const auto check = std::make_shared<MetricCheck>(worker.queries, orgId, withoutSession, std::chrono::seconds(30));
+    const auto check = std::make_shared<MetricCheck>(worker.queries, orgId, withoutSession, std::chrono::seconds(30), m_searches);
     const auto add = [&](const std::vector<AlertRule> &rules) {
         for (const AlertRule &rule : rules) {
             pass->versions[rule.uid] = rule.version;
@@ -134,10 +133,14 @@ Result<void> MetricCheckNode::finish(Worker &worker, const Pass &pass)
     std::vector<ReceivedAlert> alerts;
     for (const AlertRule &rule : rules) {
         stored[rule.id].ruleVersion = pass.versions.at(rule.uid);
-        for (const UnknownMetric &each : pass.findings.at(rule.uid))
+        std::vector<UnknownMetric> absent;
+        for (const UnknownMetric &each : pass.findings.at(rule.uid)) {
             stored[rule.id].lastSeen[each.name] = each.lastSeen;
-        if (m_node.settings->boolean(u"unified_alerting"_s, u"metric_check_alerts"_s))
-            alerts.emplace_back(unknownMetricAlert(rule, pass.findings.at(rule.uid), m_node.rootUrl)).endsAt =
+            if (each.lastSeen != metricNotChecked)
+                absent.push_back(each);
+        }
+        if (!absent.empty() && m_node.settings->boolean(u"unified_alerting"_s, u"metric_check_alerts"_s))
+            alerts.emplace_back(unknownMetricAlert(rule, absent, m_node.rootUrl)).endsAt =
                 m_node.clock.now() + m_node.clockOffset() + 3 * metricCheckInterval(*m_node.settings);
     }
     TRY(worker.database.transact([&](Transaction &) { return UnknownMetricsStore(worker.database).replace(orgId, stored); }));

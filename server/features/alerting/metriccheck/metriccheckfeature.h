@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/received/receivedalertsfeature.h"
+#include "features/alerting/rules/metriccheck.h"
 #include "features/datasources/queries/queriesfeature.h"
 #include "platform/cluster/jobs.h"
 
@@ -29,6 +30,7 @@ private:
 
     NodeBase &m_node;
     PostTo<Worker> m_post;
+    const std::shared_ptr<LongMetricSearches> m_searches = std::make_shared<LongMetricSearches>();
     prometheus::Gauge *m_rules = nullptr; // absent until the first result
 };
 

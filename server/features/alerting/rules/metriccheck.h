@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/alerting/alertrules.h"
-#include "features/alerting/rules/alertrule.h"
+#include "features/alerting/rules/metricuse.h"
 #include "features/datasources/queries/queryservice.h"
 
 #include <set>
@@ -11,10 +11,29 @@ namespace mdash {
 class AlertRulesStore;
 class Settings;
 
+/// Values of UnknownMetric::lastSeen.
+constexpr qint64 lastSampleNotFound = -1, metricNotChecked = -2;
+
 [[nodiscard]] UnknownMetric unknownMetricOf(std::string name, qint64 lastSeen);
 
-/// Asks the Prometheus data sources of one organisation which metrics of some rules have no recent sample. It says nothing of a data source
-/// that cannot tell. Add the rules on the thread of the QueryService, then run it once.
+/// What is known of a metric that has no sample now.
+struct MetricAbsence
+{
+    qint64 lastSeen = metricNotChecked;
+    Millis length{0}; // it has had no sample for at least this long
+};
+
+/// The results of the search over 14 days, failures too. It is costly, so periodic checks rarely repeat it.
+struct LongMetricSearches
+{
+    static constexpr std::chrono::hours validity{6};
+
+    std::mutex mutex;
+    std::map<std::pair<DataSourceId, std::string>, std::pair<TimePoint, MetricAbsence>> byMetric;
+};
+
+/// Asks the Prometheus data sources of one organisation which metrics of some rules have no sample in the time that the rules read.
+/// Add the rules on the thread of the QueryService, then run it once.
 class MetricCheck : public std::enable_shared_from_this<MetricCheck>
 {
 public:
@@ -25,11 +44,12 @@ public:
     [[nodiscard]] static bool isOn(const Settings &settings);
 
     /// Each request may take @p patience. The worker of @p queries must outlive the run.
-    MetricCheck(QueryService &queries, OrgId orgId, SessionId session, std::chrono::seconds patience)
-        : m_queries(queries), m_orgId(orgId), m_session(session), m_patience(patience)
+    MetricCheck(QueryService &queries, OrgId orgId, SessionId session, std::chrono::seconds patience,
+                std::shared_ptr<LongMetricSearches> searches = std::make_shared<LongMetricSearches>())
+        : m_queries(queries), m_orgId(orgId), m_session(session), m_patience(patience), m_searches(std::move(searches))
     {}
 
-    /// @p earlier is its last finding, which saves the search for the last sample. The metric of a recording rule counts as known.
+    /// @p earlier is its last finding, which stays while the data source is unreachable. The metric of a recording rule counts as known.
     void add(const AlertRule &rule, const std::vector<UnknownMetric> &earlier = {});
     /// Counts the metrics of the stored recording rules as known.
     Result<void> addRecorded(AlertRulesStore &store);
@@ -41,26 +61,31 @@ private:
     {
         DataSourceSettings settings{};
         DataSourceBackend *backend = nullptr; // null if it is not asked
-        std::map<std::string, qint64> missing{}; // UnknownMetric::lastSeen of each name that is not known to have recent samples
+        std::map<std::string, MetricAbsence> missing{}; // each name that is not known to have samples now
+        bool isUnreachable = false;
     };
-    /// Metrics of which a rule needs at least one.
+    /// One query of a rule.
     struct Need
     {
         QString ruleUid;
         const Source *source;
-        std::set<std::string> names;
+        std::vector<MetricUse> uses;
+        std::vector<UnknownMetric> earlier;
     };
 
     Source &sourceOf(const std::string &uid);
     void addRecorded(const AlertRule &rule);
     void ask(Source &source, std::size_t stage);
-    void read(Source &source, std::size_t stage, const QueryResults &results);
+    void read(Source &source, std::size_t stage, const std::set<std::string> &names, const QueryResults &results);
+    void recallLongSearches(Source &source, std::set<std::string> &names);
+    [[nodiscard]] static std::vector<UnknownMetric> findingsOf(const Need &need);
     void finish();
 
     QueryService &m_queries;
     const OrgId m_orgId;
     const SessionId m_session;
     const std::chrono::seconds m_patience;
+    const std::shared_ptr<LongMetricSearches> m_searches;
     std::map<std::string, Source> m_sources; // by UID; each is used by one thread at a time
     std::vector<Need> m_needs;
     std::set<std::string> m_recorded;
