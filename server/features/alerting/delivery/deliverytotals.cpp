@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/delivery/overduework.h"
+#include "features/alerting/integrations/refusedalerts.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "platform/storage/columns.h"
 
@@ -17,6 +18,14 @@ Result<DeliveryStatus> DeliveryTotals::of(OrgId orgId, bool countsHistory)
     TRY(m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); }));
     TRY(countUndelivered(orgId, status, integrations));
     TRY(countOverdueFlushes(orgId, status, integrations));
+    const auto refused = TRY(findRefusedAlerts(m_database));
+    for (const RefusedAlerts &each : refused) {
+        if (each.orgId != orgId)
+            continue;
+        status.pending += each.alerts;
+        status.overdue += each.alerts;
+        status.oldestPendingSeconds = std::max(status.oldestPendingSeconds, (status.now - epochMillisOf(each.since)) / 1'000);
+    }
     const AlertOrigins origins = TRY(AlertOriginStore(m_database).find(orgId));
     status.shadowMode = origins.withholdsAll();
     if (countsHistory)

@@ -69,6 +69,20 @@ void AlertForwarder::resendWithoutDatabase(const ForwardingMemory::IsFiring &isF
         post(each, std::make_shared<Line>());
 }
 
+void AlertForwarder::warnOfRefusals()
+{
+    QStringList hosts;
+    for (const RefusedAlerts &each : m_failures->overdue(databaseTime()))
+        hosts.append(each.host);
+    hosts.removeDuplicates();
+    m_node.warnings.set(
+        {.kind = u"alert-forwarding-fails"_s,
+         .level = FindingLevel::Red,
+         .text = userText("cluster.forwardingFails", u"These Alertmanagers do not accept alerts: %1."_s, hosts.join(u", "_s)),
+         .advice = userText("cluster.forwardingFailsAdvice", u"Search this node's log for \"failed to forward\" to see the reason."_s)},
+        !hosts.isEmpty());
+}
+
 /// Returns the delay until the next round.
 Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
 {
@@ -230,6 +244,7 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
     EgressRequest request = forwarded.request;
     const QString host = QUrl(fromUtf8(request.url)).host();
     constexpr std::size_t batch = 500;
+    const TimePoint now = databaseTime();
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
     for (std::size_t first = 0; first < alerts.size(); first += batch) {
         request.body.clear();
@@ -243,8 +258,11 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
         }
         json.endArray();
         ++line->open;
-        whenFinished(forwarded.egress->send(request), [line, host](const Result<EgressResponse> &response) {
+        const RefusedAlerts posted{alerts[first].orgId, static_cast<qint64>(std::min(batch, alerts.size() - first)), now, host, now};
+        whenFinished(forwarded.egress->send(request), [line, host, posted, url = request.url,
+                                                       failures = m_failures](const Result<EgressResponse> &response) {
             const bool hasFailed = !response || response->status / 100 != 2;
+            failures->record(url, posted, hasFailed);
             if (!line->isFailing.exchange(hasFailed) && hasFailed)
                 qCWarning(lcNotify).noquote() << "failed to forward alerts to an Alertmanager"
                                               << "host" << host << "reason"

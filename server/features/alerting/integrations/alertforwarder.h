@@ -2,6 +2,7 @@
 
 #include "features/alerting/integrations/forwardingmemory.h"
 #include "features/alerting/integrations/forwardingstore.h"
+#include "features/alerting/integrations/refusedalerts.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasources/datasourceregistry.h"
 #include "platform/feature/nodebase.h"
@@ -19,8 +20,8 @@ struct ForwardingDependencies
 
 /// Keeps external Alertmanagers up to date. Runs on the one node that holds the lease. Alertmanager data sources receive each change. They
 /// and Alertmanager contact points also receive all firing alerts periodically, because an Alertmanager resolves alerts that are not
-/// resent. Nothing is recorded, because an Alertmanager deduplicates alerts. Without such a target, the database is queried once every five
-/// minutes.
+/// resent. Only failures are recorded, because an Alertmanager deduplicates alerts. Without such a target, the database is queried once
+/// every five minutes.
 class AlertForwarder
 {
 public:
@@ -39,6 +40,8 @@ public:
     void run(const ForwardingDependencies &deps);
     /// While rounds fail, each node resends the forwarded alerts that still fire.
     void resendWithoutDatabase(const ForwardingMemory::IsFiring &isFiring);
+    void warnOfRefusals();
+    void report(JsonWriter &heartbeat) const { m_failures->report(heartbeat, databaseTime()); }
 
 private:
     /// Shared with the in-flight requests.
@@ -69,6 +72,7 @@ private:
     NodeBase &m_node;
     Egress &m_toIntegrations, &m_toSources;
     ForwardingMemory m_memory;
+    const std::shared_ptr<ForwardingFailures> m_failures = std::make_shared<ForwardingFailures>();
     std::atomic<bool> m_isWoken{true};
     std::atomic<Millis> m_dueAt{Millis(0)}; // by the boot clock
 

@@ -60,6 +60,7 @@ void IntegrationsNode::tick()
     if (!m_isEnabled || m_node.health.state() != NodeState::Ready)
         return;
     m_forwarder.resendWithoutDatabase(m_isFiring);
+    m_forwarder.warnOfRefusals();
     if (m_forwarder.isDue())
         m_workers->run([this](Worker &worker) { m_forwarder.run(worker.deps); });
 }

@@ -24,6 +24,7 @@ public:
     Result<void> start() override;
     void stop() override { attach({}); }
     void tick() override;
+    void report(JsonWriter &heartbeat) const override { m_forwarder.report(heartbeat); }
     void forget() override { m_forwarder.wake(); }
 
     /// Sets how tick() finds out without the database whether an alert still fires. Call before the node starts.
