@@ -1259,6 +1259,12 @@ qtTrId("alerting.acknowledge");
 qtTrId("alerting.linkedDone");
 //% "The linked alert is no longer firing, or you have no permission to view it."
 qtTrId("alerting.linkedGone");
+//% "Rule paused"
+qtTrId("alerting.endedPaused");
+//% "Rule changed or moved"
+qtTrId("alerting.endedChanged");
+//% "Rule deleted"
+qtTrId("alerting.endedDeleted");
 //% "Nothing to acknowledge."
 qtTrId("alerting.linkedGoneWord");
 //% "Firing alerts of the rules that you can view appear here, including silenced ones."

@@ -57,12 +57,14 @@ struct ExplainedAlert
     QString state;
     qint64 since = 0;
     std::vector<ExplainedReceiver> receivers;
+    std::string reason{}; // of the state, such as Paused, Updated or RuleDeleted
 };
 template<>
 inline constexpr auto members<ExplainedAlert> =
     MemberList{member("ruleUid", &ExplainedAlert::ruleUid), member("fingerprint", &ExplainedAlert::fingerprint),
                member("labels", &ExplainedAlert::labels),   member("state", &ExplainedAlert::state),
-               member("since", &ExplainedAlert::since),     member("receivers", &ExplainedAlert::receivers)};
+               member("since", &ExplainedAlert::since),     member("receivers", &ExplainedAlert::receivers),
+               sparse("reason", &ExplainedAlert::reason)};
 
 struct AlertExplanation
 {

@@ -73,7 +73,7 @@ QString mailTable(const QString &heading, const MailAlert::Pairs &rows)
 
 QString mailStateLine(const MailAlert &alert)
 {
-    return (alert.isFiring ? u"Firing"_s : u"Resolved"_s) + (alert.name.isEmpty() ? QString() : u": "_s + alert.name);
+    return alert.state + (alert.name.isEmpty() ? QString() : u": "_s + alert.name);
 }
 
 QString mailAlertCard(const MailAlert &alert, const QString &image)

@@ -58,6 +58,16 @@ QString mailDuration(Millis duration)
     return minutes > 0 ? userText("duration.minutes", u"%1 min"_s, minutes) : userText("duration.underOneMinute", u"less than a minute"_s);
 }
 
+QString mailState(const JsonValue &alert)
+{
+    static const std::map<std::string_view, QString> ends{{"Paused", u"Rule paused"_s},
+                                                          {"RuleDeleted", u"Rule deleted"_s},
+                                                          {"Updated", u"Rule changed"_s},
+                                                          {"Moved", u"Sent to another contact point"_s}};
+    const auto end = ends.find(alert["annotations"]["grafana_state_reason"].string());
+    return alert["status"].string() == "firing" ? u"Firing"_s : end == ends.end() ? u"Resolved"_s : end->second;
+}
+
 MailAlert::Pairs mailFacts(const JsonValue &alert, bool isFiring, TimePoint decidedAt)
 {
     MailAlert::Pairs facts;
@@ -67,7 +77,7 @@ MailAlert::Pairs mailFacts(const JsonValue &alert, bool isFiring, TimePoint deci
     const QDateTime end = QDateTime::fromString(alert["endsAt"].text(), Qt::ISODateWithMs);
     facts.emplace_back(u"Started"_s, mailTime(start));
     if (!isFiring)
-        facts.emplace_back(u"Resolved"_s, mailTime(end));
+        facts.emplace_back(mailState(alert), mailTime(end));
     facts.emplace_back(u"Duration"_s, mailDuration((isFiring ? decidedAt : fromEpochMillis(end.toMSecsSinceEpoch())) -
                                                    fromEpochMillis(start.toMSecsSinceEpoch())));
     return facts;
@@ -118,6 +128,7 @@ std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message)
     for (const JsonValue &alert : message.payload()["alerts"].elements()) {
         MailAlert &mail = all.emplace_back();
         mail.isFiring = alert["status"].string() == "firing";
+        mail.state = mailState(alert);
         mail.name = alert["labels"]["alertname"].text();
         mail.summary = alert["annotations"]["summary"].text();
         mail.description = alert["annotations"]["description"].text();

@@ -10,6 +10,7 @@ struct MailAlert
     using Pairs = std::vector<std::pair<QString, QString>>;
 
     bool isFiring = false;
+    QString state; // "Firing", "Resolved", or why it ended without recovering
     QString name, summary, description;
     Pairs facts; // value and times
     Pairs labels, annotations; // except those shown in the fields above

@@ -27,9 +27,18 @@ constexpr std::string_view builtInTexts = R"go(
 {{ define "__text_pairs" }}{{ $before := "" }}{{ range $name, $text := . }}{{ safeHtml $before }} - {{ $name }} = {{ $text }}
   {{- $before = "\n" }}{{ end }}{{ $before }}{{ end }}
 
+{{/* Empty if the alert has recovered. */}}
+{{ define "__text_end_reason" }}{{ $reason := .Annotations.grafana_state_reason }}
+  {{- if ne .Status "resolved" }}
+  {{- else if eq $reason "Paused" }}Rule paused
+  {{- else if eq $reason "RuleDeleted" }}Rule deleted
+  {{- else if eq $reason "Updated" }}Rule changed
+  {{- else if eq $reason "Moved" }}Sent to another contact point{{ end }}
+{{- end }}
+
 {{/* One line for each alert, with the label values that distinguish it from the others. */}}
 {{ define "__text_summaries" }}{{ $common := .CommonLabels.Names }}{{ range .Alerts }}
-  {{- if eq .Status "resolved" }}Resolved: {{ end }}{{ or .Annotations.summary .Labels.alertname "Alert" }}
+  {{- if eq .Status "resolved" }}{{ or (tmpl "__text_end_reason" .) "Resolved" }}: {{ end }}{{ or .Annotations.summary .Labels.alertname "Alert" }}
   {{- with .Labels.Remove $common }} ({{ join " " .Values }}){{ end }}
 {{ end }}{{ end }}
 
@@ -41,6 +50,7 @@ constexpr std::string_view builtInTexts = R"go(
 {{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
 {{ end }}{{ if and (eq .Status "firing") .RuleUID }}Acknowledge or silence: {{ template "alert.url" . }}
 {{ else if eq .Status "firing" }}Silence: {{ .SilenceURL }}
+{{ else if and .RuleUID (tmpl "__text_end_reason" .) }}{{ template "__text_end_reason" . }}, not recovered: {{ template "alert.url" . }}
 {{ end }}{{ with .DashboardURL }}Dashboard: {{ . }}
 {{ end }}{{ with .PanelURL }}Panel: {{ . }}
 {{ end }}

@@ -39,6 +39,13 @@ const INSTANCES: StateLabels = {
   Error: { state: 'warning', word: msg('alerting.error') },
   Normal: { state: 'ok', word: msg('alerting.normal') },
 }
+const ENDS: StateLabels = {
+  Paused: { state: 'unknown', shape: 'paused', word: msg('alerting.endedPaused') },
+  Updated: { state: 'unknown', shape: 'ended', word: msg('alerting.endedChanged') },
+  RuleDeleted: { state: 'unknown', shape: 'ended', word: msg('alerting.endedDeleted') },
+}
+/** An alert that ended with its rule has not recovered. */
+export const endState = (reason: string): StateLabel => (reason in ENDS ? stateLabel(ENDS, reason) : stateLabel(KINDS, 'resolved'))
 const KINDS: StateLabels = {
   firing: { state: 'down', shape: 'firing', word: msg('alerting.firing') },
   resolved: { state: 'ok', word: msg('alerting.resolved') },

@@ -22,7 +22,7 @@ import { usePolled } from '../loading'
 import { matcherOf, matcherText } from '../matchers'
 import { Labels, ListPlaceholder, RequestState, Timestamp, useList } from '../parts'
 import { ExplainedReceivers } from '../rulenotifications'
-import { instanceState, measuredText } from '../statelabels'
+import { endState, instanceState, measuredText } from '../statelabels'
 import type { SubpageProps } from '../subpageprops'
 import { alertUrl, panelUrl, ruleUrl, silencedLabels, silenceUrl } from '../urls'
 import { AcknowledgeForm } from './acknowledge'
@@ -43,7 +43,11 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
   const explained = usePolled((signal) => explainAlert(ruleUid, uid, signal), POLL_INTERVAL_MS, ruleUid + String(alert?.status.silencedBy))
   const past = explained.value?.[0]
   const labels = alert?.labels ?? past?.labels
-  const filter = labels ? silencedLabels(ruleUid, labels).map(([name, value]) => matcherText(matcherOf([name, '=', value]))) : []
+  const reason = past?.reason ?? ''
+  const isReplaced = !alert && reason === 'Updated' // by an alert that may have another name or folder
+  const filter = silencedLabels(ruleUid, labels ?? {})
+    .filter(([name]) => !isReplaced || !RULE_LABELS.includes(name))
+    .map(([name, value]) => matcherText(matcherOf([name, '=', value])))
   const covered =
     usePolled((signal) => (labels ? listFiring(signal, filter) : Promise.resolve(ok([]))), POLL_INTERVAL_MS, filter.join()).value ?? []
   // Once it has resolved, an alert whose rule has chosen another policy tree gets another fingerprint.
@@ -68,7 +72,7 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
       <section class="card card-body stack">
         <div class="row wrap">
           <h2 class="alert-title">{labels['alertname'] ?? t('alerting.alert')}</h2>
-          <StateWord {...instanceState(state)} {...(state === 'Normal' && { word: t('alerting.resolved') })} />
+          <StateWord {...(state === 'Normal' ? endState(reason) : instanceState(state))} />
           <span class="soft">
             <Timestamp at={alert ? Date.parse(alert.startsAt) : past?.since} />
           </span>
@@ -81,10 +85,10 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
           <p class="soft">{t('alerting.silenceCoversOthers', String(covered.length - 1))}</p>
         )}
         <RequestState to={explained}>{() => past && <ExplainedReceivers of={past} />}</RequestState>
-        <Links ruleUid={ruleUid} alert={alert} />
+        {reason !== 'RuleDeleted' && <Links ruleUid={ruleUid} alert={alert} />}
         {hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
       </section>
-      {hasRule({ ruleUid }) && may('datasources:query') && <Graphs ruleUid={ruleUid} labels={labels} />}
+      {hasRule({ ruleUid }) && reason !== 'RuleDeleted' && may('datasources:query') && <Graphs ruleUid={ruleUid} labels={labels} />}
       {alert && <Annotations alert={alert} />}
     </div>
   )
