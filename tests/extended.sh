@@ -36,7 +36,7 @@ Each step is recorded in tests/extended-passes.tsv, unless a variable below, oth
   patroni         the primary of three Patroni members is killed, frozen and cut off 20 times under load; needs root
   galera          nodes on three Galera servers with a single writer, which fails over
   outage          a database that is down, read-only, frozen or full, with and without outage mode, in real time; needs root
-  simulator       the cluster simulator's 100 kept seeds, and 100 new ones for each state of the server's source
+  simulator       the cluster simulator's 100 kept seeds, and 300 new ones for each state of the server's source
   pods            the heartbeat for a dead man's switch, replaced nodes and the connection warning, in real time
   sockets         idle WebSockets lose the access that an auth proxy or OAuth gave them, in real time
   dashboards      an open dashboard must equal a fresh load after each of 2,000 random steps in Chromium,
@@ -191,13 +191,17 @@ part_outage() {
     /usr/bin/python3 -B -m pytest -q -rfP -n 5 -p no:cacheprovider "$(echo "tests/http/extended/try_outage_$1.py" | sed 's/_outage\./\./')"
 }
 
-steps_simulator='kept new' inputs_simulator=tests/simulator
+steps_simulator='kept new team' inputs_simulator=tests/simulator
 part_simulator() {
     LOGS=build/logs
     mkdir -p "$LOGS" && build_preset release-tests mdash-simulator || return 1
     source_id=$(passes inputs | sed 's/.* server=\([0-9a-f]\{7\}\).*/\1/')
     # shellcheck disable=SC2046 # a list of seeds
-    if [ "$1" = kept ]; then set -- --pairs $(cat tests/simulator/seeds.txt); else set -- --seed $((0x$source_id + 1)) --count 100; fi
+    case $1 in
+    kept) set -- --pairs $(cat tests/simulator/seeds.txt) ;;
+    new) set -- --seed $((0x$source_id + 1)) --count 100 ;;
+    team) set -- --team --seed $((0x$source_id + 1)) --count 200 ;;
+    esac
     build/release/tests/simulator/mdash-simulator "$@"
 }
 
@@ -226,7 +230,8 @@ build_thanos() (
 )
 
 part_replicas() {
-    install_packages prometheus prometheus-alertmanager prometheus-node-exporter python3-pytest python3-requests python3-yaml
+    install_packages prometheus prometheus-alertmanager prometheus-node-exporter python3-pytest python3-requests python3-yaml \
+        victoria-metrics
     /usr/bin/python3 -B -m pytest -q -rfP -p no:cacheprovider tests/http/extended/try_replicas.py
 }
 

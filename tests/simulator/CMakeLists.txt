@@ -6,7 +6,7 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)
 mdash_batches(sources mdash-simulator alertingfeatures.cpp databaseserver.cpp duplicates.cpp faults.cpp fibers.cpp knowledge.cpp main.cpp
               nodecopy.cpp oracle.cpp outcome.cpp outlet.cpp paging.cpp randomschedule.cpp rowfaults.cpp schedule.cpp simulatednode.cpp
-              users.cpp world.cpp)
+              replicapair.cpp team.cpp teamcheck.cpp users.cpp world.cpp)
 add_executable(mdash-simulator ${sources})
 set_target_properties(mdash-simulator PROPERTIES UNITY_BUILD OFF)
 add_dependencies(unit-tests mdash-simulator)
@@ -28,4 +28,5 @@ foreach(schedule ${schedules})
 endforeach()
 
 mdash_simulate(seeds --seed 1 --count 14)
+mdash_simulate(team_seeds --team --seed 1 --count 4)
 set_tests_properties(simulator_seeds PROPERTIES LABELS repetition) # only "tests/run.sh --all" runs it

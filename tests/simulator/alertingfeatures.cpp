@@ -120,6 +120,8 @@ std::unique_ptr<Database> AlertingFeatures::connect(Purpose purpose) const
 EvaluationSharedState &AlertingFeatures::sharedState()
 {
     m_shared.backends.add({"testdata"}, std::make_shared<SignalSource>(m_world, m_host.node, [this] { return *m_time.now(); }));
+    m_shared.backends.add({"prometheus"}, m_replicas->backend());
+    m_shared.backends.replicas = m_replicas->monitor();
     m_shared.work = m_host.control.work;
     m_shared.gate = m_host.optionsFor(Purpose::Shards).gate;
     m_shared.peers = &m_host.peers;
@@ -137,6 +139,7 @@ void AlertingFeatures::keep()
 void AlertingFeatures::evaluate()
 {
     for (;; m_world.scheduler.sleep(500ms)) {
+        m_replicas->step();
         if (m_host.evaluates && !isDraining)
             m_scheduler.run();
         for (; !m_evaluations.empty(); m_evaluations.pop_front())

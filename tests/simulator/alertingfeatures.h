@@ -7,6 +7,7 @@
 #include "features/outage/journal/journalimport.h"
 #include "features/outage/mode/outagehost.h"
 #include "simulator/outlet.h"
+#include "simulator/replicapair.h"
 
 #include <deque>
 
@@ -76,6 +77,7 @@ private:
     Services m_requests{connect(Purpose::Requests)}, m_flushing{connect(Purpose::Flushes)};
     prometheus::Registry m_registry;
     DataSourceSettingsCache m_sourceSettings;
+    std::unique_ptr<ReplicaPair> m_replicas = std::make_unique<ReplicaPair>(m_world);
     EvaluationSharedState m_shared{m_host.owner, m_requests.keys, m_sourceSettings, {}, m_requests.shared.executor};
     EvaluationContext m_keeping{sharedState(), connect(Purpose::Shards)};
     RuleRegistry m_rules;

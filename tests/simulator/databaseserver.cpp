@@ -10,6 +10,7 @@
 #include "platform/storage/sqlitesubstitute.h"
 #include "platform/storage/tabledeclaration.h"
 #include "simulator/alertingfeatures.h"
+#include "simulator/team.h"
 #include "unit/alerting/evaluation/alertrules.h"
 
 #include <QFile>
@@ -109,7 +110,8 @@ QString undeclaredTableIn(const QString &sql)
         const TableDeclaration &table = declarationOf(match.capturedView(2));
         const bool reads = match.capturedView(1) == u"FROM" || match.capturedView(1) == u"JOIN";
         const bool isPolled = table.name.startsWith("cluster_"_L1) || polled.contains(table.name);
-        if (!table.name.isEmpty() && !isPolled && (reads ? table.alerting == AlertingUse::None : !table.isAlertState()))
+        if (!table.name.isEmpty() && !isPolled &&
+            (reads ? table.alerting == AlertingUse::None : !table.isAlertState() && !table.isAmendedByRules))
             return match.captured();
     }
     checked.insert(sql);
@@ -313,9 +315,19 @@ void DatabaseServer::addRules()
         draft.source.type = u"testdata"_s;
         must(services.context.sources.create(mainOrg, draft));
     }
-    must(services.context.configs.change(mainOrg, {}, [](NotificationDocument &document) {
+    if (m_world.team) {
+        DataSourceDraft draft;
+        draft.source.uid = draft.source.name = u"pair"_s;
+        draft.source.type = u"prometheus"_s;
+        draft.source.url = u"http://one.invalid"_s;
+        draft.source.jsonData = R"({"replicas":["http://two.invalid"]})";
+        must(services.context.sources.create(mainOrg, draft));
+    }
+    must(services.context.configs.change(mainOrg, {}, [this](NotificationDocument &document) {
         document.contactPoints = {{u"pager"_s, {{.uid = u"pager"_s, .type = "webhook", .settings = R"({"url":"http://pager/"})"}}}};
         document.policies = {.receiver = u"pager"_s, .groupBy = {"alertname"}, .groupWait = 2s, .groupInterval = 10s, .repeatInterval = 4h};
+        if (m_world.team)
+            Team::define(document);
         return Result<void>();
     }));
     must(m_admin->transact([&](Transaction &transaction) {
@@ -325,6 +337,8 @@ void DatabaseServer::addRules()
             if (signal.kind != Signal::Kind::Posted)
                 must(store.insert(ruleOf(signal), change, u"user"_s));
         }
+        for (const Signal &signal : m_world.team ? m_world.schedule.teamSeries : std::vector<Signal>())
+            must(store.insert(Team::ruleOf(signal), change, u"team"_s));
         return Result<void>();
     }));
 }

@@ -3,6 +3,8 @@
 #include "simulator/faults.h"
 #include "simulator/oracle.h"
 #include "simulator/simulatednode.h"
+#include "simulator/team.h"
+#include "simulator/teamcheck.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -43,6 +45,7 @@ Outcome simulate(const Schedule &schedule, const Options &options)
     World world(schedule, options, directory.path());
     runningWorld = &world;
     Users users(world);
+    Team team(world);
     Faults faults(world);
     Oracle oracle(world, users);
     for (const auto &node : world.nodes) {
@@ -56,6 +59,10 @@ Outcome simulate(const Schedule &schedule, const Options &options)
             node->step();
         users.step();
         faults.step();
+        if (world.team) {
+            team.step();
+            world.team->step();
+        }
     }
     oracle.checkRecovery();
     runningWorld = nullptr;
@@ -100,12 +107,20 @@ std::vector<Fault::Kind> kindsIn(const QString &list)
     return kinds;
 }
 
+Schedule scheduleOf(const QString &run, const QCommandLineParser &parser)
+{
+    if (run.toUInt() == 0)
+        return Schedule::parse(contentOf(run));
+    if (parser.isSet(u"team"_s))
+        return Schedule::randomWithTeam(run.toUInt());
+    return Schedule::random(run.toUInt(), kindsIn(parser.value(u"faults"_s)));
+}
+
 /// @p run is a seed or the path of a schedule. Returns false if it has a violation.
 bool runOne(const QString &run, const QCommandLineParser &parser, Totals &totals)
 {
     const Options options{.keepsFilesIn = parser.value(u"keep"_s), .printsTrace = parser.isSet(u"trace"_s)};
-    const Schedule schedule =
-        run.toUInt() > 0 ? Schedule::random(run.toUInt(), kindsIn(parser.value(u"faults"_s))) : Schedule::parse(contentOf(run));
+    const Schedule schedule = scheduleOf(run, parser);
     QTextStream out(stdout);
     if (parser.isSet(u"print"_s)) {
         out << schedule.text();
@@ -136,7 +151,7 @@ bool runAll(const QCommandLineParser &parser)
     for (const QString &run : runs)
         isGood &= runOne(run, parser, totals);
     if (runs.size() > 1)
-        isGood &= totals.reportChecks();
+        isGood &= totals.reportChecks(parser.isSet(u"team"_s));
     return (!parser.isSet(u"pairs"_s) || totals.reportPairs()) && isGood;
 }
 
@@ -154,6 +169,7 @@ int main(int argc, char *argv[])
     parser.addOptions({{u"seed"_s, u"The first seed."_s, u"number"_s, u"1"_s},
                        {u"count"_s, u"How many seeds to run."_s, u"number"_s, u"1"_s},
                        {u"faults"_s, u"Only these kinds: "_s + faultNames.join(u", "_s), u"list"_s},
+                       {u"team"_s, u"The seeds give failing replicas and edits, instead of faults of the database."_s},
                        {u"print"_s, u"Prints the schedule instead of running it."_s},
                        {u"pairs"_s, u"Prints the pairs of fault and phase, and fails unless the runs together reach all."_s},
                        {u"keep"_s, u"Keeps the database and the nodes' files there, as they are at the end."_s, u"directory"_s},

@@ -5,8 +5,8 @@
 namespace mdash::simulator {
 namespace {
 
-const QStringList checkNames =
-    u"firing resolution outage-firing outage-resolution duplicate key false-resolution silence access service"_s.split(u' ');
+const QStringList checkNames = u"firing resolution outage-firing outage-resolution duplicate key false-resolution silence access service "
+                               "team-firing team-end team-recovery team-fallback team-acknowledgement"_s.split(u' ');
 
 template<class Value>
 Value countOf(const std::map<Check, Value> &counts, int check)
@@ -20,7 +20,8 @@ Value countOf(const std::map<Check, Value> &counts, int check)
 QString Outcome::summary() const
 {
     QString line = u"deliveries %1; applied/excused:"_s.arg(deliveriesHash % 0x10000, 4, 16, QChar(u'0'));
-    for (int check = 0; check < checkNames.size(); ++check)
+    const auto shown = checks.lower_bound(Check::TeamFiring) == checks.end() ? static_cast<int>(Check::TeamFiring) : checkNames.size();
+    for (int check = 0; check < shown; ++check)
         line += u" %1 %2/%3"_s.arg(checkNames[check]).arg(countOf(checks, check).applied).arg(countOf(checks, check).excused);
     return line;
 }
@@ -44,14 +45,16 @@ void Totals::add(const Outcome &outcome)
     }
 }
 
-bool Totals::reportChecks() const
+bool Totals::reportChecks(bool haveTeam) const
 {
     constexpr int enoughRuns = 50;
     bool isAnyIdle = false;
     for (int check = 0; check < checkNames.size(); ++check) {
+        if ((static_cast<Check>(check) >= Check::TeamFiring) != haveTeam)
+            continue;
         const auto [applied, excused] = countOf(m_sum.checks, check);
         const int runs = countOf(m_runsWith, check);
-        const bool isIdle = m_runs >= enoughRuns && 2 * runs < m_runs;
+        const bool isIdle = m_runs >= enoughRuns && (haveTeam ? 10 : 2) * runs < m_runs; // a team has few events of each kind
         isAnyIdle |= isIdle;
         QTextStream(stdout) << checkNames[check] << ": applied " << applied << " times, excused " << excused << " times, in force in "
                             << runs << " of " << m_runs << (isIdle ? " runs, which is a FAULT OF THE SIMULATOR\n" : " runs\n");

@@ -6,7 +6,23 @@
 
 namespace mdash::simulator {
 
-enum class Check { Firing, Resolution, OutageFiring, OutageResolution, Duplicate, Key, FalseResolution, Silence, Access, Service };
+enum class Check {
+    Firing,
+    Resolution,
+    OutageFiring,
+    OutageResolution,
+    Duplicate,
+    Key,
+    FalseResolution,
+    Silence,
+    Access,
+    Service,
+    TeamFiring,
+    TeamEnd,
+    TeamRecovery,
+    TeamFallback,
+    TeamAcknowledgement,
+};
 
 struct CheckCount
 {
@@ -32,7 +48,7 @@ class Totals
 public:
     void add(const Outcome &outcome);
     /// Prints the counts. Returns false if there are enough runs to tell that a check is idle in most of them.
-    [[nodiscard]] bool reportChecks() const;
+    [[nodiscard]] bool reportChecks(bool haveTeam) const;
     /// Prints the pairs of fault and phase that no run has reached. Returns false if there are any.
     [[nodiscard]] bool reportPairs() const;
 

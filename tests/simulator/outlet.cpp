@@ -1,6 +1,7 @@
 #include "simulator/outlet.h"
 
 #include "simulator/simulatednode.h"
+#include "simulator/teamcheck.h"
 
 #include <QDateTime>
 
@@ -44,10 +45,23 @@ void Outlet::begin(const DeliveryAttempts &attempts)
 
 void Outlet::deliver(const DeliveryAttemptPtr &attempt)
 {
-    if (attempt->message.integrationUid != u"pager") // of a cluster that a new node has created, without the users' contact point
+    const QString &uid = attempt->message.integrationUid;
+    if (uid == u"hook" && m_world.hasTeamEvent({TeamEvent::Kind::IntegrationFails}, 0ms))
+        return end(attempt, DeliveryResult::NotDelivered);
+    const std::vector<JsonValue> alerts = attempt->outgoing.payload()["alerts"].elements();
+    if (m_world.team && alerts.front()["labels"]["team"].exists()) {
+        for (const std::string_view status : {"firing", "resolved"}) { // a successor counts first
+            for (const JsonValue &alert : alerts) {
+                if (alert["status"].string() == status)
+                    m_world.team->add(uid, alert);
+            }
+        }
+        return end(attempt, DeliveryResult::Delivered);
+    }
+    if (uid != u"pager") // of a cluster that a new node has created, without the users' contact point
         return end(attempt, DeliveryResult::Delivered);
     const Fault *slow = m_world.active(Fault::Kind::SlowReceiver), *failing = m_world.active(Fault::Kind::FailingReceiver);
-    const JsonValue alert = *attempt->outgoing.payload()["alerts"].elements().begin(), posted = alert["annotations"]["value"];
+    const JsonValue alert = alerts.front(), posted = alert["annotations"]["value"];
     const Process &process = *m_world.node(m_node).process;
     Delivery delivery{.name = alert["labels"]["alertname"].text(),
                       .isFiring = alert["status"].string() == "firing",

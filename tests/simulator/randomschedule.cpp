@@ -25,7 +25,39 @@ public:
         return m_schedule;
     }
 
+    Schedule generateWithTeam()
+    {
+        m_schedule.duration = 20min;
+        addCluster();
+        for (int count = m_dice.pick(0, 2); count > 0; --count)
+            add({.kind = m_dice.chance(50) ? Restart : Crash, .from = m_dice.pick(60s, 900s), .duration = 1s, .nodes = {oneNode()}});
+        for (Signal &signal : m_schedule.teamSeries) {
+            for (Millis time = m_dice.pick(30s, 100s); time < m_schedule.duration - 3min; time += m_dice.pick(70s, 240s))
+                signal.changes.push_back(time);
+        }
+        for (; m_now < m_schedule.duration - Schedule::quietEnd; m_now += m_dice.pick(5s, 70s))
+            m_schedule.teamEvents.push_back(drawTeamEvent());
+        return m_schedule;
+    }
+
 private:
+    /// Only server 2 loses data, so that the judge knows the truth. An edit is most dangerous just after a change of the condition.
+    TeamEvent drawTeamEvent()
+    {
+        using enum TeamEvent::Kind;
+        TeamEvent event{static_cast<TeamEvent::Kind>(m_dice.pick(0, static_cast<int>(teamEventNames.size()) - 1)), m_now};
+        const Signal signal = m_dice.oneOf(m_schedule.teamSeries);
+        if (event.kind <= ReplicaDisagrees)
+            event.server = event.kind >= ReplicaEmpty ? 2 : m_dice.pick(1, 2);
+        else if (m_dice.chance(50))
+            event.from = m_dice.oneOf(signal.changes) + m_dice.pick(0s, 20s);
+        if (event.kind >= EditRule && event.kind <= Acknowledge)
+            event.rule = signal.name;
+        if (event.kind <= ReplicaDisagrees || event.kind == PauseRule || event.kind == IntegrationFails)
+            event.duration = std::min(m_dice.pick(5s, event.kind == PauseRule ? 60s : 200s), m_schedule.duration - 2min - event.from);
+        return event;
+    }
+
     void add(Fault fault) { m_schedule.faults.push_back(std::move(fault)); }
     QString wordOf(const QString &words) { return m_dice.oneOf(words.split(u' ')); }
 
@@ -206,6 +238,11 @@ private:
 };
 
 } // namespace
+
+Schedule Schedule::randomWithTeam(unsigned seed)
+{
+    return ScheduleGenerator(seed).generateWithTeam();
+}
 
 Schedule Schedule::random(unsigned seed, const std::vector<Fault::Kind> &kinds)
 {

@@ -5,6 +5,9 @@ namespace mdash::simulator {
 const QStringList faultNames =
     u"down read-only stalled slow no-connections locked-table locked-rows hanging failing-writes older empty foreign late-rows partition "
     "crash data-loss restart freeze join source-unreachable clock-step slow-receiver failing-receiver authorise"_s.split(u' ');
+const QStringList teamEventNames =
+    u"replica-down replica-fails replica-stumbles replica-drops replica-slow replica-lags replica-empty replica-disagrees edit-policy "
+    "rename edit-rule move-rule pause-rule acknowledge integration-fails"_s.split(u' ');
 const QStringList phaseNames = u"Starting Normal Waiting OnCopy StoringStates AwaitingSender WritingBack AwaitingPeers"_s.split(u' ');
 const QStringList purposeNames = u"heartbeat shards states flushes attempts requests copy"_s.split(u' ');
 
@@ -47,13 +50,26 @@ qsizetype indexIn(const QStringList &names, const QString &name)
     return names.indexOf(name);
 }
 
-Fault faultIn(const QStringList &words)
+QHash<QString, QString> fieldsIn(const QStringList &words, const QString &names)
 {
     QHash<QString, QString> fields;
     for (const QString &word : words.mid(2)) {
-        indexIn(u"for nodes to table how names delay when"_s.split(u' '), word.section(u'=', 0, 0));
+        indexIn(names.split(u' '), word.section(u'=', 0, 0));
         fields[word.section(u'=', 0, 0)] = word.section(u'=', 1);
     }
+    return fields;
+}
+
+TeamEvent teamEventIn(const QStringList &words)
+{
+    const auto fields = fieldsIn(words, u"for server rule"_s);
+    return {static_cast<TeamEvent::Kind>(indexIn(teamEventNames, words.value(1))), secondsIn(words.front()),
+            secondsIn(fields.value(u"for"_s, u"0"_s)), fields.value(u"server"_s).toInt(), fields.value(u"rule"_s)};
+}
+
+Fault faultIn(const QStringList &words)
+{
+    const auto fields = fieldsIn(words, u"for nodes to table how names delay when"_s);
     Fault fault{.kind = static_cast<Fault::Kind>(indexIn(faultNames, words.value(1))),
                 .from = secondsIn(words.front()),
                 .duration = secondsIn(fields.value(u"for"_s, u"0"_s)),
@@ -87,6 +103,10 @@ void readLine(Schedule &schedule, const QString &line)
         std::tie(schedule.safeguard, schedule.violationWithout) = std::pair(values.value(0), values.mid(1).join(u' '));
     else if (const auto signal = std::ranges::find(schedule.series, key, &Signal::name); signal != schedule.series.end())
         std::ranges::transform(values, std::back_inserter(signal->changes), secondsIn);
+    else if (const auto ofTeam = std::ranges::find(schedule.teamSeries, key, &Signal::name); ofTeam != schedule.teamSeries.end())
+        std::ranges::transform(values, std::back_inserter(ofTeam->changes), secondsIn);
+    else if (teamEventNames.contains(values.value(0)))
+        schedule.teamEvents.push_back(teamEventIn(words));
     else
         schedule.faults.push_back(faultIn(words));
 }
@@ -122,6 +142,12 @@ QString Fault::text() const
     return line;
 }
 
+QString TeamEvent::text() const
+{
+    return u"%1 %2 for=%3"_s.arg(secondsText(from), teamEventNames.at(static_cast<int>(kind)), secondsText(duration)) +
+           (server > 0 ? u" server=%1"_s.arg(server) : QString()) + (rule.isEmpty() ? QString() : u" rule="_s + rule);
+}
+
 Schedule Schedule::parse(const QString &text)
 {
     Schedule schedule;
@@ -141,12 +167,15 @@ QString Schedule::text() const
         lines.append(u"load-balancer"_s);
     if (isSharded)
         lines.append(u"sharded"_s);
-    for (const Signal &signal : series) {
+    std::vector<Signal> all = series;
+    std::ranges::copy_if(teamSeries, std::back_inserter(all), [this](const Signal &) { return hasTeam(); });
+    for (const Signal &signal : all) {
         lines.append(signal.name);
         for (const Millis change : signal.changes)
             lines.back() += u' ' + secondsText(change);
     }
     std::ranges::transform(faults, std::back_inserter(lines), &Fault::text);
+    std::ranges::transform(teamEvents, std::back_inserter(lines), &TeamEvent::text);
     return lines.join(u'\n') + u'\n';
 }
 

@@ -79,6 +79,34 @@ struct Signal
     [[nodiscard]] Millis timeOf(int value) const { return changes.at(static_cast<std::size_t>(value - 1)); }
 };
 
+/// What happens to a team's replicas, definitions or receivers. See Team.
+struct TeamEvent
+{
+    enum class Kind {
+        ReplicaDown, // this and the next seven concern `server`
+        ReplicaFails, // it refuses each query
+        ReplicaStumbles, // it refuses every third query of a rule
+        ReplicaDrops, // it closes the connections of queries, but passes its probe
+        ReplicaSlow,
+        ReplicaLags,
+        ReplicaEmpty,
+        ReplicaDisagrees, // it finds each condition false
+        EditPolicy, // gives it another matcher with the same effect
+        Rename, // the contact point that the rule `direct` names
+        EditRule, // this and the next three concern `rule`
+        MoveRule, // changes a label
+        PauseRule,
+        Acknowledge,
+        IntegrationFails,
+    };
+    Kind kind = Kind::ReplicaDown;
+    Millis from{0}, duration{0};
+    int server = 0; // 1 or 2
+    QString rule{};
+
+    [[nodiscard]] QString text() const;
+};
+
 /// What happens to a cluster in one run. It does not depend on what the nodes do. README.md describes its text.
 struct Schedule
 {
@@ -88,7 +116,10 @@ struct Schedule
     [[nodiscard]] static Schedule parse(const QString &text);
     /// Uses only @p kinds, unless that is empty.
     [[nodiscard]] static Schedule random(unsigned seed, const std::vector<Fault::Kind> &kinds);
+    /// With a team, and with few faults of the cluster itself.
+    [[nodiscard]] static Schedule randomWithTeam(unsigned seed);
     [[nodiscard]] QString text() const;
+    [[nodiscard]] bool hasTeam() const { return !teamEvents.empty(); }
 
     unsigned seed = 1; // for the delays of the network, and the nodes' jitter
     Millis duration = 30min;
@@ -100,12 +131,14 @@ struct Schedule
                                {u"silenced"_s, u"near"_s, Signal::Kind::SilencedRule},
                                {u"posted"_s, {}, Signal::Kind::Posted}};
     std::vector<Fault> faults{};
+    std::vector<Signal> teamSeries{{u"routed"_s, u"pair"_s, Signal::Kind::Rule, 30s}, {u"direct"_s, u"pair"_s}};
+    std::vector<TeamEvent> teamEvents{};
     // Regular expressions for lines of the trace:
     QStringList expected{}, forbidden{};
     QString safeguard{}, violationWithout{};
 };
 
 // In the order of the enumerators:
-extern const QStringList faultNames, phaseNames, purposeNames;
+extern const QStringList faultNames, teamEventNames, phaseNames, purposeNames;
 
 } // namespace mdash::simulator

@@ -3,6 +3,7 @@
 #include "platform/storage/backoff.h"
 #include "simulator/databaseserver.h"
 #include "simulator/simulatednode.h"
+#include "simulator/teamcheck.h"
 
 #include <QTextStream>
 
@@ -18,6 +19,8 @@ World::World(const Schedule &planned, const Options &given, const QString &tempo
     : schedule(planned), options(given), directory(temporaryDirectory), dice(planned.seed)
 {
     seedJitter(schedule.seed);
+    if (schedule.hasTeam())
+        team = std::make_unique<TeamCheck>(*this);
     database = std::make_unique<DatabaseServer>(*this);
     for (const bool evaluates : schedule.evaluates)
         addNode(evaluates);
@@ -67,6 +70,14 @@ const Fault *World::faultSince(std::initializer_list<Fault::Kind> kinds, Millis 
             return &fault;
     }
     return nullptr;
+}
+
+bool World::hasTeamEvent(std::initializer_list<TeamEvent::Kind> kinds, Millis time, int server, const QString &rule) const
+{
+    return std::ranges::any_of(teamEvents, [&](const TeamEvent &event) {
+        return std::ranges::count(kinds, event.kind) > 0 && event.from + event.duration > now() - time &&
+               (server == 0 || event.server == server) && (rule.isEmpty() || event.rule == rule);
+    });
 }
 
 bool World::reaches(int from, int to) const

@@ -10,11 +10,13 @@ namespace mdash::simulator {
 
 class DatabaseServer;
 class SimulatedNode;
+class TeamCheck;
 
 constexpr TimePoint startOfTime{Millis(1'800'000'000'000)};
 constexpr OrgId mainOrg{1};
 constexpr int sharedDatabase = -1; // in place of a node's number
 constexpr Millis noticeTime = 25s; // a greeting, a poll, and the time for which a database must work
+constexpr Millis replicaDelay = 12s; // of one that is slow or lags
 inline const QString databaseAlert = u"DatabaseUnavailable"_s;
 
 /// What the receiver has got. Each alert has a group of its own.
@@ -71,6 +73,10 @@ struct World
     [[nodiscard]] const Fault *active(Fault::Kind kind, std::optional<int> node = {}) const;
     [[nodiscard]] const Fault *faultSince(std::initializer_list<Fault::Kind> kinds, Millis time, std::optional<int> node = {}) const;
 
+    /// Whether such an event has lasted into the last @p time. Without a @p server or @p rule, any counts.
+    [[nodiscard]] bool hasTeamEvent(std::initializer_list<TeamEvent::Kind> kinds, Millis time, int server = 0,
+                                    const QString &rule = {}) const;
+
     [[nodiscard]] bool reaches(int from, int to) const;
     [[nodiscard]] bool reachesSource(int node, const QString &source) const;
 
@@ -90,6 +96,8 @@ struct World
     Millis databaseClockError{0};
     Millis splitAt = -1h; // when a node was last in another cluster than the users' one
     std::deque<Fault> faults; // past and present
+    std::vector<TeamEvent> teamEvents; // past and present
+    std::unique_ptr<TeamCheck> team; // null without a team
     std::deque<Delivery> deliveries;
     std::set<std::string> rejectedKeys; // of notifications that have thereby failed permanently
     std::map<std::pair<QString, int>, std::vector<Sighting>> sightings; // by signal and value

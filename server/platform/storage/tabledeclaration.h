@@ -42,6 +42,7 @@ struct TableDeclaration
     QString rows{}; // SQL after "FROM name t" that selects the rows to copy
     QStringList omittedColumns{}; // not copied; they must be nullable
     bool isAwaitedInRestore = false; // nobody is paged without its rows, so the nodes wait longer for them
+    bool isAmendedByRules = false; // alerting reads it, and a rule may update rows of its own. A refusal then concerns only that rule
 
     [[nodiscard]] bool hasCopiedRows() const { return copied != Copied::No && copied != Copied::Empty; }
     [[nodiscard]] bool isAlertState() const { return alerting == AlertingUse::Inserts || alerting == AlertingUse::Updates; }

@@ -16,7 +16,8 @@ namespace mdash {
 const DeclaredTables silenceTables{{.name = u"alert_silence"_s,
                                     .copied = Copied::Writable,
                                     .alerting = AlertingUse::Reads,
-                                    .audited = {{"silence"_L1, "alert_silence.id"_L1, "comment"_L1}}}};
+                                    .audited = {{"silence"_L1, "alert_silence.id"_L1, "comment"_L1}},
+                                    .isAmendedByRules = true}};
 
 template<>
 inline constexpr auto members<Acknowledgement> =
