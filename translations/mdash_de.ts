@@ -14782,6 +14782,18 @@
         <source>Labels as in Prometheus, without grafana_folder and __name__</source>
         <translation>Labels wie in Prometheus, ohne grafana_folder und __name__</translation>
     </message>
+    <message id="alerting.endedPaused">
+        <source>Rule paused</source>
+        <translation>Regel pausiert</translation>
+    </message>
+    <message id="alerting.endedChanged">
+        <source>Rule changed or moved</source>
+        <translation>Regel geändert oder verschoben</translation>
+    </message>
+    <message id="alerting.endedDeleted">
+        <source>Rule deleted</source>
+        <translation>Regel gelöscht</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -32270,11 +32282,6 @@ Browser: %3</translation>
         <translation>Werte, die Sie in der Abfrage eingeben</translation>
     </message>
     <message>
-        <source>One replica has no data, and another has returned an error or only a part of its data</source>
-        <comment>evaluation.emptyBesideFailure</comment>
-        <translation>Ein Replikat hat keine Daten, und ein anderes hat einen Fehler oder nur einen Teil seiner Daten geliefert</translation>
-    </message>
-    <message>
         <source>this key is unknown, and the contact point lists no receivers</source>
         <comment>provisioning.noReceiversList</comment>
         <translation>dieser Schlüssel ist unbekannt, und der Kontaktpunkt führt keine receivers auf</translation>
@@ -32798,6 +32805,61 @@ Browser: %3</translation>
         <source>The node did not respond: it is busy or disconnected.</source>
         <comment>nodes.noResponse</comment>
         <translation>Der Knoten hat nicht geantwortet: Er ist ausgelastet oder nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>Lacks series or alerts that another replica has.</source>
+        <comment>chain.replicaDiffers</comment>
+        <translation>Es fehlen Zeitreihen oder Alarme, die ein anderes Replikat hat.</translation>
+    </message>
+    <message>
+        <source>No node has reached it lately.</source>
+        <comment>chain.replicaUntried</comment>
+        <translation>Kein Knoten hat es zuletzt erreicht.</translation>
+    </message>
+    <message>
+        <source>These Alertmanagers do not accept alerts: %1.</source>
+        <comment>cluster.forwardingFails</comment>
+        <translation>Diese Alertmanager nehmen keine Alarme an: %1.</translation>
+    </message>
+    <message>
+        <source>Search this node&apos;s log for &quot;failed to forward&quot; to see the reason.</source>
+        <comment>cluster.forwardingFailsAdvice</comment>
+        <translation>Suchen Sie im Protokoll dieses Knotens nach „failed to forward“, um den Grund zu sehen.</translation>
+    </message>
+    <message>
+        <source>These replicas have given a rule no result for five minutes, so it leaves them out: %1.</source>
+        <comment>cluster.replicaFailsRules</comment>
+        <translation>Diese Replikate liefern einer Regel seit fünf Minuten kein Ergebnis, deshalb lässt sie sie aus: %1.</translation>
+    </message>
+    <message>
+        <source>The notice of each such rule has the error.</source>
+        <comment>cluster.replicaFailsRulesAdvice</comment>
+        <translation>Der Hinweis jeder solchen Regel nennt den Fehler.</translation>
+    </message>
+    <message>
+        <source>These replicas lack series or alerts that another one has: %1.</source>
+        <comment>cluster.replicasDiffer</comment>
+        <translation>Diesen Replikaten fehlen Zeitreihen oder Alarme, die ein anderes hat: %1.</translation>
+    </message>
+    <message>
+        <source>Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels.</source>
+        <comment>cluster.replicasDifferAdvice</comment>
+        <translation>Prüfen Sie ihre Ziele und ihren Speicher. Wenn ein Label die Server unterscheidet, tragen Sie es in replicaLabels ein.</translation>
+    </message>
+    <message>
+        <source>Alerts that are kept, because a replica has no result: %1</source>
+        <comment>evaluation.alertsKept</comment>
+        <translation>Alarme, die beibehalten werden, weil ein Replikat kein Ergebnis hat: %1</translation>
+    </message>
+    <message>
+        <source>No replica has returned data, and one has not responded yet</source>
+        <comment>evaluation.replicaAwaited</comment>
+        <translation>Kein Replikat hat Daten geliefert, und eines hat noch nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>The metric %1 could not be checked, because a query to its data source failed</source>
+        <comment>rules.metricNotChecked</comment>
+        <translation>Die Metrik %1 konnte nicht geprüft werden, weil eine Abfrage an ihre Datenquelle fehlgeschlagen ist</translation>
     </message>
 </context>
 <context>

@@ -14717,6 +14717,18 @@
         <source>Labels as in Prometheus, without grafana_folder and __name__</source>
         <translation>标签与 Prometheus 一致，不含 grafana_folder 和 __name__</translation>
     </message>
+    <message id="alerting.endedPaused">
+        <source>Rule paused</source>
+        <translation>规则已暂停</translation>
+    </message>
+    <message id="alerting.endedChanged">
+        <source>Rule changed or moved</source>
+        <translation>规则已更改或移动</translation>
+    </message>
+    <message id="alerting.endedDeleted">
+        <source>Rule deleted</source>
+        <translation>规则已删除</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -32205,11 +32217,6 @@ IP 地址：%2
         <translation>在查询中输入的值</translation>
     </message>
     <message>
-        <source>One replica has no data, and another has returned an error or only a part of its data</source>
-        <comment>evaluation.emptyBesideFailure</comment>
-        <translation>一个副本没有数据，另一个副本返回了错误或仅返回了部分数据</translation>
-    </message>
-    <message>
         <source>this key is unknown, and the contact point lists no receivers</source>
         <comment>provisioning.noReceiversList</comment>
         <translation>此键未知，且该联络点未列出 receivers</translation>
@@ -32733,6 +32740,61 @@ IP 地址：%2
         <source>The node did not respond: it is busy or disconnected.</source>
         <comment>nodes.noResponse</comment>
         <translation>节点没有响应：它正忙或已断开连接。</translation>
+    </message>
+    <message>
+        <source>Lacks series or alerts that another replica has.</source>
+        <comment>chain.replicaDiffers</comment>
+        <translation>缺少另一个副本所具有的序列或告警。</translation>
+    </message>
+    <message>
+        <source>No node has reached it lately.</source>
+        <comment>chain.replicaUntried</comment>
+        <translation>最近没有节点连接到它。</translation>
+    </message>
+    <message>
+        <source>These Alertmanagers do not accept alerts: %1.</source>
+        <comment>cluster.forwardingFails</comment>
+        <translation>这些 Alertmanager 不接受告警：%1。</translation>
+    </message>
+    <message>
+        <source>Search this node&apos;s log for &quot;failed to forward&quot; to see the reason.</source>
+        <comment>cluster.forwardingFailsAdvice</comment>
+        <translation>在此节点的日志中搜索“failed to forward”以查看原因。</translation>
+    </message>
+    <message>
+        <source>These replicas have given a rule no result for five minutes, so it leaves them out: %1.</source>
+        <comment>cluster.replicaFailsRules</comment>
+        <translation>这些副本已有五分钟未向某条规则返回结果，因此该规则不再考虑它们：%1。</translation>
+    </message>
+    <message>
+        <source>The notice of each such rule has the error.</source>
+        <comment>cluster.replicaFailsRulesAdvice</comment>
+        <translation>每条此类规则的提示中都包含该错误。</translation>
+    </message>
+    <message>
+        <source>These replicas lack series or alerts that another one has: %1.</source>
+        <comment>cluster.replicasDiffer</comment>
+        <translation>这些副本缺少另一个副本所具有的序列或告警：%1。</translation>
+    </message>
+    <message>
+        <source>Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels.</source>
+        <comment>cluster.replicasDifferAdvice</comment>
+        <translation>请检查它们的抓取目标和存储。如果某个标签用于区分服务器，请将其列入 replicaLabels。</translation>
+    </message>
+    <message>
+        <source>Alerts that are kept, because a replica has no result: %1</source>
+        <comment>evaluation.alertsKept</comment>
+        <translation>因某个副本没有结果而保留的告警：%1</translation>
+    </message>
+    <message>
+        <source>No replica has returned data, and one has not responded yet</source>
+        <comment>evaluation.replicaAwaited</comment>
+        <translation>没有副本返回数据，且有一个副本尚未响应</translation>
+    </message>
+    <message>
+        <source>The metric %1 could not be checked, because a query to its data source failed</source>
+        <comment>rules.metricNotChecked</comment>
+        <translation>无法检查指标 %1，因为对其数据源的查询失败</translation>
     </message>
 </context>
 <context>

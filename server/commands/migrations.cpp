@@ -8,8 +8,8 @@
 #include "runtime/administration.h"
 #include "runtime/datafolder.h"
 #include "runtime/migrateddatabase.h"
-#include "runtime/secretkey.h"
 #include "runtime/rulemigration.h"
+#include "runtime/secretkey.h"
 #include "runtime/switchmigration.h"
 
 #include <QFile>

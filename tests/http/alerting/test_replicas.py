@@ -128,7 +128,7 @@ def test_an_error_of_the_only_replica_with_the_series_resolves_nothing(scenario,
     for name in names:
         scenario.notified(name, 1)
     first.refusals["refused"], first.refusals["overloaded"] = 422, 503
-    wait_until(lambda: all("One replica has no data" in rule.get("lastError", "") for rule in rules()), 60, "the notices", 0.3)
+    wait_until(lambda: all("Alerts that are kept" in rule.get("lastError", "") for rule in rules()), 60, "the notices", 0.3)
     assert [(rule["state"], [alert["state"] for alert in rule["alerts"]]) for rule in rules()] == [("firing", ["Alerting"])] * 2
     for name in names:
         scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{name}")
@@ -186,6 +186,16 @@ def test_a_recording_rule_writes_to_each_replica_its_own_result(scenario, tmp_pa
         [alert] = scenario.notified("Both", 1)[0]["alerts"]
         assert alert["labels"] == {"alertname": "Both", "job": "web"}
         assert [[each["value"][1] for each in query(url, "twice")] for url in (first, second)] == [["2"], ["4"]]
+
+
+def test_a_refused_sample_does_not_lose_the_others(scenario, tmp_path):
+    with empty_prometheus(tmp_path) as url:
+        wait_until(lambda: requests.get(f"{url}/-/ready", timeout=30).ok, 30, "Prometheus is ready")
+        write_series([url], [Series({"__name__": "raw", "job": job}, [1]) for job in "abc"], int(time.time()) - 20)
+        write_series([url], [Series({"__name__": "copy", "job": "b"}, [1])], int(time.time()) + 300)
+        add_source(scenario, "contested", url).raise_for_status()
+        import_rules(scenario, [{"name": "contested", "interval": "10s", "rules": [{"record": "copy", "expr": "raw"}]}], "contested")
+        wait_until(lambda: {each["metric"]["job"] for each in query(url, "copy")} == {"a", "c"}, 60, "the other samples", 0.3)
 
 
 def test_the_address_of_a_replica_is_checked_and_hidden_as_the_url_is(scenario, node):

@@ -108,6 +108,54 @@ def test_a_pair_notifies_as_with_alertmanager_while_each_server_is_killed_frozen
     assert len(delays) == 2 * RULES and max(map(abs, delays)) < TOLERANCE
 
 
+def test_an_overloaded_server_keeps_its_alert_and_delays_none_of_the_other(make_node, tmp_path):
+    """Prometheus queues all queries, the probe too, behind its 20 running ones. These wait for a remote storage, and so use no CPU."""
+    def slow_query(number):
+        with contextlib.suppress(requests.RequestException):
+            requests.get(f"{busy.url}/api/v1/query", params={"query": f'old_{number}{{archive="yes"}}'}, timeout=120)
+
+    released, pages = threading.Event(), {"busy": "disk_full 1\n", "idle": "queue_full 0\n"}
+    with contextlib.ExitStack() as stack:
+        storage = stack.enter_context(HttpMock(lambda _: (released.wait(120), (500, "slow"))[1]))
+        stack.callback(released.set)
+        archive = [{"url": storage.url, "read_recent": True, "remote_timeout": "2m", "required_matchers": {"archive": "yes"}}]
+        exporters = {name: stack.enter_context(HttpMock(lambda _, name=name: (200, pages[name]))) for name in pages}
+        busy, idle = (prometheus(stack, tmp_path / name, {"scrape_configs": scraping(exporter.url), "remote_read": archive})
+                      for name, exporter in exporters.items())
+        receiver = stack.enter_context(Receiver(tmp_path / "hook"))
+        scenario = AlertScenario(make_node().start(), receiver, prom=busy.url)
+        rules = {"groups": [{"name": name, "interval": "10s", "rules": [{"alert": name, "expr": f"{name} > 0"}]}
+                            for name in ("disk_full", "queue_full")]}
+        files = [{"name": name, "content": json.dumps(content)} for name, content in (("r.yml", rules), ("am.yml", routes_to(receiver)))]
+        scenario.call("POST", "/api/alerting/import", {"files": files, "datasourceUid": "prom", "replicas": [idle.url]})
+        wait_until(lambda: stories(receiver), 60, "the alert of the busy server", 1)
+        for number in range(20):
+            threading.Thread(target=slow_query, args=(number,), daemon=True).start()
+        time.sleep(30)
+        pages["idle"], began = "queue_full 1\n", time.time()
+        time.sleep(30)
+        told = stories(receiver)
+    assert {name: [status for status, _ in story] for name, story in told.items()} == {"disk_full": ["firing"], "queue_full": ["firing"]}
+    assert told["queue_full"][0][1] - began < 2 + TOLERANCE
+
+
+def test_victoriametrics_reports_a_misspelt_metric_beside_a_known_one(make_node, tmp_path):
+    port = free_port()
+    url, server = f"http://127.0.0.1:{port}", Process(["victoria-metrics", f"-httpListenAddr=127.0.0.1:{port}"], tmp_path / "log", tmp_path)
+    with contextlib.ExitStack() as stack:
+        stack.callback(server.start().kill)
+        wait_until(lambda: accepts(port), 60, "VictoriaMetrics listens")
+        ages = {"node_load1": range(0, 300, 15), "old_total": range(3600, 3900, 15)}
+        samples = "".join(f"{name} 1 {int(time.time() - age) * 1000}\n" for name in ages for age in ages[name])
+        requests.post(f"{url}/api/v1/import/prometheus", data=samples, timeout=30).raise_for_status()
+        wait_until(lambda: requests.get(f"{url}/api/v1/query?query=node_load1", timeout=30).json()["data"]["result"], 60, "the samples", 1)
+        rules = [{"alert": "Rule", "expr": f"{read} > 5"} for read in ("node_load1", "node_lod5", "old_total", "old_total offset 1h")]
+        report = AlertScenario(make_node().start(), None, prom=url).call("POST", "/api/alerting/import", {"files": [
+            {"name": "rules.yml", "content": json.dumps({"groups": [{"name": "all", "rules": rules}]})}]})
+    notes = [note["text"].split()[2:5] for note in report["files"][0]["notes"] if note["text"].startswith("The metric")]
+    assert notes == [["node_lod5", "has", "never"], ["old_total", "is", "gone"]]
+
+
 def test_the_unknown_metrics_of_public_rules_are_those_that_a_direct_check_finds(make_node, tmp_path):
     def exporter(*options):
         return Process(["prometheus-node-exporter", f"--web.listen-address=127.0.0.1:{port}", *options], tmp_path / "exporter.log").start()

@@ -1,4 +1,4 @@
-"""The upgrade turns what earlier releases assumed about stored rules and contact points into visible settings, however often it is killed."""
+"""The upgrade turns what earlier releases assumed about stored rules and contact points into settings, however often it is killed."""
 import contextlib
 import itertools
 import json

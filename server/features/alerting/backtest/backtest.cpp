@@ -1,4 +1,5 @@
 #include "features/alerting/backtest/backtest.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 
 #include "base/commontexts.h"
 #include "base/try.h"

@@ -1,4 +1,5 @@
 #include "features/alerting/backtest/previewroutes.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 
 #include "api/alerting/alertbacktest.h"
 #include "api/codec/describedjson.h"

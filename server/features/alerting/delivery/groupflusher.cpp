@@ -152,6 +152,20 @@ Result<const Inhibitors *> GroupFlusher::readInhibitors(OrgId orgId, const Notif
     return &known.index.emplace(config->inhibitRules, known.sources);
 }
 
+/// Whether the group's own route names a contact point that is gone, and a rule of its alerts has been saved since it was last evaluated.
+/// That is a rename, after which the rule's owner moves the alerts. Until then, the root policy must not get them.
+Result<bool> GroupFlusher::awaitsNewName(const LockedGroup &group, const NotificationConfig &config)
+{
+    const auto route = JsonDocument::parse(group.ownRoute);
+    if (!route || config.find(route->root()["receiver"].text()))
+        return false;
+    const auto changed = TRY(m_database.selectOne(
+        u"SELECT 1 FROM alert_group_member m JOIN alert_rule r ON r.org_id = m.org_id AND r.uid = m.rule_uid"
+        " JOIN alert_rule_state s ON s.org_id = m.org_id AND s.rule_uid = m.rule_uid WHERE m.group_id = ? AND r.version > s.rule_version"_s,
+        {SqlValue::text(group.id)}, [](const Row &) { return true; }));
+    return changed.has_value();
+}
+
 Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &organisation, MissedAlertsStore &missed, FlushWriter &writer)
 {
     if (!organisation.config) {
@@ -159,10 +173,13 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
         return {};
     }
     const NotificationConfig &config = **organisation.config;
-    const auto own = group.ownRoute.empty() ? std::nullopt : ownRouteOf(config, group.ownRoute);
+    const bool isRenamed = TRY(group.ownRoute.empty() ? Result<bool>(false) : awaitsNewName(group, config));
+    const auto own = group.ownRoute.empty() || isRenamed ? std::nullopt : ownRouteOf(config, group.ownRoute);
     const NotificationRoute *route = own ? &*own : findRoute(config.root, group.routeUid);
     const NotificationRoute removed{.uid = group.routeUid, .groupInterval = std::min<Millis>(config.root.groupInterval, 30s)};
-    if (!route && !group.departed.empty() && group.departed.size() == group.instances.size())
+    // The owner of a rule moves its active alerts. The others are still owed to the integrations that hold them.
+    const auto hasLeft = [&](const AlertInstance &each) { return !each.isFiring() || group.departed.contains(instanceHashOf(each)); };
+    if (!route && !group.instances.empty() && std::ranges::all_of(group.instances, hasLeft))
         route = &removed;
     if (!route) {
         writer.addWithoutRoute(group);

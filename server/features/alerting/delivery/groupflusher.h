@@ -41,6 +41,7 @@ private:
     Result<void> readRows(std::vector<LockedGroup> &groups);
     Result<Organisation> readOrganisation(const LockedGroup &group);
     Result<const Inhibitors *> readInhibitors(OrgId orgId, const NotificationConfigPtr &config);
+    Result<bool> awaitsNewName(const LockedGroup &group, const NotificationConfig &config);
     Result<void> decideGroup(LockedGroup &group, const Organisation &organisation, MissedAlertsStore &missed, FlushWriter &writer);
     Result<FlushedGroups> flushLocked(std::vector<LockedGroup> groups);
 

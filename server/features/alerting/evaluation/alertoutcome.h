@@ -11,6 +11,15 @@ struct AlertOutcome
     static constexpr std::size_t maxInstances = 10'000;
 
     enum class Condition { Normal, Alerting, NoData };
+    /// What one replica says about a series. If they differ, the last one counts.
+    enum class Verdict : quint8 { Absent, NoValue, False, Unrecovered, True };
+    /// What one replica has contributed.
+    struct Server : QueriedServer
+    {
+        bool isKnown = false; // it has given a complete result
+        bool isLate = false; // it must be asked again, outside the evaluation
+        TimePoint lateTick{}; // of the late result that was used
+    };
     struct Series
     {
         std::string labelsHash;
@@ -21,6 +30,7 @@ struct AlertOutcome
         std::optional<double> value; // of the condition
         Labels replaced{}; // see PreparedRule::replacedIn()
         std::string histogram{}; // see encodeHistogram(); if set, it is recorded instead of the value
+        std::vector<Verdict> verdicts{}; // one for each of `servers`
     };
     /// Which of this server's own limits an evaluation reached.
     enum class Limit {
@@ -49,6 +59,7 @@ struct AlertOutcome
     bool keepsAlerts = false; // new alerts fire, but none resolves; see UnrecordedMetrics
     /// For a recording rule whose data source has replicas: the series of each one that has responded, by its position.
     std::shared_ptr<const std::map<std::size_t, std::vector<Series>>> ofReplicas{};
+    std::vector<Server> servers{}; // empty without replicas
 
     [[nodiscard]] bool isDefect() const { return error && error->limit == Limit::Defect; }
 };
@@ -64,7 +75,5 @@ struct AlertOutcome
 /// Evaluates the expressions and the condition of @p rule on @p data, the results of its queries at @p tick. The work counts toward the
 /// memory budget of @p data. Thread-safe.
 [[nodiscard]] AlertOutcome evaluateOneReplica(const PreparedRule &rule, TimePoint tick, const QueryResults &data);
-/// The same for each replica that has responded. A series fires if it does on any of them, and has no data only if it has none on all.
-[[nodiscard]] AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data);
 
 } // namespace mdash

@@ -141,6 +141,7 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
             {"since", one->since},
             {"resolved_at", one->resolvedAt ? SqlValue(epochMillisOf(*one->resolvedAt)) : SqlValue(std::nullopt)},
             {"last_tick", one->lastTick},
+            {"witnesses", SqlValue::text(witnessesText(*one).toStdString())},
         });
     }
     return writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, rows);
@@ -181,7 +182,7 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
     }
     if (record.isRegrouped)
         TRY(grouping.regroup(record.orgId, record.ruleUid, record.instances));
-    TRY(grouping.touch(record.tick));
+    TRY(grouping.touch(std::max(record.tick, record.regroupedAt)));
     TRY(writeInstances(record));
     TRY(grouping.join());
     TRY(markMissed(m_database, record, changes));

@@ -30,6 +30,7 @@ struct AlertRecord
     OwnRoutes routes;
     bool isMissingNormal = false; // a missing series counts as resolved, as in Prometheus rules
     QString errorReason{}; // see AlertRuleState
+    TimePoint regroupedAt{}; // set if no evaluation has caused this record
 
     [[nodiscard]] TimePoint tickOf(const AlertTransition &one) const { return one.tick == TimePoint() ? tick : one.tick; }
 };

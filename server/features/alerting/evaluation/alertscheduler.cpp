@@ -4,6 +4,7 @@
 #include "features/alerting/evaluation/grouporder.h"
 #include "features/alerting/evaluation/peerevaluation.h"
 #include "features/alerting/evaluation/remotewrite.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 #include "features/alerting/evaluation/serieswriter.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/work/knowncrashes.h"
@@ -263,7 +264,7 @@ void AlertScheduler::noteDurations(const EvaluationRun::Rule &rule, Millis took,
     const bool hasTimedOut = slowest != queries.end() && durationOf(*slowest) == Millis::max();
     rule.tracked->setDuration(took, static_cast<std::size_t>(slowest - queries.begin()), hasTimedOut);
     const std::lock_guard lock(m_mutex);
-    m_queue.adapt(*rule.rule, took, hasTimedOut);
+    m_queue.adapt(rule, took, hasTimedOut);
 }
 
 void AlertScheduler::leaveQueue(const EvaluationRun::Rule &rule)
@@ -290,6 +291,10 @@ void AlertScheduler::admit()
     lock.unlock();
     std::map<TimePoint, Rules> byTick;
     for (EvaluationRun::Rule &rule : admitted) {
+        if (rule.lateServer) {
+            beginLate(std::move(rule));
+            continue;
+        }
         if (m_mode == EvaluationMode::All)
             markIfBilled(*rule.rule);
         if (divertIfOutdated(rule)) {

@@ -83,6 +83,10 @@ private:
     void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error);
     /// First finds out which series were written at the times @p past, so that those that have ended get a stale marker.
     void writeSamples(const EvaluationRun::Rule &rule, const AlertOutcome &outcome, std::set<TimePoint> past);
+    /// Queues a query for each replica that @p outcome did not wait for. Its result counts at the rule's next evaluation.
+    void askLateServers(const EvaluationRun::Rule &rule, const AlertOutcome &outcome);
+    void beginLate(EvaluationRun::Rule rule);
+    void evaluateLate(const EvaluationRun::Rule &rule, TimePoint tick, const EvaluationRun::Results &responses);
     void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
     void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
     void persistResults(const std::shared_ptr<TrackedRule> &rule);

@@ -25,10 +25,10 @@ struct OutcomeAndCause
     std::optional<Error> cause;
 };
 
-OutcomeAndCause outcomeAndCauseOf(const PreparedRule &rule, TimePoint tick, const QueryResults &results)
+OutcomeAndCause outcomeAndCauseOf(const EvaluationRun::Rule &rule, TimePoint tick, const QueryResults &results)
 {
     workFailPoint(FailPoint::WorkRule);
-    AlertOutcome outcome = evaluateResults(rule, tick, results);
+    AlertOutcome outcome = evaluateResults(*rule.rule, tick, results, rule.tracked->late.outcomes());
     const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
     return {std::move(outcome), cause == results.end() ? std::nullopt : cause->second.error};
 }
@@ -78,7 +78,7 @@ void AlertScheduler::evaluate(const EvaluationRun::Rule &rule, TimePoint tick, c
     auto evaluated = containedUnlessRefused(rule.rule->workLabel, [&]() -> Result<OutcomeAndCause> {
         try {
             const Computation computation({.cpuTime = slowRule});
-            return outcomeAndCauseOf(*rule.rule, tick, results);
+            return outcomeAndCauseOf(rule, tick, results);
         } catch (const LimitReached &limit) { // no failure, so it is not logged
             return tl::unexpected(limit.error);
         }
@@ -95,7 +95,7 @@ void AlertScheduler::evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint 
 {
     rule.rule->isSlow = true;
     auto step = [this, rule, tick, results = std::move(results)] {
-        auto [outcome, cause] = outcomeAndCauseOf(*rule.rule, tick, results);
+        auto [outcome, cause] = outcomeAndCauseOf(rule, tick, results);
         m_post(std::bind_front(&AlertScheduler::handleOutcome, this, rule, std::move(outcome), std::move(cause)));
     };
     workOf(rule, tick).run([&] { m_caches.shared.executor(std::move(step)); });
@@ -104,6 +104,8 @@ void AlertScheduler::evaluateInTurns(const EvaluationRun::Rule &rule, TimePoint 
 void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome outcome, const std::optional<Error> &error)
 {
     const TimePoint tick = outcome.tick;
+    reportReplicas(*m_caches.shared.queries.replicas(), *rule.rule, outcome);
+    askLateServers(rule, outcome);
     // this server's own database, so not a failure of the rule
     if (error && error->messageId == QLatin1StringView("database.unavailable"))
         skip(rule, Skip::Database);

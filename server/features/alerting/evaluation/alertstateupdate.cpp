@@ -2,11 +2,14 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/alerting/evaluation/replicaverdict.h"
 #include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/fingerprint.h"
 #include "features/alerting/states/storabletext.h"
 #include "features/datasources/queries/resultmemory.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -74,6 +77,23 @@ bool setStateReason(AlertInstance &one, const std::string &reason)
     return std::exchange(one.annotations[stateReasonAnnotation], reason) != reason;
 }
 
+/// Whether @p rule would give another title, folder or fixed label to @p one.
+bool hasOutdatedLabels(const PreparedRule &rule, const AlertInstance &one)
+{
+    return std::ranges::any_of(rule.labelsFor(one.labels, {}), [&](const auto &label) {
+        const auto declared = rule.rule.labels.find(label.first), held = one.labels.find(label.first);
+        const bool isTemplate = declared != rule.rule.labels.end() && declared->second.find("{{") != std::string::npos;
+        return !isTemplate && (held == one.labels.end() || held->second != label.second);
+    });
+}
+
+/// What @p one becomes now that @p rule gives it other labels. Null if @p instances have no such alert.
+const AlertInstance *successorOf(const PreparedRule &rule, const AlertInstance &one, const AlertInstances &instances)
+{
+    const auto found = instances.find(labelsHashOf(rule.labelsFor(one.labels, {})));
+    return found == instances.end() ? nullptr : &found->second;
+}
+
 /// One evaluation.
 class Step
 {
@@ -100,6 +120,12 @@ public:
                                         {},
                                         limitOf(m_rule, annotations.error())}});
         }
+        const bool hasFailed = outcome.error && outcome.error->isError;
+        if (!hasFailed)
+            forEachWithEvidence(outcome, [this](AlertInstance &one, const ReplicaEvidence &evidence) {
+                if (joinVerdicts(one, evidence) == Truth::Unknown)
+                    m_unknown.insert(one.labelsHash);
+            });
         for (std::size_t i = 0; i < outcome.series.size(); ++i)
             follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
         if (outcome.error)
@@ -110,13 +136,60 @@ public:
             m_update.error += (m_update.error.empty() ? "" : "; ") + outcome.notices.toStdString();
         if (!outcome.error && !outcome.warning.empty())
             m_update.health = "error";
-        // After an error, it is unknown which series still exist.
-        if (!outcome.error || !outcome.error->isError)
-            resolveMissing();
+        if (hasFailed) // it is unknown which series still exist
+            return std::move(m_update);
+        resolveMissing();
+        forEachWithEvidence(outcome, [this](AlertInstance &one, const ReplicaEvidence &evidence) {
+            if (updateWitnesses(one, evidence)) {
+                m_update.changed.insert(one.labelsHash);
+                m_update.hasOtherWitnesses = true;
+            }
+        });
+        noteKeptAlerts(outcome);
         return std::move(m_update);
     }
 
 private:
+    /// For the rule's own alerts that are pending or firing, if its data source has replicas.
+    void forEachWithEvidence(const AlertOutcome &outcome, const std::function<void(AlertInstance &, const ReplicaEvidence &)> &visit)
+    {
+        if (outcome.servers.empty())
+            return;
+        std::map<std::string_view, std::span<const AlertOutcome::Verdict>> verdicts;
+        for (const AlertOutcome::Series &series : outcome.series)
+            verdicts.emplace(series.labelsHash, series.verdicts);
+        const qint64 missingEvaluations = outcome.error ? 1 : m_rule.settings.missingEvaluations; // noDataState applies at once
+        for (auto &[hash, one] : m_update.instances) {
+            if (one.state != AlertState::Normal && !isOfSource(one))
+                visit(one, {outcome.servers, verdicts[hash], missingEvaluations});
+        }
+    }
+
+    void noteKeptAlerts(const AlertOutcome &outcome)
+    {
+        if (m_unknown.empty() || std::ranges::all_of(outcome.servers, &AlertOutcome::Server::isKnown))
+            return;
+        m_update.error += m_update.error.empty() ? "" : "; ";
+        m_update.error +=
+            userText("evaluation.alertsKept", u"Alerts that are kept, because a replica has no result: %1"_s, m_unknown.size())
+                .toStdString();
+    }
+
+    /// A firing alert whose rule was moved or renamed lasts until its successor fires or is seen to be false. Returns false for any other.
+    bool followSuccessor(AlertInstance &one)
+    {
+        if (!one.isFiring() || one.lastTick == m_tick || m_rule.hasPrometheusLabels || isOfSource(one) || !hasOutdatedLabels(m_rule, one))
+            return false;
+        const AlertInstance *successor = successorOf(m_rule, one, m_update.instances);
+        if (!successor)
+            return false;
+        if (successor->isFiring())
+            m_unknown.erase(one.labelsHash);
+        if (successor->state != AlertState::Pending)
+            enter(one, AlertState::Normal, "Updated");
+        return true;
+    }
+
     /// The texts of an instance after this evaluation.
     struct Texts
     {
@@ -349,8 +422,9 @@ private:
         const qint64 timeout = m_rule.settings.missingEvaluations;
         for (auto it = m_update.instances.begin(); it != m_update.instances.end();) {
             AlertInstance &one = it->second;
-            const bool isMissing =
-                one.lastTick < m_tick && (isOfSource(one) || timeout == 1 || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
+            const bool isMoved = followSuccessor(one);
+            const bool isMissing = !isMoved && one.lastTick < m_tick &&
+                                   (isOfSource(one) || timeout == 1 || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
             if (isMissing && one.state == AlertState::Normal) {
                 it = m_update.instances.erase(it);
                 m_update.hasOtherNormal = true;
@@ -383,7 +457,7 @@ private:
         const bool isError = reason == "Error";
         if (state == AlertState::NoData || state == AlertState::Error)
             return {};
-        if (m_rule.kind == RuleKind::Prometheus && !isError)
+        if (m_rule.kind == RuleKind::Prometheus && !isError && reason != "Updated")
             return {}; // a series that the query omits has simply recovered
         return (isError || reason == "NoData") && failurePolicyOf(m_rule.rule, isError) == FailurePolicy::KeepLast ? reason + ", KeepLast"
                                                                                                                    : reason;
@@ -392,8 +466,11 @@ private:
     void enter(AlertInstance &one, AlertState state, const std::string &reason, Texts *texts = nullptr)
     {
         const bool wasFiring = one.isFiring(), wasNormal = one.state == AlertState::Normal;
-        if (m_keepsAlerts && wasFiring && state == AlertState::Normal && !isOfSource(one))
+        const bool recovers = !wasNormal && (state == AlertState::Normal || state == AlertState::Recovering) && state != one.state;
+        if (recovers && ((m_keepsAlerts && !isOfSource(one)) || m_unknown.contains(one.labelsHash)))
             return;
+        if (state == AlertState::Normal)
+            one.witnesses.clear();
         const AlertState from = std::exchange(one.state, state);
         one.reason = reason;
         if (state == AlertState::Normal && wasNormal)
@@ -418,22 +495,13 @@ private:
     const PreparedRule &m_rule;
     const TimePoint m_tick;
     bool m_keepsAlerts = false;
+    std::set<std::string> m_unknown; // the alerts whose replicas do not know that they have ended
     MemoryCharge m_memory; // of annotations
     AlertStateUpdate m_update;
 };
 
-/// Whether @p rule would give another title, folder or fixed label to @p one.
-bool hasOutdatedLabels(const PreparedRule &rule, const AlertInstance &one)
-{
-    return std::ranges::any_of(rule.labelsFor(one.labels, {}), [&](const auto &label) {
-        const auto declared = rule.rule.labels.find(label.first), held = one.labels.find(label.first);
-        const bool isTemplate = declared != rule.rule.labels.end() && declared->second.find("{{") != std::string::npos;
-        return !isTemplate && (held == one.labels.end() || held->second != label.second);
-    });
-}
-
 /// Removes the instances that the changed @p rule no longer creates from @p before, and returns them. A series that is only missing from
-/// @p outcome stays, unless the outcome has others and none of them is known. So does an alert whose successor cannot begin for an error.
+/// @p outcome stays, unless the outcome has others and none of them is known. So does an alert whose successor is pending or unknown.
 AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, const AlertOutcome &outcome)
 {
     const AlertInstances created = advance(rule, {}, outcome).instances;
@@ -442,14 +510,16 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
         returned.insert(series.labelsHash);
     const bool hasOtherSeries =
         !returned.empty() && std::ranges::none_of(before, [&](const auto &each) { return returned.contains(each.first); });
-    const bool lacksSuccessors = outcome.error && outcome.error->isError &&
-                                 std::ranges::all_of(created, [](const auto &each) { return each.second.state == AlertState::Normal; });
+    const bool isUnknown =
+        (outcome.error && outcome.error->isError) || !std::ranges::all_of(outcome.servers, &AlertOutcome::Server::isKnown);
     AlertInstances replaced;
     for (auto it = before.begin(); it != before.end();) {
         const auto &[hash, one] = *it++;
         if (created.contains(hash) || returned.contains(hash))
             continue;
-        if (rule.settings.recording || hasOtherSeries || isOfSource(one) || (!lacksSuccessors && hasOutdatedLabels(rule, one)))
+        const bool isOutdated = hasOutdatedLabels(rule, one);
+        const bool awaitsSuccessor = isOutdated && one.isFiring() && (isUnknown || successorOf(rule, one, created));
+        if (rule.settings.recording || isOfSource(one) || (!awaitsSuccessor && (hasOtherSeries || isOutdated)))
             replaced.insert(before.extract(hash));
     }
     return replaced;

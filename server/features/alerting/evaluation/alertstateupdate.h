@@ -39,6 +39,7 @@ struct AlertStateUpdate
     std::vector<AlertTransition> transitions; // at this evaluation time
     std::set<std::string> changed; // hashes of instances whose row changed
     bool hasOtherNormal = false; // the set of Normal instances changed
+    bool hasOtherWitnesses = false; // they must be stored at once, because a restart would otherwise lose them
     std::string health = "ok"; // ok, nodata or error
     std::string error; // why the health is not ok, or which part of the rule is invalid
     QString errorReason; // Error::reason: for server administrators only

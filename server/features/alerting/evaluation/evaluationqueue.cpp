@@ -2,6 +2,11 @@
 
 namespace mdash {
 
+EvaluationQueue::Sources EvaluationQueue::sourcesOf(const EvaluationRun::Rule &rule)
+{
+    return {rule.rule->rule.orgId, rule.rule->sourceUids(), rule.lateServer};
+}
+
 double EvaluationQueue::placesForSlow(const Line &line) const
 {
     const double reserved = line.hasQuickRules && line.hasSlowRules && m_limits.places > 1 ? std::max(1, m_limits.places / 8) : 0;
@@ -12,7 +17,7 @@ double EvaluationQueue::placesForSlow(const Line &line) const
 /// waiting rules may need, so it still gets its turn.
 void EvaluationQueue::add(EvaluationRun::Rule rule, Cost cost)
 {
-    Line &line = m_lines[{rule.rule->rule.orgId, rule.rule->sourceUids()}];
+    Line &line = m_lines[sourcesOf(rule)];
     rule.isQuick = cost.timeouts == 0 && cost.took >= Millis(0) && cost.took < m_limits.timeout / 8;
     line.hasQuickRules |= rule.isQuick;
     line.hasSlowRules |= !rule.isQuick && cost.took >= Millis(0);
@@ -54,9 +59,9 @@ EvaluationQueue::Rules EvaluationQueue::admit()
     return admitted;
 }
 
-void EvaluationQueue::adapt(const PreparedRule &rule, Millis took, bool hasTimedOut)
+void EvaluationQueue::adapt(const EvaluationRun::Rule &rule, Millis took, bool hasTimedOut)
 {
-    Line &line = m_lines.at({rule.rule.orgId, rule.sourceUids()});
+    Line &line = m_lines.at(sourcesOf(rule));
     double &closed = line.closed;
     const double mostClosed = m_limits.places * 7.0 / 8;
     line.futileTimeouts = hasTimedOut && closed == mostClosed ? line.futileTimeouts + 1 : 0;
@@ -71,7 +76,7 @@ void EvaluationQueue::adapt(const PreparedRule &rule, Millis took, bool hasTimed
 
 bool EvaluationQueue::leave(const EvaluationRun::Rule &rule)
 {
-    const auto line = m_lines.find({rule.rule->rule.orgId, rule.rule->sourceUids()});
+    const auto line = m_lines.find(sourcesOf(rule));
     const bool isAwaited = !line->second.quick.empty() || !line->second.slow.empty();
     line->second.runningSlow -= rule.isQuick ? 0 : 1;
     if (--line->second.running == 0 && !isAwaited && line->second.closed == 0)
@@ -83,7 +88,8 @@ EvaluationQueue::Rules EvaluationQueue::takeWaitingFor(const AlertSource &source
 {
     Rules taken;
     for (auto &[sources, line] : m_lines) {
-        if (sources.first != source.first || !sources.second.contains(source.second))
+        const auto &[orgId, uids, lateServer] = sources;
+        if (orgId != source.first || !uids.contains(source.second) || lateServer)
             continue;
         line.slow.merge(line.quick);
         for (auto &[since, rule] : std::exchange(line.slow, {}))

@@ -26,14 +26,14 @@ public:
     /// Call before leave() if the rule has sent its queries. A data source that shares its time among too many queries finishes none of
     /// them. So each round of timeouts halves the places of slow rules, down to an eighth, and responses bring them back. If even
     /// that does not help, they come back for the rules that have never run, which may be quick.
-    void adapt(const PreparedRule &rule, Millis took, bool hasTimedOut);
+    void adapt(const EvaluationRun::Rule &rule, Millis took, bool hasTimedOut);
     /// Returns true if a rule waits for the place.
     bool leave(const EvaluationRun::Rule &rule);
     /// Removes the waiting rules that query @p source. They get no place.
     [[nodiscard]] Rules takeWaitingFor(const AlertSource &source);
 
 private:
-    using Sources = std::pair<OrgId, std::set<std::string>>;
+    using Sources = std::tuple<OrgId, std::set<std::string>, std::optional<ServerId>>; // a slow replica has places of its own
     using Waiting = std::multimap<TimePoint, EvaluationRun::Rule>; // in the order of their turns
     struct Line
     {
@@ -45,6 +45,7 @@ private:
         std::optional<TimePoint> lastFirstTurn; // of a rule that has never run
     };
 
+    [[nodiscard]] static Sources sourcesOf(const EvaluationRun::Rule &rule);
     [[nodiscard]] double placesForSlow(const Line &line) const;
     void admit(Line &line, Rules &admitted) const;
 

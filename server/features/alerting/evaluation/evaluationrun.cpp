@@ -35,7 +35,8 @@ EvaluationRun::EvaluationRun(TimePoint tick, std::vector<Rule> rules, Limits lim
                 label.part = shortHashOf(one.key);
                 requested.label = makeLabel(std::move(label));
                 requested.query.isUnwanted = requested.isUnwanted;
-                requested.query.replicaPatience = limits.timeout * 2 / 3;
+                requested.query.replicaGrace = Millis(2'000);
+                requested.query.onlyServer = m_rules[number].lateServer;
                 requested.query.waits = std::make_shared<std::atomic<int>>(0);
             }
             m_requested[it->second].rules.push_back(number);
@@ -159,7 +160,7 @@ void EvaluationRun::countWait(PendingQuery &requested, Millis time)
 {
     constexpr Millis longWait{2'000};
     requested.waited += time;
-    if (requested.waited < longWait)
+    if (requested.waited < longWait || requested.query.onlyServer)
         return;
     for (const std::size_t rule : requested.rules)
         m_rules[rule].tracked->setWaiting(true);

@@ -26,6 +26,7 @@ public:
         std::shared_ptr<Ordered> ordered{}; // null if it neither waits for another rule nor is waited for
         TimePoint waitsSince{}; // one interval after its last turn, or that of its group; orders the queue
         bool isQuick = false; // set by the queue
+        std::optional<ServerId> lateServer{}; // it only asks that replica again, for the next evaluation; the same for all rules of a run
     };
     struct Limits
     {

@@ -72,6 +72,7 @@ void LocalRuleState::advance(TimePoint tick, int ruleVersion, const std::functio
     update.changed.merge(m_current.changed);
     std::erase_if(update.changed, [&](const std::string &hash) { return !update.instances.contains(hash); });
     update.hasOtherNormal = update.hasOtherNormal || m_current.hasOtherNormal;
+    update.hasOtherWitnesses |= m_current.hasOtherWitnesses;
     m_current = std::move(update);
     m_hasAdvanced = true;
     m_tick = tick;
@@ -130,8 +131,8 @@ void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint store
 
 bool LocalRuleState::needsWrite(const AlertRuleState &stored, qint64 configVersion) const
 {
-    if (stored.version == 0 || !m_backlog.entries().empty() || m_hasMovedTimers || m_current.health != stored.health ||
-        m_ruleVersion != stored.ruleVersion || m_current.error.empty() != stored.lastError.empty())
+    if (stored.version == 0 || !m_backlog.entries().empty() || m_hasMovedTimers || m_current.hasOtherWitnesses ||
+        m_current.health != stored.health || m_ruleVersion != stored.ruleVersion || m_current.error.empty() != stored.lastError.empty())
         return true;
     if (configVersion > stored.configVersion && hasActiveInstances())
         return true;
@@ -188,7 +189,7 @@ void LocalRuleState::markStored()
 {
     m_backlog.dropUpTo(TimePoint::max());
     m_current.changed.clear();
-    m_current.hasOtherNormal = m_hasMovedTimers = false;
+    m_current.hasOtherNormal = m_current.hasOtherWitnesses = m_hasMovedTimers = false;
     m_gapFrom.reset();
 }
 

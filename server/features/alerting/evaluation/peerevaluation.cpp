@@ -23,12 +23,22 @@ struct FieldsOf<AlertOutcome::EvaluationError> // only "no data" is passed on
     static void visit(auto &error, auto &stream) { stream.all(error.refId, error.datasourceUid); }
 };
 template<>
+struct FieldsOf<AlertOutcome::Server>
+{
+    static void visit(auto &server, auto &stream) { stream.all(server.id, server.isDown, server.isKnown); }
+};
+template<>
 struct FieldsOf<PeerEvaluation::Evaluated>
 {
-    static constexpr int format = 1; // raise it when one of these lists changes
+    static constexpr int format = 1; // raise it when one of these lists changes other than at its end
     static void visit(auto &one, auto &stream)
     {
         stream.all(one.orgId.value, one.ruleUid, one.ruleVersion, one.outcome.tick, one.outcome.series, one.outcome.error);
+        if (!stream.hasMore())
+            return;
+        stream.all(one.outcome.servers, one.outcome.warning);
+        for (auto &series : one.outcome.series)
+            stream.all(series.verdicts);
     }
 };
 

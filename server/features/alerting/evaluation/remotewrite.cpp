@@ -4,9 +4,11 @@
 #include "base/json.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/states/alertinstance.h"
 #include "panels/sourcetypes/sourcetype.h"
 
 #include <bit>
+#include <protozero/pbf_reader.hpp>
 #include <protozero/pbf_writer.hpp>
 #include <snappy.h>
 
@@ -57,7 +59,54 @@ std::string remoteWriteBody(const std::vector<AlertOutcome::Series> &samples, co
     return compressed;
 }
 
+/// The contents of the fields with the number 1 in @p message.
+std::vector<std::string> firstFieldsOf(const std::string &message)
+{
+    std::vector<std::string> fields;
+    for (protozero::pbf_reader reader(message); reader.next(1);)
+        fields.push_back(reader.get_bytes());
+    return fields;
+}
+
+std::vector<std::string> seriesOfWrite(const EgressRequest &request)
+{
+    std::string bytes;
+    snappy::Uncompress(request.body.data(), request.body.size(), &bytes);
+    return firstFieldsOf(bytes);
+}
+
 } // namespace
+
+std::vector<EgressRequest> halvesOfWrite(const EgressRequest &request)
+{
+    const std::vector<std::string> series = seriesOfWrite(request);
+    if (series.size() < 2)
+        return {};
+    std::vector<EgressRequest> halves(2, request);
+    std::array<std::string, 2> bytes;
+    for (std::size_t i = 0; i < series.size(); ++i)
+        protozero::pbf_writer(bytes[2 * i / series.size()]).add_message(1, series[i]);
+    for (std::size_t i = 0; i < halves.size(); ++i)
+        snappy::Compress(bytes[i].data(), bytes[i].size(), &halves[i].body);
+    return halves;
+}
+
+std::string firstSeriesOfWrite(const EgressRequest &request)
+{
+    const std::vector<std::string> series = seriesOfWrite(request);
+    Labels labels;
+    for (const std::string &label : firstFieldsOf(series.empty() ? std::string() : series.front())) {
+        protozero::pbf_reader reader(label);
+        const std::string name = reader.next(1) ? reader.get_string() : std::string();
+        labels[name] = reader.next(2) ? reader.get_string() : std::string();
+    }
+    return writeLabels(labels);
+}
+
+bool isRefusalOfSamples(const Result<EgressResponse> &response)
+{
+    return response && (response->status == 400 || response->status == 409);
+}
 
 WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome)
 {
@@ -101,6 +150,9 @@ std::string alternativeWriteUrl(const DataSourceSettings &target, const EgressRe
     const auto options = JsonDocument::parse(target.jsonData);
     if ((options && options->root()["prometheusType"].string() == "Prometheus") || request.url.ends_with("/remote_write"))
         return {};
+    if (constexpr std::string_view usual = "/write";
+        options && options->root()["prometheusType"].string() == "Thanos" && request.url.ends_with(usual))
+        return request.url.substr(0, request.url.size() - usual.size()) + "/receive";
     QString path = QUrl(fromUtf8(target.url)).adjusted(QUrl::StripTrailingSlash).path(QUrl::FullyEncoded);
     if (path.endsWith("/api/prom"_L1))
         path += "/push"_L1;
@@ -119,7 +171,7 @@ Result<void> remoteWriteResult(const Result<EgressResponse> &response)
     if (response->status / 100 == 2)
         return {};
     return fail(ErrorCode::BadGateway, userText("evaluation.targetError", u"the data source returned %1: %2"_s, response->status,
-                                                fromUtf8(response->body.substr(0, 200)).remove(QChar(0)).simplified()));
+                                                fromUtf8(response->body.substr(0, 400)).remove(QChar(0)).simplified()));
 }
 
 } // namespace mdash

@@ -26,6 +26,12 @@ struct WrittenSeries
                                                        const std::vector<std::string> &ended, TimePoint time);
 /// Where Grafana writes, if that is not the URL of @p request, which remoteWriteRequest() made for @p target. Otherwise empty.
 [[nodiscard]] std::string alternativeWriteUrl(const DataSourceSettings &target, const EgressRequest &request);
+/// The series of @p request in two requests. Empty if it has only one.
+[[nodiscard]] std::vector<EgressRequest> halvesOfWrite(const EgressRequest &request);
+/// Its labels, for a message.
+[[nodiscard]] std::string firstSeriesOfWrite(const EgressRequest &request);
+/// Whether the server works, but does not accept some sample. Thanos says so with 409.
+[[nodiscard]] bool isRefusalOfSamples(const Result<EgressResponse> &response);
 /// Fails with the error that the data source returned.
 [[nodiscard]] Result<void> remoteWriteResult(const Result<EgressResponse> &response);
 

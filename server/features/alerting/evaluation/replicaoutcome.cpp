@@ -1,118 +1,326 @@
-// Joins the outcomes of a rule on the replicas of its data sources.
-#include "features/alerting/evaluation/alertoutcome.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
+
+#include "base/commontexts.h"
+#include "features/datasources/queries/replicarequest.h"
+#include "features/datasources/queries/replicatedbackend.h"
 
 #include <algorithm>
-#include <span>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// Null if that replica has returned no result.
-const QueryResult *resultOfReplica(const QueryResult &result, std::size_t position)
-{
-    if (result.replica == position)
-        return &result;
-    const auto other = std::ranges::find(result.ofOtherReplicas, std::optional(position), &QueryResult::replica);
-    return other == result.ofOtherReplicas.end() ? nullptr : &*other;
-}
+using ServerFailure = ServerOutcome::Failure;
+using ResultsOfServer = std::map<std::string, const QueryResult *>; // by refId
+using ServersOfSource = std::vector<ResultsOfServer>; // by position
 
-/// By data source: the replicas that have returned the results of all its queries, so that a condition never compares two servers.
-std::map<std::string, std::set<std::size_t>> completeReplicasOf(const PreparedRule &rule, const QueryResults &data)
+/// By data source, for those with replicas.
+std::map<std::string, ServersOfSource> resultsByServer(const PreparedRule &rule, const QueryResults &data)
 {
-    std::map<std::string, std::set<std::size_t>> complete;
+    std::map<std::string, ServersOfSource> sources;
     for (const PreparedRule::Query &each : rule.queries) {
-        const auto result = data.find(each.query.refId);
-        if (result == data.end() || !result->second.replica)
+        const auto first = data.find(each.query.refId);
+        if (first == data.end() || !first->second.server)
             continue;
-        std::set<std::size_t> all{result->second.replica.value_or(0)};
-        for (const QueryResult &other : result->second.ofOtherReplicas)
-            all.insert(other.replica.value_or(0));
-        std::erase_if(complete.try_emplace(each.query.datasourceUid, all).first->second,
-                      [&](std::size_t position) { return !all.contains(position); });
+        std::vector<const QueryResult *> all{&first->second};
+        std::ranges::transform(first->second.ofOtherReplicas, std::back_inserter(all), [](const QueryResult &other) { return &other; });
+        std::ranges::sort(all, {}, [](const QueryResult *result) { return result->server.value_or(QueriedServer()).position; });
+        ServersOfSource &servers = sources[each.query.datasourceUid];
+        servers.resize(std::max(servers.size(), all.size()));
+        for (std::size_t i = 0; i < all.size(); ++i)
+            servers[i][each.query.refId] = all[i];
     }
-    std::erase_if(complete, [](const auto &each) { return each.second.empty(); });
-    return complete;
+    return sources;
 }
 
-/// The results of the replica @p turn of each data source, or of its last one if it has fewer.
-QueryResults resultsOfTurn(const PreparedRule &rule, const QueryResults &data, const std::map<std::string, std::set<std::size_t>> &complete,
-                           std::size_t turn)
+bool hasFailedQuery(const ResultsOfServer &results)
 {
-    QueryResults chosen;
-    for (const PreparedRule::Query &each : rule.queries) {
-        const QueryResult *result = &data.at(each.query.refId);
-        if (const auto found = complete.find(each.query.datasourceUid); found != complete.end()) {
-            const auto steps = static_cast<std::ptrdiff_t>(std::min(turn, found->second.size() - 1));
-            result = resultOfReplica(*result, *std::next(found->second.begin(), steps));
+    return std::ranges::any_of(results, [](const auto &each) { return each.second->error.has_value(); });
+}
+
+/// The server of another data source whose data goes with that of the replica number @p turn.
+const ResultsOfServer &partnerOf(const ServersOfSource &servers, std::size_t turn)
+{
+    const ResultsOfServer *chosen = &servers.front();
+    for (std::size_t complete = 0; const ResultsOfServer &each : servers) {
+        if (!hasFailedQuery(each) && complete++ <= turn)
+            chosen = &each;
+    }
+    return *chosen;
+}
+
+ServerFailure serverFailureOf(const AlertOutcome &outcome, const QueryResults &data)
+{
+    if (!outcome.error || !outcome.error->isError)
+        return ServerFailure::None;
+    const auto cause = data.find(outcome.error->refId);
+    const std::optional<Error> error = cause == data.end() ? std::nullopt : cause->second.error;
+    if (!error || !isConnectivityError(*error))
+        return ServerFailure::Refused;
+    if (error->messageId == slowReplicaId)
+        return ServerFailure::Slow;
+    return error->messageId == "query.upstream"_L1 ? ServerFailure::Overloaded : ServerFailure::Unanswered;
+}
+
+AlertOutcome::Verdict verdictOfSeries(const AlertOutcome::Series &series)
+{
+    using enum AlertOutcome::Verdict;
+    if (series.condition == AlertOutcome::Condition::NoData)
+        return NoValue;
+    if (series.condition == AlertOutcome::Condition::Alerting)
+        return True;
+    return series.isRecovered.value_or(true) ? False : Unrecovered;
+}
+
+/// Whether asking again may give a result.
+bool mayPass(const ServerOutcome &each)
+{
+    return !each.server.isDown && each.failure != ServerFailure::None && each.failure != ServerFailure::Refused;
+}
+
+/// A failure that may pass counts only once the server was asked again, so that a replica that is just going down raises no error.
+bool isAwaited(const ServerOutcome &each)
+{
+    return mayPass(each) && !each.isLate;
+}
+
+bool hasFailedForGood(const ServerOutcome &each)
+{
+    return each.failure != ServerFailure::None && !each.server.isDown && !isAwaited(each);
+}
+
+class ReplicaJoin
+{
+public:
+    ReplicaJoin(const PreparedRule &rule, TimePoint tick, std::vector<ServerOutcome> all) : m_rule(rule), m_all(std::move(all))
+    {
+        m_joined.tick = tick;
+    }
+
+    AlertOutcome run(const LateOutcomes &late)
+    {
+        for (ServerOutcome &each : m_all) {
+            if (each.outcome.isDefect()) // it would not be reported otherwise
+                return std::move(each.outcome);
         }
-        chosen[each.query.refId] = {result->frames, result->error, result->took, result->memory};
+        noteOwnResults();
+        const bool isOnlySlow = std::ranges::count(m_all, ServerFailure::None, &ServerOutcome::failure) == 0;
+        for (std::size_t i = 0; i < m_all.size(); ++i) {
+            ServerOutcome &each = m_all[i];
+            if (isOnlySlow && each.failure != ServerFailure::Slow && mayPass(each)) // EvaluationRun has retried it already
+                each.isLate = true;
+            const auto found = late.find(each.server.id);
+            add(i, found == late.end() ? nullptr : found->second.get());
+        }
+        if (m_joined.series.empty())
+            explainEmptiness();
+        return std::move(m_joined);
     }
-    return chosen;
-}
 
-int weightOfSeries(const AlertOutcome::Series &series)
-{
-    if (series.condition == AlertOutcome::Condition::Normal)
-        return series.isRecovered.value_or(true) ? 1 : 2;
-    return series.condition == AlertOutcome::Condition::Alerting ? 3 : 0;
-}
-
-/// A result outweighs no data, and that an error. A defect outweighs all, because it would not be reported otherwise.
-int weightOfOutcome(const AlertOutcome &outcome)
-{
-    return outcome.isDefect() ? 3 : !outcome.error ? 2 : outcome.error->isError ? 0 : 1;
-}
-
-void joinOutcome(AlertOutcome &joined, AlertOutcome other)
-{
-    if (weightOfOutcome(other) > weightOfOutcome(joined))
-        std::swap(joined, other);
-    if (joined.notices.isEmpty() && !joined.error)
-        joined.notices = other.error ? other.error->text : other.notices;
-    std::map<std::string, std::size_t> known;
-    for (const AlertOutcome::Series &each : joined.series)
-        known.emplace(each.labelsHash, known.size());
-    for (AlertOutcome::Series &each : joined.error ? std::span<AlertOutcome::Series>() : other.series) {
-        if (const auto found = known.find(each.labelsHash); found == known.end())
-            joined.series.push_back(std::move(each));
-        else if (weightOfSeries(each) > weightOfSeries(joined.series[found->second]))
-            joined.series[found->second] = std::move(each);
+private:
+    /// A recording rule writes to each replica what that has just returned.
+    void noteOwnResults()
+    {
+        if (!m_rule.settings.recording || m_rule.sourceUids().size() != 1)
+            return;
+        std::map<std::size_t, std::vector<AlertOutcome::Series>> own;
+        for (const ServerOutcome &each : m_all) {
+            if (each.failure == ServerFailure::None)
+                own[each.server.position] = each.outcome.series;
+        }
+        m_joined.ofReplicas = std::make_shared<const decltype(own)>(std::move(own));
     }
+
+    void add(std::size_t index, const ServerOutcome *late)
+    {
+        ServerOutcome &each = m_all[index];
+        AlertOutcome::Server &server = m_joined.servers.emplace_back(AlertOutcome::Server{each.server});
+        server.isLate = isAwaited(each);
+        server.lateTick = late ? late->outcome.tick : TimePoint();
+        if (late && server.isLate) {
+            each = {each.server, late->outcome, late->failure, true};
+        } else if (late && each.failure == ServerFailure::None && !m_rule.settings.recording) { // what was true meanwhile still fires
+            for (const AlertOutcome::Series &series : late->outcome.series) {
+                if (series.condition == AlertOutcome::Condition::Alerting)
+                    addSeries(index, series);
+            }
+        }
+        server.isKnown = each.failure == ServerFailure::None;
+        server.isDown = server.isDown && !server.isKnown;
+        for (AlertOutcome::Series &series : each.outcome.series)
+            addSeries(index, std::move(series));
+        if (hasFailedForGood(each))
+            addNotice(replicaFailure(server.position, errorOf(each).text));
+        else if (server.isKnown)
+            addNotice(each.outcome.notices);
+        // Rules still read a server that responds, and must know that it lacks these samples.
+        m_joined.keepsAlerts |= m_rule.settings.recording && hasFailedForGood(each) && each.failure != ServerFailure::Unanswered;
+    }
+
+    void addSeries(std::size_t index, AlertOutcome::Series series)
+    {
+        const AlertOutcome::Verdict verdict = verdictOfSeries(series);
+        const auto [position, isNew] = m_positions.try_emplace(series.labelsHash, m_joined.series.size());
+        if (isNew)
+            m_joined.series.emplace_back().verdicts.resize(m_all.size());
+        AlertOutcome::Series &joined = m_joined.series[position->second];
+        if (verdict > std::ranges::max(joined.verdicts)) {
+            series.verdicts = std::move(joined.verdicts);
+            joined = std::move(series);
+        }
+        joined.verdicts[index] = std::max(joined.verdicts[index], verdict);
+    }
+
+    void addNotice(const UserText &notice)
+    {
+        if (!notice.isEmpty() && !m_joined.notices.contains(notice))
+            m_joined.notices = m_joined.notices.isEmpty() ? notice : joinTexts({m_joined.notices, notice}, u"; "_s);
+    }
+
+    [[nodiscard]] static AlertOutcome::EvaluationError errorOf(const ServerOutcome &each)
+    {
+        return each.outcome.error.value_or(AlertOutcome::EvaluationError());
+    }
+
+    /// No server has a series.
+    void explainEmptiness()
+    {
+        const auto known = std::ranges::find(m_all, ServerFailure::None, &ServerOutcome::failure);
+        const auto failed = std::ranges::find_if(m_all, hasFailedForGood);
+        const bool isResult = known != m_all.end() && (!known->outcome.error || m_rule.settings.recording); // as in Prometheus
+        if (isResult) {
+            m_joined.error = known->outcome.error;
+            if (failed != m_all.end() && !m_rule.settings.recording) // that server may be the only one with data
+                m_joined.warning = std::exchange(m_joined.notices, {}).toStdString();
+        } else if (std::ranges::any_of(m_all, isAwaited)) {
+            m_joined.warning =
+                userText("evaluation.replicaAwaited", u"No replica has returned data, and one has not responded yet"_s).toStdString();
+        } else if (failed != m_all.end()) {
+            m_joined.error = errorOf(*failed);
+            m_joined.notices = {};
+        } else { // no data, or all are down
+            m_joined.error = errorOf(known == m_all.end() ? m_all.front() : *known);
+        }
+    }
+
+    const PreparedRule &m_rule;
+    std::vector<ServerOutcome> m_all;
+    AlertOutcome m_joined;
+    std::map<std::string, std::size_t> m_positions; // in m_joined.series, by hash
+};
+
+ReplicaMonitor::RuleResult ruleResultOf(const PreparedRule &rule, const AlertOutcome &outcome, std::size_t index)
+{
+    using enum AlertOutcome::Verdict;
+    const AlertOutcome::Server &server = outcome.servers[index];
+    ReplicaMonitor::RuleResult result{outcome.tick, rule.schedule.interval, !server.isKnown && !server.isDown};
+    if (!server.isKnown || outcome.series.empty() || rule.isHeartbeat())
+        return result;
+    result.lacks.emplace();
+    for (const AlertOutcome::Series &series : outcome.series) {
+        const AlertOutcome::Verdict own = series.verdicts[index];
+        if (own != Absent)
+            result.lacks.erase(std::string());
+        result.agrees |= own != Absent && std::ranges::count(series.verdicts, own) > 1;
+        if (constexpr std::size_t enough = 100;
+            own < Unrecovered && std::ranges::max(series.verdicts) == True && !rule.settings.recording && result.lacks.size() < enough)
+            result.lacks.insert(series.labelsHash);
+    }
+    return result;
+}
+
+/// One for each replica in @p data. Empty if the data sources have none.
+std::vector<ServerOutcome> evaluateServers(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+{
+    const auto sources = resultsByServer(rule, data);
+    std::vector<ServerOutcome> all;
+    for (const auto &[uid, servers] : sources) {
+        for (std::size_t turn = 0; turn < servers.size(); ++turn) {
+            QueryResults own;
+            for (const PreparedRule::Query &each : rule.queries) {
+                const QueryResult *result = &data.at(each.query.refId);
+                if (result->server) // otherwise the data source has no replicas, or the query has timed out on all
+                    result = (each.query.datasourceUid == uid ? servers[turn] : partnerOf(sources.at(each.query.datasourceUid), turn))
+                                 .at(each.query.refId);
+                own[each.query.refId] = {result->frames, result->error, result->took, result->memory};
+            }
+            AlertOutcome outcome = evaluateOneReplica(rule, tick, own);
+            const ServerFailure failure = serverFailureOf(outcome, own);
+            all.push_back({servers[turn].begin()->second->server.value_or(QueriedServer()), std::move(outcome), failure});
+        }
+    }
+    return all;
 }
 
 } // namespace
 
-AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
+LateOutcomes LateServers::outcomes() const
 {
-    const auto complete = completeReplicasOf(rule, data);
-    if (complete.empty())
-        return evaluateOneReplica(rule, tick, data);
-    const std::set<std::size_t> &most = std::ranges::max_element(complete, {}, [](const auto &each) { return each.second.size(); })->second;
-    const bool recordsEach = rule.settings.recording && rule.sourceUids().size() == 1;
-    std::map<std::size_t, std::vector<AlertOutcome::Series>> ofReplicas;
-    std::optional<AlertOutcome> joined;
-    std::size_t turn = 0;
-    for (const std::size_t position : most) {
-        AlertOutcome outcome = evaluateOneReplica(rule, tick, resultsOfTurn(rule, data, complete, turn++));
-        if (recordsEach && !(outcome.error && outcome.error->isError))
-            ofReplicas[position] = outcome.series;
-        if (joined)
-            joinOutcome(*joined, std::move(outcome));
-        else
-            joined = std::move(outcome);
+    const std::lock_guard lock(m_mutex);
+    return m_late ? m_late->first : LateOutcomes();
+}
+
+/// Series count once, so that they do not fill a pending period. An error or no data stands until the next response, as it does without
+/// replicas.
+std::vector<ServerId> LateServers::follow(const std::vector<AlertOutcome::Server> &servers)
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_late && std::ranges::none_of(servers, &AlertOutcome::Server::isLate))
+        return {};
+    if (!m_late)
+        m_late = std::make_unique<std::pair<LateOutcomes, std::set<ServerId>>>();
+    auto &[outcomes, asked] = *m_late;
+    std::vector<ServerId> toAsk;
+    for (const AlertOutcome::Server &server : servers) {
+        const auto late = outcomes.find(server.id);
+        const bool wasUsed = late != outcomes.end() && late->second->outcome.tick == server.lateTick;
+        if (wasUsed && (!server.isLate || !late->second->outcome.error))
+            outcomes.erase(late);
+        if (server.isLate && asked.insert(server.id).second)
+            toAsk.push_back(server.id);
     }
-    AlertOutcome outcome = std::move(joined).value_or(AlertOutcome());
-    outcome.keepsAlerts |= std::ranges::any_of(data, [](const auto &each) { return each.second.isIncompleteElsewhere; });
-    if (outcome.keepsAlerts && outcome.error && !outcome.error->isError && !rule.settings.recording) {
-        outcome.error.reset(); // no data needs all of them empty
-        outcome.notices = userText("evaluation.emptyBesideFailure",
-                                   u"One replica has no data, and another has returned an error or only a part of its data"_s);
+    return toAsk;
+}
+
+void LateServers::end(ServerId server, std::shared_ptr<const ServerOutcome> outcome)
+{
+    const std::lock_guard lock(m_mutex);
+    m_late->second.erase(server);
+    if (outcome)
+        m_late->first[server] = std::move(outcome);
+}
+
+void LateServers::dropOutcomes()
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_late)
+        m_late->first.clear();
+}
+
+ServerOutcome evaluateServer(const PreparedRule &rule, TimePoint tick, const QueryResults &data, ServerId server)
+{
+    for (ServerOutcome &each : evaluateServers(rule, tick, data)) {
+        if (each.server.id == server)
+            return std::move(each);
     }
-    if (recordsEach)
-        outcome.ofReplicas = std::make_shared<const decltype(ofReplicas)>(std::move(ofReplicas));
-    return outcome;
+    AlertOutcome outcome = evaluateOneReplica(rule, tick, data); // it has timed out, or was removed meanwhile
+    const bool hasFailed = outcome.error && outcome.error->isError;
+    return {{server}, std::move(outcome), hasFailed ? ServerFailure::Unanswered : ServerFailure::None};
+}
+
+AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data, const LateOutcomes &late)
+{
+    std::vector<ServerOutcome> all = evaluateServers(rule, tick, data);
+    return all.empty() ? evaluateOneReplica(rule, tick, data) : ReplicaJoin(rule, tick, std::move(all)).run(late);
+}
+
+void reportReplicas(ReplicaMonitor &monitor, const PreparedRule &rule, AlertOutcome &outcome)
+{
+    if (std::ranges::none_of(outcome.servers, &AlertOutcome::Server::isKnown)) // the rule's own error says it all
+        return;
+    for (std::size_t i = 0; i < outcome.servers.size(); ++i)
+        outcome.servers[i].isDown |= monitor.reportRule(outcome.servers[i], rule.rule.uid, ruleResultOf(rule, outcome, i));
 }
 
 } // namespace mdash

@@ -41,28 +41,80 @@ void addToWritten(TrackedRule &rule, WrittenSeries series)
 
 using OnWritten = SeriesWriter::OnWritten;
 
+/// Sends one write, and repeats what may succeed. Prometheus discards a whole request for one sample that it refuses, so such a request is
+/// halved until that sample is alone.
+class PersistentWrite : public std::enable_shared_from_this<PersistentWrite>
+{
+public:
+    using Done = std::function<void(const Result<EgressResponse> &)>;
+
+    PersistentWrite(EvaluationSharedState &shared, EgressRequest request, Done done)
+        : m_shared(shared), m_waiting{std::move(request)}, m_done(std::move(done))
+    {}
+
+    void sendNext()
+    {
+        thenOn(m_shared.executor, m_shared.egress->send(m_waiting.back()),
+               [self = shared_from_this()](const Result<EgressResponse> &response) {
+                   self->read(response);
+                   return true;
+               });
+    }
+
+private:
+    void read(Result<EgressResponse> response)
+    {
+        constexpr int maxSplits = 64; // finds at least four refused samples among 10,000
+        if (response && response->status / 100 == 5 && m_mayRetry) {
+            m_mayRetry = false;
+            return sendNext();
+        }
+        const EgressRequest request = std::move(m_waiting.back());
+        m_waiting.pop_back();
+        if (!isRefusalOfSamples(response) && !remoteWriteResult(response))
+            return m_done(response);
+        if (isRefusalOfSamples(response)) {
+            const std::vector<EgressRequest> halves = ++m_splits <= maxSplits ? halvesOfWrite(request) : std::vector<EgressRequest>();
+            m_waiting.insert(m_waiting.end(), halves.begin(), halves.end());
+            if (halves.empty() && !m_refusal) {
+                m_refusal = *response;
+                m_refusal->body = firstSeriesOfWrite(request) + ": " + m_refusal->body;
+            }
+        }
+        if (m_waiting.empty())
+            return m_done(m_refusal ? *m_refusal : response);
+        sendNext();
+    }
+
+    EvaluationSharedState &m_shared;
+    std::vector<EgressRequest> m_waiting; // the last one is being sent
+    const Done m_done;
+    std::optional<EgressResponse> m_refusal;
+    int m_splits = 0;
+    bool m_mayRetry = true;
+};
+
 /// Tries @p alternative, if there is one, after a 404. If both return that, the first response counts, because Prometheus explains it.
 void sendWrite(EvaluationSharedState &shared, const EgressRequest &request, const std::string &alternative, const OnWritten &done)
 {
     const auto isNotFound = [](const Result<EgressResponse> &response) { return response && response->status == 404; };
-    thenOn(shared.executor, shared.egress->send(request), [=, &shared](const Result<EgressResponse> &first) {
-        if (!isNotFound(first) || alternative.empty()) {
-            done(first, request.url);
-            return true;
-        }
+    const auto onResponse = [=, &shared](const Result<EgressResponse> &first) {
+        if (!isNotFound(first) || alternative.empty())
+            return done(first, request.url);
         EgressRequest other = request;
         other.url = alternative;
         sendWrite(shared, other, {}, [=](const Result<EgressResponse> &second, const std::string &url) {
             isNotFound(second) ? done(first, {}) : done(second, second && second->status / 100 == 2 ? url : std::string());
         });
-        return true;
-    });
+    };
+    std::make_shared<PersistentWrite>(shared, request, onResponse)->sendNext();
 }
 
 struct WriteResponse
 {
     Result<EgressResponse> response;
     std::string url{};
+    bool isSent = true;
 
     [[nodiscard]] bool isOfFailingServer() const { return !response || (response->status >= 502 && response->status <= 504); }
 };
@@ -94,7 +146,7 @@ Result<std::vector<SeriesWriter::Write>> SeriesWriter::writesOf(const AlertOutco
     const bool hasOwnResults = outcome.ofReplicas && m_rule->sourceUids().contains(m_targetUid);
     std::vector<Write> writes;
     for (const DataSourceSettings &server :
-         m_shared.queries.replicas()->choose(*target, hasOwnResults ? ReplicaMonitor::Choice::All : ReplicaMonitor::Choice::Reachable)) {
+         m_shared.queries.replicas()->choose(*target, hasOwnResults ? ReplicaMonitor::Choice::All : ReplicaMonitor::Choice::Running)) {
         if (hasOwnResults && !outcome.ofReplicas->contains(server.replica))
             continue;
         const auto &samples = hasOwnResults ? outcome.ofReplicas->at(server.replica) : outcome.series;
@@ -136,13 +188,13 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
             current->problem =
                 userText("evaluation.writeFailed", u"failed to write to %1: %2"_s, current->targetUid, result.error().detail);
             error = {true, refId, current->targetUid, current->problem, false, result.error().reason};
-            // Rules still read that replica. After a 400, it has all samples but those that it names.
-            if (hasSeveralTargets && response && response->status != 400) {
+            // Rules still read that replica. After a refusal, it has all samples but the refused ones.
+            if (hasSeveralTargets && response && !isRefusalOfSamples(response)) {
                 error->text = missingDataNotice(error->text);
                 error->isIncomplete = true;
             }
             // A stale marker is rejected each time if another rule has taken over its series.
-            if (!response || response->status != 400)
+            if (!isRefusalOfSamples(response))
                 current->labels.insert(ended.begin(), ended.end());
         }
         tracked->setWritten(current);
@@ -157,14 +209,13 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
 void SeriesWriter::send(const std::vector<Write> &writes, const OnWritten &done)
 {
     const auto target = m_shared.queries.source(m_rule->rule.orgId, {{}, m_targetUid}, withoutSession);
-    if (!target || (*target)->replicas.empty())
+    if (!target || (*target)->replicas.empty() || writes.size() == 1)
         return sendWrite(m_shared, writes.front().request, writes.front().alternativeUrl, done);
     using Request = ReplicaRequest<WriteResponse>;
     const auto sendTo = [&shared = m_shared, writes](const DataSourceSettings &server, const Request::Unwanted &isUnwanted) {
         const auto write = std::ranges::find(writes, server.replica, &Write::replica);
         if (write == writes.end()) // it has not responded to the query
-            return readyFuture(
-                WriteResponse{fail(ErrorCode::Unavailable, userText("queries.replicaTooSlow", u"The server did not respond in time"_s))});
+            return readyFuture(WriteResponse{.response = tl::unexpected(slowReplicaError()), .isSent = false});
         const auto promise = std::make_shared<QPromise<WriteResponse>>();
         promise->start();
         EgressRequest request = write->request;
@@ -175,14 +226,29 @@ void SeriesWriter::send(const std::vector<Write> &writes, const OnWritten &done)
         });
         return promise->future();
     };
-    const Request::Steps steps{sendTo, &WriteResponse::isOfFailingServer,
-                               [](const Error &error) { return WriteResponse{tl::unexpected(error)}; }};
-    thenOn(m_shared.executor, Request::run(m_shared.queries.replicas(), **target, ReplicaMonitor::Choice::Reachable, steps),
+    const Request::Steps steps{.send = sendTo,
+                               .hasFailed = [](const WriteResponse &each) { return each.isSent && each.isOfFailingServer(); },
+                               .ofError = [](const Error &error) { return WriteResponse{tl::unexpected(error)}; },
+                               .isServed = std::not_fn(&WriteResponse::isOfFailingServer),
+                               .grace = Millis(2'000),
+                               .cancelsLate = false};
+    thenOn(m_shared.executor, Request::run(m_shared.queries.replicas(), **target, ReplicaMonitor::Choice::Running, steps),
            [done](const Request::Values &all) {
                const WriteResponse &decisive = std::ranges::max_element(all, {}, weightOfWrite)->second;
                done(decisive.response, decisive.url);
                return true;
            });
+}
+
+void SeriesWriter::writeLate(const ServerOutcome &late)
+{
+    if (!m_shared.egress || m_rule->sourceUids() != std::set{m_targetUid}) // otherwise the next evaluation writes the joined series
+        return;
+    AlertOutcome outcome{.tick = late.outcome.tick};
+    outcome.ofReplicas = std::make_shared<const std::map<std::size_t, std::vector<AlertOutcome::Series>>>(
+        std::map<std::size_t, std::vector<AlertOutcome::Series>>{{late.server.position, late.outcome.series}});
+    if (const auto writes = writesOf(outcome, {}); writes && !writes->empty())
+        send(*writes, [](const Result<EgressResponse> &, const std::string &) {});
 }
 
 /// The former owner can have written once more after the last evaluation that it recorded.

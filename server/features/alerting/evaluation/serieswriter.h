@@ -19,6 +19,8 @@ public:
 
     /// Writes the samples of @p outcome, and a stale marker for each series of the previous write that has ended.
     void write(const AlertOutcome &outcome, Done done);
+    /// Gives a slow replica its own result.
+    void writeLate(const ServerOutcome &late);
 
     /// The evaluation times before @p tick at which another node, or this one before a restart, may have made the last write.
     [[nodiscard]] std::set<TimePoint> ticksWrittenElsewhere(TimePoint tick) const;

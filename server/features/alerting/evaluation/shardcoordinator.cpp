@@ -49,10 +49,24 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
     TRY(verifyStates(context, snapshot));
     TRY(m_caches.shards.renewDue(*context.database, recordedTo(snapshot)));
     TRY(syncShards(context, snapshot, mayHold));
+    regroupAfterEdits(snapshot);
     EvaluationReport report = evaluationReportOf(*m_caches.ruleRegistry.rules(), snapshot.now);
     const std::lock_guard lock(m_reportMutex);
     m_report = std::move(report);
     return snapshot;
+}
+
+void ShardCoordinator::regroupAfterEdits(const AlertClusterSnapshot &snapshot)
+{
+    const std::pair changes(snapshot.configChange, snapshot.rulesChange);
+    if (changes == m_regroupedFor)
+        return;
+    m_regroupedFor = changes;
+    const auto rules = m_caches.ruleRegistry.rules();
+    for (const auto &rule : *rules) {
+        if (rule->isHeld() && rule->mustRegroup(m_caches.shared.configs.known(rule->rule()->rule.orgId).config->version))
+            m_schedulePersist(rule);
+    }
 }
 
 EvaluationReport ShardCoordinator::report() const

@@ -62,6 +62,7 @@ private:
     /// Schedules the writes that were put off, and ends the recovery from an outage once they are done.
     Result<void> catchUp(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
     void reportBacklog();
+    void regroupAfterEdits(const AlertClusterSnapshot &snapshot);
     Result<void> acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
                          TimePoint evaluatedTo);
     /// Resolves the alerts of deleted rules.
@@ -80,6 +81,7 @@ private:
     WorkMonitor::Reporter m_reporter{m_caches.shared.work, WorkMonitor::Work::Shards};
     std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
+    std::pair<qint64, qint64> m_regroupedFor; // the changes of the policies and of the rules
     bool m_areStatesVerified = false, m_hasWarnedOfDrops = false;
     TimePoint m_connectedAt{};
     std::array<qint64, EvaluationSchedule::shards> m_epochs{};

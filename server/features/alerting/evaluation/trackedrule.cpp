@@ -43,8 +43,10 @@ void TrackedRule::change(PreparedRulePtr rule)
         m_sameSemanticsSince = rule->rule.version;
     m_schedule = rule->schedule;
     m_isPaused = rule->rule.isPaused;
+    m_hasOtherRoutes = m_hasOtherRoutes || ownRoutesText(rule->settings.routes) != ownRoutesText(m_rule->settings.routes);
     m_rule = std::move(rule);
     m_results.clear();
+    late.dropOutcomes();
     m_newestResult = m_computedTo.load();
     m_mayDiffer = true;
     m_startedTick = TimePoint();
@@ -277,6 +279,8 @@ std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string 
     if (series != result->series.end() && series->isRecovered)
         return std::nullopt; // depends on the previous state
     const bool fires = series != result->series.end() && series->condition == AlertOutcome::Condition::Alerting;
+    if (!fires && !result->servers.empty())
+        return std::nullopt; // depends on the witnesses
     if (written == AlertState::Pending || written == AlertState::Alerting)
         return fires;
     return written == AlertState::Normal || written == AlertState::Recovering ? std::optional(!fires) : std::nullopt;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/localrulestate.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 #include "features/alerting/states/evaluationreport.h"
 
 #include <atomic>
@@ -98,6 +99,10 @@ public:
     [[nodiscard]] bool takePutOff() { return m_isPutOff.exchange(false); }
     [[nodiscard]] bool hasUnrecordedResults() const { return m_newestResult.load() > m_appliedTo.load(); }
 
+    /// Whether its alerts are still in the groups of other policies or contact points. findChange() then moves them without waiting for an
+    /// evaluation, which may be hours away.
+    [[nodiscard]] bool mustRegroup(qint64 configVersion);
+
     enum class Change {
         OwnRows, // no other rule has them
         Groups, // also the groups of its alerts
@@ -126,6 +131,8 @@ public:
     /// The series that a recording rule last wrote. Null before its first write on this node.
     [[nodiscard]] std::shared_ptr<const WrittenSeries> written() const;
     void setWritten(std::shared_ptr<const WrittenSeries> written);
+
+    LateServers late;
 
 private:
     struct BufferedResult
@@ -157,6 +164,7 @@ private:
     [[nodiscard]] Millis gapBefore(const BufferedResult &result, const EvaluationSchedule &schedule) const;
     void load(AlertRuleState stored, TimePoint evaluatedTo);
     [[nodiscard]] bool hasUnrecordedPendingTime() const;
+    [[nodiscard]] bool hasStaleGroups(qint64 configVersion) const;
     void setUnstored(std::shared_ptr<const UnstoredRule> unstored);
 
     const int m_shard;
@@ -181,8 +189,10 @@ private:
     std::unique_ptr<Pause> m_pause;
     std::list<BufferedResult> m_lastResult; // at most one, while it is unstored; needed again if the stored state replaces this node's
     bool m_isWriting = false;
+    TimePoint m_regroupsAt{}; // when findChange() last asked for a write that only regroups
 
     std::atomic<bool> m_isHeld{false}, m_isPutOff{false};
+    std::atomic<bool> m_hasOtherRoutes{false}; // than at the last write
     std::atomic<bool> m_mayDiffer{true}; // m_state is missing, or was computed from other results than the stored state
     std::atomic<TimePoint> m_newestResult{TimePoint()}, m_computedTo{TimePoint()}, m_appliedTo{TimePoint()};
     std::atomic<TimePoint> m_shardEvaluatedTo{TimePoint()};

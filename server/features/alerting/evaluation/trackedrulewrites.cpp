@@ -25,6 +25,18 @@ void TrackedRule::setUnstored(std::shared_ptr<const UnstoredRule> unstored)
     m_activity.unstored = std::move(unstored);
 }
 
+bool TrackedRule::hasStaleGroups(qint64 configVersion) const
+{
+    return m_isHeld && m_stored.version > 0 && (configVersion > m_stored.configVersion || m_hasOtherRoutes) &&
+           m_state->hasActiveInstances();
+}
+
+bool TrackedRule::mustRegroup(qint64 configVersion)
+{
+    const std::unique_lock lock(m_stateMutex, std::try_to_lock); // applying a result can take long, and is followed by a write
+    return lock && hasStaleGroups(configVersion);
+}
+
 std::optional<TrackedRule::Change> TrackedRule::findChange(qint64 configVersion, bool isConfigReadable, TimePoint now)
 {
     const std::lock_guard lock(m_stateMutex);
@@ -47,6 +59,10 @@ std::optional<TrackedRule::Change> TrackedRule::findChange(qint64 configVersion,
         return Change::Retry;
     if (isRetry) // the next evaluation may be hours away
         putOff();
+    if (!backsOff && isConfigReadable && hasStaleGroups(configVersion)) {
+        m_regroupsAt = now;
+        return Change::Groups;
+    }
     if (m_state->tick() <= m_appliedTo.load())
         return std::nullopt;
     if (!backsOff && (!isConfigReadable || m_state->needsWrite(m_stored, configVersion) || hasUnrecordedPendingTime()))
@@ -62,17 +78,24 @@ std::optional<StateWrite> TrackedRule::beginWrite(const ShardLease &lease, Notif
         putOff();
         return std::nullopt;
     }
-    if (m_state->tick() <= m_stored.lastTick || !m_state->hasAdvanced())
-        return std::nullopt;
-    const PreparedRulePtr known = rule();
     const qint64 configVersion = config->version;
+    const bool isEvaluated = m_state->tick() > m_stored.lastTick && m_state->hasAdvanced();
+    if (!isEvaluated && !hasStaleGroups(configVersion))
+        return std::nullopt;
+    const bool hasOtherRoutes = m_hasOtherRoutes.exchange(false); // before rule(), so that a further change is not missed
+    const PreparedRulePtr known = rule();
     AlertRecord record{.orgId = known->rule.orgId,
                        .ruleUid = known->rule.uid,
                        .version = m_stored.version,
-                       .isRegrouped = m_state->isRegrouped(m_stored, configVersion),
+                       .isRegrouped = hasOtherRoutes || m_state->isRegrouped(m_stored, configVersion),
                        .routes = known->settings.routes,
                        .isMissingNormal = known->settings.missingEvaluations == 1};
     m_state->fill(record);
+    record.regroupedAt = std::exchange(m_regroupsAt, {});
+    if (!isEvaluated) {
+        record.tick = m_stored.lastTick + Millis(1); // a write needs a later one
+        std::tie(record.health, record.error, record.errorReason) = std::tie(m_stored.health, m_stored.lastError, m_stored.errorReason);
+    }
     m_isWriting = true;
     return StateWrite{lease, std::move(record), std::move(config), configVersion, known->workLabel};
 }

@@ -218,7 +218,7 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
         quiet->message = userText("history.suppressed", u"Not notified: it is %1"_s, quiet->message);
         return *quiet;
     }
-    if (which.recipient.isFallback)
+    if (!which.recipient.backsUp.empty())
         return reasonSuffix("standsBy", userText("history.fallbackNotNeeded",
                                                  u"Not notified: this is a fallback, and the integration before it has not failed"_s));
     return waitsForFlush(which.route, which.isFlushOverdue);
@@ -259,7 +259,8 @@ ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoute
 {
     const AlertInstance &instance = alert.instance;
     ExplainedAlert explained{instance.ruleUid,       instance.labelsHash,           withoutInternal(instance.labels),
-                             nameOf(instance.state), epochMillisOf(instance.since), {}};
+                             nameOf(instance.state), epochMillisOf(instance.since), {},
+                             instance.reason};
     const auto groups = groupsOf(m_config, instance.labels, routes, instance.ruleUid);
     const Messages none;
     for (const AlertGroupKey &group : groups) {

@@ -11,8 +11,7 @@ namespace mdash {
 
 OutgoingNotification::OutgoingNotification(ClaimedNotification message, const Integration &integration,
                                            const TemplateLibrary::Files &templates)
-    : claim(std::move(message)), settings(integration),
-      m_payload(JsonDocument::parse(claim.payload))
+    : claim(std::move(message)), settings(integration), m_payload(JsonDocument::parse(claim.payload))
 {
     for (const IntegrationOption &option : settings.type().options) {
         if (option.kind != IntegrationOption::Kind::UrlTemplate)

@@ -39,7 +39,10 @@ IntegrationOption matchReOption()
 
 IntegrationOption incidentKeyOption()
 {
-    return {incidentKeySetting, IntegrationOption::Kind::Choice, userText("integrationOptions.incidentKey", u"Incident key"_s), "group",
+    return {incidentKeySetting,
+            IntegrationOption::Kind::Choice,
+            userText("integrationOptions.incidentKey", u"Incident key"_s),
+            "group",
             userText("integrationOptions.incidentKeyHelp",
                      u"Choose alertmanager to close incidents that Alertmanager or Grafana opened. Open incidents keep their key."_s),
             "group alertmanager"};

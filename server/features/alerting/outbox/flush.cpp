@@ -84,7 +84,7 @@ struct RecipientRole
 //    | no           | had an ambiguous attempt     | it is retried until that is resolved; reason InFlight  |
 //    | no           | had none                     | it is superseded without a successor                   |
 //
-// A fallback is on standby until the last notification of the integration that it backs up is dead, is unknown with no successor, or
+// A fallback is on standby until the last notification of an integration that it backs up is dead, is unknown with no successor, or
 // has been undelivered for the fallback delay. Between scheduled flushes, only active fallbacks are decided.
 //
 // An integration that the route no longer uses gets one notification that resolves all it holds (reason Rerouted), if resolved
@@ -445,20 +445,21 @@ QString fallbackReason(const Integration &integration, const NotificationLogEntr
 void decideForRecipients(FlushPlan &plan, FlushPlanner &decision, const FlushInput &input, const std::vector<Recipient> &recipients)
 {
     QStringList failures; // by recipient
-    for (const auto &[point, integration, isFallback] : recipients) {
+    for (const auto &[point, integration, backsUp] : recipients) {
         const NotificationLogEntry logEntry = logEntryOf(input, integration);
-        const bool stepsIn = isFallback && !failures[static_cast<qsizetype>(*isFallback)].isEmpty();
+        const auto failed = std::ranges::find_if(backsUp, [&](std::size_t i) { return !failures[static_cast<qsizetype>(i)].isEmpty(); });
+        const bool isFallback = !backsUp.empty(), stepsIn = failed != backsUp.end();
         IntegrationFlush flush{.integrationUid = integration.uid, .reason = isFallback ? FlushReason::FallbackIdle : FlushReason::InFlight};
         // Between scheduled flushes, a fallback is notified only once, so that a rejected notification is not recreated every few seconds.
         const bool isItsTurn =
             input.now >= input.flushAt ||
             (stepsIn && (!logEntry.last || logEntry.last->decidedAt < input.flushAt - input.route.groupInterval || logEntry.isNotified()));
         if (stepsIn && isItsTurn) {
-            const Recipient &failing = recipients[*isFallback];
+            const Recipient &failing = recipients[*failed];
             flush = decision.decideFor(integration, logEntry, {true, logEntryOf(input, failing.integration).notified});
             flush.fallbackFor = failing.point.name;
             flush.notes.prepend(u"Fallback for %1 (%2): %3."_s.arg(failing.point.name, QString::fromStdString(failing.integration.type),
-                                                                   failures[static_cast<qsizetype>(*isFallback)]));
+                                                                   failures[static_cast<qsizetype>(*failed)]));
         } else if (isItsTurn) {
             flush = decision.decideFor(integration, logEntry, {!isFallback, {}});
         }

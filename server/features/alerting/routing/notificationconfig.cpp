@@ -58,6 +58,20 @@ void nameRoutesBelow(NotificationRoute &parent)
     }
 }
 
+/// Adds @p point to @p points after the contact points that it falls back to. A circle is cut where it closes.
+void addFallbacksFirst(const NotificationConfig &config, const ContactPoint *point, std::vector<const ContactPoint *> &visited,
+                       std::vector<const ContactPoint *> &points)
+{
+    if (!point || std::ranges::count(visited, point) > 0)
+        return;
+    visited.push_back(point);
+    for (auto each = point->integrations.rbegin(); each != point->integrations.rend(); ++each) {
+        if (each->fallbackAfter)
+            addFallbacksFirst(config, config.find(each->fallbackTo), visited, points);
+    }
+    points.push_back(point);
+}
+
 Labels groupLabels(const NotificationRoute &route, const Labels &labels, std::string_view ruleUid)
 {
     if (std::ranges::find(route.groupBy, "...") != route.groupBy.end())
@@ -110,21 +124,20 @@ std::pair<const ContactPoint *, const Integration *> findIntegration(const Notif
 
 std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QString &receiver)
 {
+    std::vector<const ContactPoint *> visited, points;
+    addFallbacksFirst(config, config.find(receiver), visited, points);
     std::vector<Recipient> all;
-    const auto add = [&](const QString &name, std::optional<std::size_t> isFallback) {
-        const ContactPoint *point = config.find(name);
-        if (!point || std::ranges::any_of(all, [point](const Recipient &each) { return &each.point == point; }))
-            return;
+    for (auto point = points.rbegin(); point != points.rend(); ++point) {
+        std::vector<std::size_t> ofPoint;
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            if (all[i].integration.fallbackAfter && all[i].integration.fallbackTo == (*point)->name)
+                ofPoint.push_back(i);
+        }
         bool followsOne = false;
-        for (const Integration &integration : point->integrations) {
-            all.push_back({*point, integration, followsOne ? std::optional(all.size() - 1) : isFallback});
+        for (const Integration &integration : (*point)->integrations) {
+            all.push_back({**point, integration, followsOne ? std::vector{all.size() - 1} : ofPoint});
             followsOne = integration.fallbackAfter && integration.fallbackTo.isEmpty();
         }
-    };
-    add(receiver, std::nullopt);
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        if (all[i].integration.fallbackAfter)
-            add(all[i].integration.fallbackTo, i);
     }
     return all;
 }

@@ -93,7 +93,7 @@ struct Recipient
 {
     const ContactPoint &point;
     const Integration &integration;
-    std::optional<std::size_t> isFallback; // index of the integration that this one is the fallback for; always earlier in the list
+    std::vector<std::size_t> backsUp; // the indexes of the integrations that this one is the fallback for; always earlier in the list
 };
 
 /// The integrations of a contact point and their fallbacks, each once.

@@ -1,5 +1,6 @@
 #include "features/alerting/routing/notificationmigration.h"
 
+#include "api/codec/bodyreader.h"
 #include "base/asciitext.h"
 #include "base/failpoint.h"
 #include "base/try.h"
@@ -124,9 +125,9 @@ void migrateSwitches(StoredIntegration &integration, const JsonValue &stored)
         writeOutFormerDefault(integration);
     if (stored["origin"].string() == "imported")
         integration.settings = withAlertmanagerIncidentKey(integration);
-    if (!stored["keepsEmptyTexts"].boolean())
+    if (!asBoolean(stored["keepsEmptyTexts"]).value_or(false))
         emptyBlankTexts(integration);
-    if (!stored["proxyApproved"].boolean())
+    if (!asBoolean(stored["proxyApproved"]).value_or(false))
         disableProxy(integration);
 }
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mdash {
 
@@ -25,6 +26,14 @@ inline constexpr QLatin1StringView receivedRuleUid("(received)");
 /// AlertInstance::ruleUid of the alert DatabaseUnavailable.
 inline constexpr QLatin1StringView databaseRuleUid("(database)");
 
+/// A replica of the data source that has seen the condition of an alert true. See replicaverdict.h.
+struct AlertWitness
+{
+    quint32 server = 0; // a ServerId
+    bool isTrue = true; // in its last complete result
+    int missed = 0; // complete results since then that lack the series; not stored
+};
+
 /// One label set of a rule and its state: a row of alert_instance. Times are by the database's clock.
 struct AlertInstance
 {
@@ -39,6 +48,7 @@ struct AlertInstance
     TimePoint since{}; // when it entered this state
     std::optional<TimePoint> resolvedAt;
     TimePoint lastTick{};
+    std::vector<AlertWitness> witnesses{}; // since it was last Normal
 
     [[nodiscard]] bool isFiring() const { return isFiringState(state); }
     [[nodiscard]] bool isCausedByError() const { return state == AlertState::Error || reason == "Error"; }

@@ -19,7 +19,7 @@ const DeclaredTables alertStateTables{
     {.name = u"alert_instance"_s,
      .copied = Copied::Writable,
      .alerting = AlertingUse::Updates,
-     .unhashed = {u"labels"_s, u"annotations"_s, u"value"_s}},
+     .unhashed = {u"labels"_s, u"annotations"_s, u"value"_s, u"witnesses"_s}},
     {.name = u"alert_rule_state"_s,
      .copied = Copied::Writable,
      .alerting = AlertingUse::Updates,
@@ -32,7 +32,7 @@ namespace {
 constexpr std::size_t maxNormalBytes = 1u << 20; // as text
 
 constexpr Columns alertInstanceColumns({"org_id", "rule_uid", "labels_hash", "labels", "annotations", "state", "reason", "value",
-                                        "starts_at", "since", "resolved_at", "last_tick"});
+                                        "starts_at", "since", "resolved_at", "last_tick", "witnesses"});
 constexpr Columns ruleStateColumns({"org_id",
                                     "rule_uid",
                                     "version",
@@ -85,7 +85,17 @@ AlertInstance readInstance(const Row &row, int first)
     if (const auto resolvedAt = row.optionalInteger(first + alertInstanceColumns["resolved_at"]))
         instance.resolvedAt = fromEpochMillis(*resolvedAt);
     instance.lastTick = fromEpochMillis(row.integer(first + alertInstanceColumns["last_tick"]));
+    for (const QString &word : row.text(first + alertInstanceColumns["witnesses"]).split(u' ', Qt::SkipEmptyParts))
+        instance.witnesses.push_back({word.sliced(1).toUInt(nullptr, 16), word.startsWith(u'+')});
     return instance;
+}
+
+QString witnessesText(const AlertInstance &instance)
+{
+    QStringList words;
+    for (const AlertWitness &each : instance.witnesses)
+        words.append((each.isTrue ? u'+' : u'-') + QString::number(each.server, 16));
+    return words.join(u' ');
 }
 
 QByteArray packNormal(const NormalInstances &normal)

@@ -90,6 +90,8 @@ inline constexpr QLatin1StringView errorReasonColumn{"CASE WHEN reason_version =
 [[nodiscard]] QString instanceColumns(const QString &table);
 /// Reads the instance whose columns start at @p first.
 [[nodiscard]] AlertInstance readInstance(const Row &row, int first = 0);
+/// For the column `witnesses`.
+[[nodiscard]] QString witnessesText(const AlertInstance &instance);
 
 [[nodiscard]] QByteArray packNormal(const NormalInstances &normal);
 [[nodiscard]] NormalInstances unpackNormal(const QByteArray &packed);

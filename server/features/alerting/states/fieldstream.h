@@ -19,6 +19,7 @@ class FieldWriter
 public:
     explicit FieldWriter(QByteArray &bytes) : m_stream(&bytes, QDataStream::WriteOnly) { m_stream.setVersion(QDataStream::Qt_6_0); }
     void all(const auto &...fields) { (write(fields), ...); }
+    [[nodiscard]] static bool hasMore() { return true; }
 
 private:
     template<class T>
@@ -59,6 +60,8 @@ class FieldReader
 public:
     explicit FieldReader(const QByteArray &bytes) : m_stream(bytes) { m_stream.setVersion(QDataStream::Qt_6_0); }
     void all(auto &...fields) { (read(fields), ...); }
+    /// For fields that were added to the end of a format.
+    [[nodiscard]] bool hasMore() const { return !m_stream.atEnd(); }
     [[nodiscard]] bool isValid() const { return m_stream.status() == QDataStream::Ok; }
     template<class T>
     T next()

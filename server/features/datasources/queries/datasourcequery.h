@@ -19,6 +19,18 @@
 
 namespace mdash {
 
+/// Identifies a replica by its address, so that it stays the same when others are added or removed. It is stored with alerts.
+enum class ServerId : quint32 {};
+
+/// One replica of a data source.
+struct QueriedServer
+{
+    ServerId id{};
+    DataSourceId source{};
+    std::size_t position = 0; // 0 is the data source's URL
+    bool isDown = false;
+};
+
 /// One query of a panel, an editor or an API client, after interpolation of dashboard variables.
 struct DataQuery
 {
@@ -45,7 +57,9 @@ struct DataQuery
     /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
     MemoryCharge memory{};
     ConnectionWaits waits{}; // set for rules; backends pass it on to what they send
-    Millis replicaPatience{20'000}; // how long a rule waits for a slow replica if another one has responded
+    // For the query of a rule, if its data source has replicas:
+    Millis replicaGrace{5'000}; // how long it waits for a slow one after another has responded
+    std::optional<ServerId> onlyServer{}; // if that is one of them, no other is asked
 };
 
 /// What one refId gave. `frames` may be set beside `error`.
@@ -56,10 +70,8 @@ struct QueryResult
     Millis took{0};
     MemoryCharge memory{}; // for the frames
     // For the query of a rule, if its data source has replicas:
-    std::optional<std::size_t> replica{}; // whose result this is
-    std::vector<QueryResult> ofOtherReplicas{}; // that have returned one
-    bool isIncompleteElsewhere = false; // another replica has responded with an error, or lacks a part of its data
-    bool lacksReplica = false; // one has no result, also because it is down
+    std::optional<QueriedServer> server{}; // whose result this is
+    std::vector<QueryResult> ofOtherReplicas{}; // one for each; it has an error if the server was not asked
 };
 using QueryResults = std::map<std::string, QueryResult>;
 

@@ -110,17 +110,30 @@ void QueriesNode::follow(EventBus &bus)
 void QueriesNode::followReplicas()
 {
     constexpr qsizetype mostNamed = 10;
-    const UserTextList failing = m_replicas->tick([this](const DataSourceSettings &replica) {
+    const ReplicaMonitor::Findings found = m_replicas->tick([this](const DataSourceSettings &replica) {
         if (!m_probing)
             m_probing = backendsOn([](const std::function<void()> &step) { step(); });
         return m_probing->find(replica.type)->checkHealth(replica);
     });
+    const auto namesOf = [](const ReplicaMonitor::Listed &list) { return joinTexts(list.names.mid(0, mostNamed), u"; "_s); };
     m_warnings.set({.kind = u"datasource-replica-down"_s,
-                    .text = userText("cluster.replicaDown", u"These replicas of data sources fail: %1."_s,
-                                     joinTexts(failing.mid(0, mostNamed), u"; "_s)),
+                    .text = userText("cluster.replicaDown", u"These replicas of data sources fail: %1."_s, namesOf(found.failing)),
                     .advice = userText("cluster.replicaDownAdvice",
                                        u"Test the data source to see the error. Server 1 is its URL, and its replicas follow."_s)},
-                   !failing.isEmpty());
+                   !found.failing.keys.isEmpty());
+    m_warnings.set({.kind = u"datasource-replica-fails-rules"_s,
+                    .text = userText("cluster.replicaFailsRules",
+                                     u"These replicas have given a rule no result for five minutes, so it leaves them out: %1."_s,
+                                     namesOf(found.failingRules)),
+                    .advice = userText("cluster.replicaFailsRulesAdvice", u"The notice of each such rule has the error."_s)},
+                   !found.failingRules.keys.isEmpty());
+    m_warnings.set(
+        {.kind = u"datasource-replicas-differ"_s,
+         .text = userText("cluster.replicasDiffer", u"These replicas lack series or alerts that another one has: %1."_s,
+                          namesOf(found.differing)),
+         .advice = userText("cluster.replicasDifferAdvice",
+                            u"Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels."_s)},
+        !found.differing.keys.isEmpty());
 }
 
 void QueriesNode::tick()
@@ -136,8 +149,14 @@ void QueriesNode::tick()
 void QueriesNode::report(JsonWriter &heartbeat) const
 {
     constexpr qsizetype mostListed = 500;
-    if (const QStringList failing = m_replicas->failing(); !failing.isEmpty())
-        heartbeat.rawMember(failingReplicasField, jsonOf(failing.mid(0, mostListed)));
+    const ReplicaMonitor::Findings found = m_replicas->findings();
+    for (const auto &[field, keys] :
+         {std::pair<std::string_view, QStringList>(failingReplicasField, found.failing.keys + found.failingRules.keys),
+          {differingReplicasField, found.differing.keys},
+          {reachedReplicasField, found.reached.keys}}) {
+        if (!keys.isEmpty())
+            heartbeat.rawMember(field, jsonOf(keys.mid(0, mostListed)));
+    }
 }
 
 QueryBackends QueriesNode::backendsOn(const Executor &executor)

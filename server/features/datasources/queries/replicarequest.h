@@ -7,11 +7,16 @@
 
 namespace mdash {
 
-/// The id of the error for a replica that is not known to be down, but has outlasted the patience.
+/// The id of the error for a replica whose response was not waited for.
 inline constexpr QLatin1StringView slowReplicaId{"query.slowReplica"};
+[[nodiscard]] inline Error slowReplicaError()
+{
+    return {
+        ErrorCode::Timeout, userText("queries.replicaTooSlow", QStringLiteral("The server did not respond in time")), slowReplicaId, {}};
+}
 
 /// Sends one request to the replicas of a data source: to all at once, or to one after the other until one serves it. It does not wait for
-/// a replica that turns out to be down, nor beyond its patience once another one has responded.
+/// a replica that turns out not to be well, nor beyond the grace once another one has served it.
 template<class Value>
 class ReplicaRequest : public std::enable_shared_from_this<ReplicaRequest<Value>>
 {
@@ -22,7 +27,9 @@ public:
         std::function<QFuture<Value>(const DataSourceSettings &replica, Unwanted)> send;
         std::function<bool(const Value &)> hasFailed; // so that another replica may do better
         std::function<Value(const Error &)> ofError{};
-        Millis patience = Millis::max(); // from the start
+        std::function<bool(const Value &)> isServed{}; // if some values are neither a failure nor of use
+        std::optional<Millis> grace{}; // it grows by a quarter of the time that the first one needed
+        bool cancelsLate = true;
     };
     /// By the position of the replica, in the order of their choice. Never empty.
     using Values = std::vector<std::pair<std::size_t, Value>>;
@@ -74,34 +81,40 @@ private:
     {
         std::vector<std::size_t> abandoned;
         std::unique_lock lock(m_mutex);
-        const bool isLate = ++m_checks * checkInterval >= m_steps.patience && m_isServed;
+        ++m_checks;
+        const bool isLate = m_servedAt && m_steps.grace && (m_checks - *m_servedAt * 5 / 4) * checkInterval >= *m_steps.grace;
         for (std::size_t i = 0; i < m_asked; ++i) {
             if (!m_attempts[i].hasEnded && (isUnwanted() || m_monitor->suspect(m_attempts[i].replica) || isLate))
                 abandoned.push_back(i);
         }
         lock.unlock();
-        const UserText text = userText("queries.replicaTooSlow", QStringLiteral("The server did not respond in time"));
         for (const std::size_t index : abandoned) {
-            end(index, m_steps.ofError({ErrorCode::Timeout, text, isLate ? QString(slowReplicaId) : QString(), {}}));
-            *m_attempts[index].isUnwanted = true;
+            if (isLate)
+                m_monitor->reportLate(m_attempts[index].replica);
+            end(index, m_steps.ofError(slowReplicaError()), isLate);
+            *m_attempts[index].isUnwanted = m_steps.cancelsLate || isUnwanted();
         }
         checkLater();
     }
 
-    void end(std::size_t index, Value value)
+    void end(std::size_t index, Value value, bool isLate = false)
     {
         Attempt &attempt = m_attempts[index];
         std::unique_lock lock(m_mutex);
         if (std::exchange(attempt.hasEnded, true))
             return;
-        attempt.hasFailed = m_steps.hasFailed(value);
+        const bool isServed = m_steps.isServed ? m_steps.isServed(value) : !m_steps.hasFailed(value);
+        attempt.hasFailed = !isLate && m_steps.hasFailed(value);
         attempt.value = std::move(value);
-        m_isServed |= !attempt.hasFailed;
+        if (isServed) {
+            m_servedAt = m_servedAt.value_or(m_checks);
+            m_monitor->reportResponse(attempt.replica);
+        }
         if (attempt.hasFailed && !isUnwanted())
             m_monitor->suspect(attempt.replica);
         if (++m_ended < m_asked)
             return;
-        const bool goesOn = !m_isServed && m_asked < m_attempts.size() && !isUnwanted();
+        const bool goesOn = !m_servedAt && m_asked < m_attempts.size() && !isUnwanted();
         const std::size_t next = goesOn ? m_asked++ : m_asked;
         lock.unlock();
         goesOn ? ask(next) : finish(next);
@@ -111,7 +124,7 @@ private:
     {
         Values values;
         for (Attempt &attempt : std::span(m_attempts).first(count)) {
-            if (attempt.hasFailed && m_isServed && !isUnwanted())
+            if (attempt.hasFailed && m_servedAt && !isUnwanted())
                 m_monitor->reportFailure(attempt.replica);
             values.emplace_back(attempt.replica.replica, std::move(*attempt.value));
         }
@@ -128,8 +141,8 @@ private:
     std::mutex m_mutex; // guards the members below, until the last attempt has ended
     std::vector<Attempt> m_attempts;
     std::size_t m_asked = 0, m_ended = 0;
-    bool m_isServed = false;
     int m_checks = 0;
+    std::optional<int> m_servedAt; // the checks until then
 };
 
 /// The first result that is no failure of its replica, or else the last one.

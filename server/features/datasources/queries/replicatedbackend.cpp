@@ -5,6 +5,7 @@
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/replicarequest.h"
 #include "features/datasources/queries/responselimits.h"
+#include "platform/crypto/digest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -18,15 +19,16 @@ bool isFailureOfReplica(const std::optional<Error> &error)
     return error && isConnectivityError(*error) && error->messageId != "query.cancelled"_L1;
 }
 
-/// Whether the server is running, so that it may have alerts which its failure hides.
-bool isErrorOfRunningReplica(const Error &error)
+/// Another replica may have fewer series or higher limits, but it cannot help with this node's own limits.
+bool mayOtherReplicaDoBetter(const std::optional<Error> &error)
 {
-    return !isFailureOfReplica(error) || isIncomplete(error) || error.messageId == "query.upstream"_L1 || error.messageId == slowReplicaId;
+    return isFailureOfReplica(error) || (error && (isIncomplete(*error) || error->messageId == "query.upstream"_L1));
 }
 
-UserText replicaFailure(std::size_t position, const Error &error)
+QueriedServer queriedServerOf(const DataSourceSettings &replica, ReplicaMonitor &monitor)
 {
-    return userText("queries.replicaFailed", u"Server %1 of the data source has failed: %2"_s, position + 1, error.detail);
+    const auto id = static_cast<ServerId>(sha256Hex(replica.uid + ' ' + replica.url).first(8).toUInt(nullptr, 16));
+    return {id, replica.id, replica.replica, monitor.isDown(replica)};
 }
 
 /// For each query, the first result without an error.
@@ -39,7 +41,9 @@ QueryResults resultsForPanel(ReplicaQuery::Values values)
                 addWarning(result.frames,
                            userText("queries.fromReplica",
                                     u"This result is from server %1 of the data source, because the first has failed"_s, position + 1));
-            if (!chosen.contains(refId) || (isFailureOfReplica(chosen.at(refId).error) && !isFailureOfReplica(result.error)))
+            const auto known = chosen.find(refId);
+            if (known == chosen.end() || (mayOtherReplicaDoBetter(known->second.error) && !result.error) ||
+                (isFailureOfReplica(known->second.error) && !isFailureOfReplica(result.error)))
                 chosen[refId] = std::move(result);
         }
     }
@@ -58,28 +62,25 @@ void dropReplicaLabels(Frames &frames, const JsonValue &names)
     }
 }
 
-/// A result with data comes first, for those who read only one. The cluster warns of a replica that is down, and a notice of other errors.
-QueryResult resultForRule(ReplicaQuery::Values &values, const std::string &refId, const JsonValue &replicaLabels)
+/// A result with data comes first, for those who read only one.
+QueryResult resultForRule(ReplicaQuery::Values &values, const std::vector<QueriedServer> &servers, const std::string &refId,
+                          const JsonValue &replicaLabels)
 {
     std::vector<QueryResult> all;
-    for (auto &[position, results] : values) {
-        QueryResult &result = all.emplace_back(std::move(results[refId]));
-        result.replica = position;
+    for (const QueriedServer &server : servers) {
+        const auto asked = std::ranges::find(values, server.position, &ReplicaQuery::Values::value_type::first);
+        QueryResult &result =
+            all.emplace_back(asked == values.end() ? QueryResult{.error = slowReplicaError()} : std::move(asked->second[refId]));
+        result.server = server;
         dropReplicaLabels(result.frames, replicaLabels);
     }
     std::ranges::stable_sort(all, {}, [](const QueryResult &each) {
         const bool isEmpty = std::ranges::none_of(each.frames, [](const Frame &frame) { return frame.rows() > 0; });
-        return std::tuple(isFailureOfReplica(each.error), each.error.has_value(), isEmpty);
+        return std::tuple(each.error && each.error->messageId == slowReplicaId, isFailureOfReplica(each.error), each.error.has_value(),
+                          isEmpty);
     });
     QueryResult first = std::move(all.front());
-    for (QueryResult &other : std::span(all).subspan(1)) {
-        first.isIncompleteElsewhere |= other.error && isErrorOfRunningReplica(*other.error);
-        first.lacksReplica |= other.error.has_value();
-        if (!other.error)
-            first.ofOtherReplicas.push_back(std::move(other));
-        else if (!first.error && isErrorOfRunningReplica(*other.error))
-            addWarning(first.frames, replicaFailure(other.replica.value_or(0), *other.error));
-    }
+    std::ranges::move(std::span(all).subspan(1), std::back_inserter(first.ofOtherReplicas));
     return first;
 }
 
@@ -89,7 +90,7 @@ Result<UserText> healthOfReplicas(const ReplicaRequest<Result<UserText>>::Values
     UserTextList failures;
     for (const auto &[position, health] : values) {
         if (!health)
-            failures.append(replicaFailure(position, health.error()));
+            failures.append(replicaFailure(position, health.error().detail));
     }
     if (failures.isEmpty() || failures.size() == std::ssize(values))
         return values.front().second;
@@ -107,22 +108,11 @@ public:
     {
         if (source.replicas.empty() || queries.empty())
             return m_inner->query(source, std::move(queries));
-        const bool isForRule = needsCompleteResponse(queries.front());
-        const auto choice = isForRule ? ReplicaMonitor::Choice::Reachable : ReplicaMonitor::Choice::BestFirst;
+        if (needsCompleteResponse(queries.front()))
+            return queryForRule(source, std::move(queries));
         return whenFinished(
-            ReplicaQuery::run(m_monitor, source, choice, stepsFor(queries), queries.front().isUnwanted),
-            [isForRule, jsonData = source.jsonData, count = source.replicas.size() + 1](const QFuture<ReplicaQuery::Values> &done) {
-                ReplicaQuery::Values values = takeResultOf(done);
-                if (!isForRule)
-                    return resultsForPanel(std::move(values));
-                const JsonDocument settings = jsonOrEmpty(jsonData);
-                QueryResults merged;
-                for (const auto &each : values.front().second) {
-                    merged[each.first] = resultForRule(values, each.first, settings.root()[replicaLabelsSetting]);
-                    merged[each.first].lacksReplica |= values.size() < count;
-                }
-                return merged;
-            });
+            ReplicaQuery::run(m_monitor, source, ReplicaMonitor::Choice::BestFirst, stepsFor(queries), queries.front().isUnwanted),
+            [](const QFuture<ReplicaQuery::Values> &done) { return resultsForPanel(takeResultOf(done)); });
     }
 
     QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override
@@ -170,7 +160,37 @@ private:
                 results[each.refId].error = error;
             return results;
         };
-        return {send, hasFailed, ofError, queries.front().replicaPatience};
+        const auto isServed = [isForRule = needsCompleteResponse(queries.front())](const QueryResults &results) {
+            return std::ranges::none_of(results, [&](const auto &each) {
+                return isForRule ? each.second.error.has_value() : mayOtherReplicaDoBetter(each.second.error);
+            });
+        };
+        return {send, hasFailed, ofError, isServed, queries.front().replicaGrace};
+    }
+
+    QFuture<QueryResults> queryForRule(const DataSourceSettings &source, std::vector<DataQuery> queries)
+    {
+        const ReplicaMonitor::Replicas all = m_monitor->choose(source, ReplicaMonitor::Choice::All);
+        const auto merge = [monitor = m_monitor, jsonData = source.jsonData](ReplicaQuery::Values values,
+                                                                             const ReplicaMonitor::Replicas &servers) {
+            const JsonDocument settings = jsonOrEmpty(jsonData);
+            std::vector<QueriedServer> queried;
+            for (const DataSourceSettings &each : servers)
+                queried.push_back(queriedServerOf(each, *monitor));
+            QueryResults merged;
+            for (const auto &each : values.front().second)
+                merged[each.first] = resultForRule(values, queried, each.first, settings.root()[replicaLabelsSetting]);
+            return merged;
+        };
+        for (const DataSourceSettings &replica : queries.front().onlyServer ? all : ReplicaMonitor::Replicas()) {
+            if (queriedServerOf(replica, *m_monitor).id == queries.front().onlyServer)
+                return whenFinished(m_inner->query(replica, std::move(queries)), [merge, replica](const QFuture<QueryResults> &done) {
+                    return merge({{replica.replica, takeResultOf(done)}}, {replica});
+                });
+        }
+        return whenFinished(
+            ReplicaQuery::run(m_monitor, source, ReplicaMonitor::Choice::Prompt, stepsFor(queries), queries.front().isUnwanted),
+            [merge, all](const QFuture<ReplicaQuery::Values> &done) { return merge(takeResultOf(done), all); });
     }
 
     const std::shared_ptr<DataSourceBackend> m_inner;
@@ -178,6 +198,11 @@ private:
 };
 
 } // namespace
+
+UserText replicaFailure(std::size_t position, const UserText &error)
+{
+    return userText("queries.replicaFailed", u"Server %1 of the data source has failed: %2"_s, position + 1, error);
+}
 
 std::shared_ptr<DataSourceBackend> withReplicas(std::shared_ptr<DataSourceBackend> backend, std::shared_ptr<ReplicaMonitor> monitor)
 {

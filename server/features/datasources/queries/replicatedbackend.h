@@ -8,5 +8,7 @@ namespace mdash {
 /// QueryResult::ofOtherReplicas, and an error only if all fail.
 [[nodiscard]] std::shared_ptr<DataSourceBackend> withReplicas(std::shared_ptr<DataSourceBackend> backend,
                                                               std::shared_ptr<ReplicaMonitor> monitor);
+/// Position 0 is the data source's URL.
+[[nodiscard]] UserText replicaFailure(std::size_t position, const UserText &error);
 
 } // namespace mdash

@@ -108,7 +108,9 @@ void addSourceLimits(const ChainFacts &facts, const ChainSource &source, const Q
     for (qsizetype i = 0; i < source.addresses.size(); ++i) {
         const bool isLost = lostIds.contains(partIdOf(source, i)) || lostIds.contains(partIdOf(source));
         hasLostReplica |= isLost;
-        hasWorkingReplica |= !isLost && nodesFailedBy(facts, source, i).isEmpty();
+        const auto isIn = [&](QStringList CheckedNode::*list) { return !nodesListing(list, facts, source, i).isEmpty(); };
+        hasWorkingReplica |= !isLost && isIn(&CheckedNode::reachedReplicas) && !isIn(&CheckedNode::failingReplicas) &&
+                             !isIn(&CheckedNode::differingReplicas);
     }
     const bool isUnreached = source.rules > 0 && !left.evaluating.isEmpty() &&
                              std::ranges::all_of(left.evaluating, [&](const QString &id) { return source.unreachedBy.contains(id); });
@@ -155,11 +157,11 @@ std::vector<DatabaseHost> databaseHostsOf(const SurvivalFacts &facts, const QStr
     return hosts.empty() ? std::vector<DatabaseHost>{{{}, DatabaseHost::Role::Primary}} : hosts;
 }
 
-QStringList nodesFailedBy(const SurvivalFacts &facts, const ChainSource &source, qsizetype position)
+QStringList nodesListing(QStringList CheckedNode::*list, const SurvivalFacts &facts, const ChainSource &source, qsizetype position)
 {
     QStringList ids;
     for (const CheckedNode &node : facts.nodes) {
-        if (node.failingReplicas.contains(replicaKey(source.id, static_cast<std::size_t>(position))))
+        if ((node.*list).contains(replicaKey(source.id, static_cast<std::size_t>(position))))
             ids.append(node.id);
     }
     return ids;

@@ -31,8 +31,9 @@ inline constexpr QLatin1StringView balancerPartId{"load-balancer"};
 
 /// The hosts as the node @p preferredId finds them, or else another node. Without any that reports them, one primary without an address.
 [[nodiscard]] std::vector<DatabaseHost> databaseHostsOf(const SurvivalFacts &facts, const QString &preferredId);
-/// The nodes for which a replica fails.
-[[nodiscard]] QStringList nodesFailedBy(const SurvivalFacts &facts, const ChainSource &source, qsizetype position);
+/// The nodes that have a replica in that @p list of their heartbeat.
+[[nodiscard]] QStringList nodesListing(QStringList CheckedNode::*list, const SurvivalFacts &facts, const ChainSource &source,
+                                       qsizetype position);
 
 /// What users, rules and receivers would get without the parts @p lostIds. It translates them for predictLoss(), and adds what follows
 /// for single data sources and contact points. Pure.

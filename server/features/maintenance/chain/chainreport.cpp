@@ -73,7 +73,15 @@ void addSourceParts(std::vector<ChainPart> &parts, const ChainFacts &facts, cons
     judgeSourcePart(parts[whole], facts, source, source.unreachedBy, present);
     for (qsizetype i = 0; i < source.addresses.size() && source.addresses.size() > 1; ++i) {
         ChainPart replica{partIdOf(source, i), ChainPart::Kind::Replica, source.addresses[i], source.uid};
-        judgeSourcePart(replica, facts, source, nodesFailedBy(facts, source, i) + source.unreachedBy, present);
+        judgeSourcePart(replica, facts, source, nodesListing(&CheckedNode::failingReplicas, facts, source, i) + source.unreachedBy,
+                        present);
+        if (replica.state < PartState::Degraded && !nodesListing(&CheckedNode::differingReplicas, facts, source, i).isEmpty()) {
+            replica.state = PartState::Degraded;
+            replica.status = userText("chain.replicaDiffers", u"Lacks series or alerts that another replica has."_s);
+        } else if (replica.state < PartState::Degraded && nodesListing(&CheckedNode::reachedReplicas, facts, source, i).isEmpty()) {
+            replica.state = PartState::Unknown;
+            replica.status = userText("chain.replicaUntried", u"No node has reached it lately."_s);
+        }
         if (replica.state >= PartState::Degraded && parts[whole].state < PartState::Degraded) {
             parts[whole].state = PartState::Degraded;
             parts[whole].status = userText("chain.replicaFails", u"A replica fails."_s);

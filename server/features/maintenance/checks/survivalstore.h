@@ -20,12 +20,16 @@ struct CheckedNode
     QString url, publicUrl; // the latter is empty if the node does not probe it
     std::optional<OutageHeartbeat> outage;
     std::optional<NetworkReport> network; // absent until the node has reported it
-    QStringList failingReplicas{};
+    QStringList failingReplicas{}, differingReplicas{}, reachedReplicas{};
 };
 template<>
-inline constexpr auto members<CheckedNode> =
-    MemberList{sparse("url", &CheckedNode::url), sparse("publicUrl", &CheckedNode::publicUrl), sparse("outage", &CheckedNode::outage),
-               sparse("network", &CheckedNode::network), sparse(failingReplicasField, &CheckedNode::failingReplicas)};
+inline constexpr auto members<CheckedNode> = MemberList{sparse("url", &CheckedNode::url),
+                                                        sparse("publicUrl", &CheckedNode::publicUrl),
+                                                        sparse("outage", &CheckedNode::outage),
+                                                        sparse("network", &CheckedNode::network),
+                                                        sparse(failingReplicasField, &CheckedNode::failingReplicas),
+                                                        sparse(differingReplicasField, &CheckedNode::differingReplicas),
+                                                        sparse(reachedReplicasField, &CheckedNode::reachedReplicas)};
 
 [[nodiscard]] std::vector<CheckedNode> checkedNodesOf(const ClusterState &cluster);
 

@@ -56,9 +56,7 @@ Reply ClusterRpcReplies::healthOfAll(ClusterRequest rpcRequest)
 {
     return afterAll(std::move(rpcRequest), [](const std::vector<NamedNode> &nodes, const ClusterRpc::Responses &responses) {
         const SourceHealthAtNode silent{
-            {},
-            u"SILENT"_s,
-            userText("nodes.noResponse", u"The node did not respond: it is busy or disconnected."_s)};
+            {}, u"SILENT"_s, userText("nodes.noResponse", u"The node did not respond: it is busy or disconnected."_s)};
         SourceHealthReport report;
         for (const NamedNode &node : nodes)
             report.nodes.emplace_back(responseOfNode<SourceHealthAtNode>(responses, node.id).value_or(silent)).name = node.name;

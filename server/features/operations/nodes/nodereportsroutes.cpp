@@ -55,10 +55,8 @@ Reply NodeReportsWorker::requestFromNode(const QString &nodeId, ClusterRequest r
     rpcRequest.to = QStringList{nodeId};
     return m_replies.after(rpcRequest, [name = node.name, respond](const ClusterRpc::Responses &found) -> Result<Response> {
         if (found.empty())
-            return fail(
-                ErrorCode::Timeout,
-                userText("nodes.namedNoResponse", u"%1 did not respond: it is busy or disconnected."_s, name),
-                u"cluster.nodeSilent"_s);
+            return fail(ErrorCode::Timeout, userText("nodes.namedNoResponse", u"%1 did not respond: it is busy or disconnected."_s, name),
+                        u"cluster.nodeSilent"_s);
         return respond(found.begin()->second);
     });
 }

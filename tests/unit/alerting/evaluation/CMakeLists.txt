@@ -1,6 +1,7 @@
 mdash_add_test(tst_originchange LINKS mdash_services)
 mdash_add_test(tst_alertstateupdate LINKS mdash_services)
 mdash_add_test(tst_alertoutcome LINKS mdash_services)
+mdash_add_test(tst_replicaverdict LINKS mdash_services)
 mdash_add_test(tst_evaluationrun LINKS mdash_services)
 mdash_add_test(tst_prometheusrules LINKS mdash_services)
 mdash_add_test(tst_alertrecorder LINKS mdash_services mdash_test_database TIMEOUT 300)

@@ -1,4 +1,5 @@
 #include "alertrules.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 #include "features/alerting/rules/alertrulecheck.h"
 
 #include <QTest>

@@ -1,5 +1,6 @@
 #include "alertrules.h"
 #include "features/alerting/evaluation/grouporder.h"
+#include "features/alerting/evaluation/replicaoutcome.h"
 #include "features/alerting/states/fingerprint.h"
 #include "features/datasources/queries/prometheus/promframes.h"
 #include "support/vectors.h"

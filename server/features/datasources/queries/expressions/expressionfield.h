@@ -11,9 +11,7 @@ public:
     using Choices = std::initializer_list<std::string_view>;
 
     /// The document of @p value, and @p problem, must outlive this object and the fields that it returns.
-    ExpressionField(JsonValue value, UserText &problem, QString path = {})
-        : m_value(value), m_problem(problem), m_path(std::move(path))
-    {}
+    ExpressionField(JsonValue value, UserText &problem, QString path = {}) : m_value(value), m_problem(problem), m_path(std::move(path)) {}
 
     [[nodiscard]] const JsonValue &json() const { return m_value; }
     [[nodiscard]] ExpressionField operator[](std::string_view key) const;

@@ -1,0 +1,73 @@
+#include "features/alerting/evaluation/replicaverdict.h"
+
+#include <QTest>
+
+using namespace mdash;
+
+namespace {
+
+/// An alert of a rule on replicas. An evaluation has a letter for each server: True, False, Absent, Unknown, Down, or - if it is removed.
+struct JoinedAlert
+{
+    AlertInstance alert;
+    qint64 missingEvaluations = 1;
+
+    Truth evaluate(std::string_view letters)
+    {
+        using enum AlertOutcome::Verdict;
+        std::vector<AlertOutcome::Server> servers;
+        std::vector<AlertOutcome::Verdict> verdicts;
+        for (quint32 id = 0; const char letter : letters) {
+            ++id;
+            if (letter == '-')
+                continue;
+            servers.push_back({{.id = ServerId{id}, .isDown = letter == 'D'}, letter != 'D' && letter != 'U'});
+            verdicts.push_back(letter == 'T' ? True : letter == 'F' ? False : Absent);
+        }
+        const ReplicaEvidence evidence{servers, verdicts, missingEvaluations};
+        const Truth truth = joinVerdicts(alert, evidence);
+        updateWitnesses(alert, evidence);
+        return truth;
+    }
+};
+
+} // namespace
+
+class tst_ReplicaVerdict : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void anAlert_hasTheValueOfTheTable_data()
+    {
+        QTest::addColumn<bool>("isFiring");
+        QTest::addColumn<QString>("evaluations");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("any true wins") << true << "TF FT UT DT AT" << "TTTTT";
+        QTest::newRow("all say false") << true << "TT FF" << "TF";
+        QTest::newRow("unknown ends no alert") << true << "TF UF FU UU FF" << "TUUUF";
+        QTest::newRow("unknown holds a pending alert that this server saw") << false << "TF UF" << "TU";
+        QTest::newRow("but not one that it found false") << false << "TF FU" << "TF";
+        QTest::newRow("a server that is down is left out") << true << "TT DF" << "TF";
+        QTest::newRow("unless it is the only witness") << true << "TF DF DA FF" << "TUUF";
+        QTest::newRow("until another one has seen the alert") << true << "TF DT DF" << "TTF";
+        QTest::newRow("or it is removed") << true << "TF DF -F" << "TUF";
+        QTest::newRow("a missing series is false after two evaluations") << true << "TA AA AA" << "TUF";
+    }
+
+    void anAlert_hasTheValueOfTheTable()
+    {
+        QFETCH(bool, isFiring);
+        QFETCH(QString, evaluations);
+        QFETCH(QString, expected);
+        JoinedAlert joined{.alert = {}, .missingEvaluations = 2};
+        joined.alert.state = isFiring ? AlertState::Alerting : AlertState::Pending;
+        QString values;
+        for (const QString &letters : evaluations.split(u' '))
+            values += QLatin1Char("FUT"[std::to_underlying(joined.evaluate(letters.toStdString()))]);
+        QCOMPARE(values, expected);
+    }
+};
+
+QTEST_GUILESS_MAIN(tst_ReplicaVerdict)
+#include "tst_replicaverdict.moc"
