@@ -22,6 +22,7 @@ const OTHER_MEANINGS: [meaning: string, words: string[], files: RegExp][] = [
   ['a language or a schema', ['graphite', 'mysql'], /sourcetypereader\.cpp|queries\/(sourcetypes|languages\/sql)\.ts/],
   ['a language', ['graphite'], /(settings\/annotations|editor\/(queryfields|steps)|queries\/languages)\.ts/],
   ['a file or payload format', ['prometheus', 'alertmanager'], /(importfiles|webhook|alertmanager(receivers|format|api))\.cpp/],
+  ['the form of an incident key', ['alertmanager'], /(notificationsmerge|integrationsettings|notificationdocument)\.cpp/],
   ["Terraform's name of an integration", ['alertmanager'], /integrations\/types\/alertmanager\.cpp/],
   ['the fixed output of a template function', ['prometheus'], /urlfunctions\.cpp/],
   ['a URL parameter', ['alertmanager'], /alerting\/(page|alertmanagers)\.tsx/],
