@@ -32861,6 +32861,11 @@ Browser: %3</translation>
         <comment>rules.metricNotChecked</comment>
         <translation>Die Metrik %1 konnte nicht geprüft werden, weil eine Abfrage an ihre Datenquelle fehlgeschlagen ist</translation>
     </message>
+    <message>
+        <source>It has no fallback, because no integration follows it.</source>
+        <comment>routing.noNextIntegration</comment>
+        <translation>Sie hat keinen Ersatz, weil keine Integration auf sie folgt.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

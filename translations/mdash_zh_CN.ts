@@ -32796,6 +32796,11 @@ IP 地址：%2
         <comment>rules.metricNotChecked</comment>
         <translation>无法检查指标 %1，因为对其数据源的查询失败</translation>
     </message>
+    <message>
+        <source>It has no fallback, because no integration follows it.</source>
+        <comment>routing.noNextIntegration</comment>
+        <translation>它没有后备，因为其后没有其他集成。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

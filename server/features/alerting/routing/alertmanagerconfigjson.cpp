@@ -12,6 +12,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+bool fallsBackToNext(const StoredIntegration &integration)
+{
+    const auto settings = JsonDocument::parse(integration.settings);
+    return settings && !settings->root()["fallbackAfter"].string().empty() && settings->root()["fallbackTo"].string().empty();
+}
+
 /// Further fields of a configuration, which are returned unchanged.
 constexpr std::string_view otherMembers[] = {"global", "inhibit_rules"};
 
@@ -35,7 +41,11 @@ void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsVi
             json.member(name, true);
         json.endObject();
         writeText(json, "provenance", each.provenance.toStdString());
-        writeWarnings(json, view == SettingsView::Reader ? UserTextList() : integrationWarnings(each) + templateWarnings(each, templates));
+        UserTextList warnings =
+            view == SettingsView::Reader ? UserTextList() : integrationWarnings(each) + templateWarnings(each, templates);
+        if (&each == &point.integrations.back() && fallsBackToNext(each))
+            warnings.append(userText("routing.noNextIntegration", u"It has no fallback, because no integration follows it."_s));
+        writeWarnings(json, warnings);
         json.endObject();
     }
     json.endArray();

@@ -89,11 +89,12 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
                 routing={routing}
                 onEdit={() => setEdited(contactPoint)}
               >
-                {integrationsOf(contactPoint).map((one, index) => (
+                {integrationsOf(contactPoint).map((one, index, all) => (
                   <IntegrationLine
                     key={one.uid}
                     name={contactPoint.name}
                     integration={one}
+                    hasNext={index < all.length - 1}
                     notifier={notifiers.find(({ type }) => type === one.type)}
                     last={deliveries?.find(({ name }) => name === contactPoint.name)?.integrations[index]}
                   />
@@ -171,11 +172,12 @@ function ContactPointCard({
 type LineProps = {
   name: string
   integration: Integration
+  hasNext: boolean
   notifier: Notifier | undefined
   last: Deliveries['integrations'][number] | undefined
 }
 
-function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.Element {
+function IntegrationLine({ name, integration, hasNext, notifier, last }: LineProps): JSX.Element {
   const { addresses, recipient, chatid, fallbackAfter, fallbackTo } = integration.settings
   const warnings = notifier?.deliverable === false ? [] : integration.warnings
   const at = Date.parse(last?.lastNotifyAttempt ?? '')
@@ -204,7 +206,7 @@ function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.
           <StateWord state="warning" word={warning} />
         </p>
       ))}
-      {fallbackAfter ? (
+      {fallbackAfter && (fallbackTo || hasNext) ? (
         <p class="caption soft">
           {fallbackTo
             ? t('alerting.fallsBackTo', String(fallbackAfter), String(fallbackTo))
