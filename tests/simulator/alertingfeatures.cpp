@@ -208,7 +208,7 @@ void AlertingFeatures::forget()
 void AlertingFeatures::stop()
 {
     m_outlet->abort();
-    static_cast<void>(m_shards.releaseAll(m_requests.database));
+    m_coordinator.leave(m_requests.database);
 }
 
 } // namespace mdash::simulator

@@ -188,6 +188,23 @@ def test_a_recording_rule_writes_to_each_replica_its_own_result(scenario, tmp_pa
         assert [[each["value"][1] for each in query(url, "twice")] for url in (first, second)] == [["2"], ["4"]]
 
 
+def test_series_that_only_a_failed_replica_has_leave_a_gap_in_another_target(scenario, pair):
+    def error():
+        [group] = scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid="sole")["data"]["groups"]
+        return group["rules"][0].get("lastError", "")
+
+    with HttpMock() as target:
+        pair.servers[0].set(sole=1)
+        add_source(scenario, "elsewhere", target.url).raise_for_status()
+        rule = threshold_rule("sole", pair.uid, record={"metric": "copy", "from": "A", "target_datasource_uid": "elsewhere"})
+        scenario.put_rules([rule | {"data": rule["data"][:1], "condition": ""}])
+        wait_until(lambda: target.requests, 60, "a write", 0.3)
+        pair.links[0].down()
+        wait_until(lambda: "Partial response" in error(), 60, "the gap", 0.3)
+        scenario.call("DELETE", "/api/v1/provisioning/alert-rules/sole")
+        scenario.call("DELETE", "/api/datasources/uid/elsewhere")
+
+
 def test_a_refused_sample_does_not_lose_the_others(scenario, tmp_path):
     with empty_prometheus(tmp_path) as url:
         wait_until(lambda: requests.get(f"{url}/-/ready", timeout=30).ok, 30, "Prometheus is ready")

@@ -146,6 +146,30 @@ def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_the_node_that_could_
     assert outage.statuses("locked", 2) == ["firing", "resolved"]
 
 
+@pytest.mark.once_on("postgres")
+def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_restarts_of_the_only_node(make_outage):
+    outage = make_outage(count=1, rules=("locked", "other", "idle"), has_links=False)
+    outage.wait_for_states(3)
+
+    def wait_for_evaluations():
+        before = len(outage.source.asked)
+        wait_until(lambda: sum(each["query"] == "locked" for each in outage.source.asked[before:]) > 2, 60, "evaluations", 0.5)
+
+    with locked_states(outage, ["locked"]):
+        for value in 9, 0:
+            outage.source.set(locked=value)
+            wait_for_evaluations()
+        for _ in range(2):
+            outage.nodes[0].stop()
+            outage.nodes[0].start()
+            wait_for_evaluations()
+    assert outage.statuses("locked", 2) == ["firing", "resolved"]
+    outage.nodes[0].stop()
+    outage.nodes[0].start()
+    wait_for_evaluations()
+    assert outage.statuses("locked") == ["firing", "resolved"]
+
+
 def test_locked_rows_hold_back_only_their_own_rules(make_outage):
     locked, others = [f"locked-{number}" for number in range(3)], [f"other-{number}" for number in range(7)]
     outage = make_outage(count=1, rules=locked + others, has_links=False)

@@ -5,5 +5,6 @@ mdash_add_feature(
         alertschedulerresults.cpp peerevaluation.cpp localrulestate.cpp transitionbacklog.cpp unrecordedmetrics.cpp
         grouporder.cpp nativehistogram.cpp serieswriter.cpp remotewrite.cpp rulestamps.cpp datasourcemonitor.cpp trackedrule.cpp
         definitioncheck.cpp sourcesettingscache.cpp statequeue.cpp statewriter.cpp trackedrulewrites.cpp trialalert.cpp
-        missingrulescheck.cpp replicaoutcome.cpp replicaverdict.cpp alertschedulerreplicas.cpp
+        missingrulescheck.cpp replicaoutcome.cpp replicaverdict.cpp alertschedulerreplicas.cpp handover.cpp replicamemory.cpp
+        successors.cpp
     ROUTES evaluationfeature.cpp shardowners.cpp shardsroutes.cpp)

@@ -8,8 +8,6 @@
 
 namespace mdash {
 
-Q_DECLARE_LOGGING_CATEGORY(lcEvaluation)
-
 namespace {
 
 constexpr Millis scheduleInterval{100};
@@ -83,10 +81,6 @@ AlertEvaluation::~AlertEvaluation()
     m_workers->stop();
     for (Storing &storing : m_storing)
         storing.thread.reset();
-    for (const EvaluationReport last = report(); const UnstoredRule &rule : last.unstored)
-        qCCritical(lcEvaluation).noquote()
-            << "stopping with changes of alerts that could not be stored; those that have ended are not notified"
-            << "org" << rule.orgId << "rule" << rule.uid << "reason" << rule.cause;
     m_keeping.reset();
 }
 
@@ -174,7 +168,7 @@ void AlertEvaluation::keep()
 void AlertEvaluation::leave()
 {
     if (m_coordinatorContext)
-        static_cast<void>(m_shards.releaseAll(*m_coordinatorContext->database));
+        m_coordinator.leave(*m_coordinatorContext->database);
     m_coordinatorContext.reset();
 }
 

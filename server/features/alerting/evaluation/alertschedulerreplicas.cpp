@@ -8,7 +8,7 @@ namespace mdash {
 
 void AlertScheduler::askLateServers(const EvaluationRun::Rule &rule, const AlertOutcome &outcome)
 {
-    const std::vector<ServerId> servers = rule.tracked->late.follow(outcome.servers);
+    const std::vector<ServerId> servers = rule.tracked->replicas.follow(outcome);
     if (servers.empty())
         return;
     std::unique_lock lock(m_mutex);
@@ -23,7 +23,7 @@ void AlertScheduler::beginLate(EvaluationRun::Rule rule)
     const AlertRule &definition = rule.rule->rule;
     const auto now = m_caches.time.now();
     if (!now || rule.tracked->rule() != rule.rule || m_caches.ruleRegistry.find(definition.orgId, definition.uid) != rule.tracked) {
-        rule.tracked->late.end(rule.lateServer.value_or(ServerId()), nullptr);
+        rule.tracked->replicas.end(rule.lateServer.value_or(ServerId()), nullptr);
         return leaveQueue(rule);
     }
     const auto onResults = [this, startedAt = m_clock.now()](const EvaluationRun::Rule &asked, TimePoint tick,
@@ -52,11 +52,11 @@ void AlertScheduler::evaluateLate(const EvaluationRun::Rule &rule, TimePoint tic
     const auto step = [this, rule, tick, responses, server] {
         const auto late = std::make_shared<const ServerOutcome>(evaluateServer(*rule.rule, tick, responses.copied(), server));
         const bool isCurrent = rule.tracked->rule() == rule.rule;
-        rule.tracked->late.end(server, isCurrent ? late : nullptr);
+        rule.tracked->replicas.end(server, isCurrent ? late : nullptr);
         if (isCurrent && rule.rule->settings.recording && late->failure == ServerOutcome::Failure::None)
             SeriesWriter(m_caches.shared, rule.tracked, rule.rule).writeLate(*late);
     };
-    const auto onFailure = [tracked = rule.tracked, server](const Error &) { tracked->late.end(server, nullptr); };
+    const auto onFailure = [tracked = rule.tracked, server](const Error &) { tracked->replicas.end(server, nullptr); };
     Work(rule.rule->workLabel, onFailure).run([&] { m_caches.shared.executor(step); });
 }
 

@@ -28,7 +28,7 @@ struct OutcomeAndCause
 OutcomeAndCause outcomeAndCauseOf(const EvaluationRun::Rule &rule, TimePoint tick, const QueryResults &results)
 {
     workFailPoint(FailPoint::WorkRule);
-    AlertOutcome outcome = evaluateResults(*rule.rule, tick, results, rule.tracked->late.outcomes());
+    AlertOutcome outcome = evaluateResults(*rule.rule, tick, results, rule.tracked->replicas.earlier());
     const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
     return {std::move(outcome), cause == results.end() ? std::nullopt : cause->second.error};
 }
@@ -106,6 +106,8 @@ void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome
     const TimePoint tick = outcome.tick;
     reportReplicas(*m_caches.shared.queries.replicas(), *rule.rule, outcome);
     askLateServers(rule, outcome);
+    if (rule.rule->settings.recording && rule.tracked->replicas.lacksSeries(outcome))
+        outcome.keepsAlerts |= !SeriesWriter(m_caches.shared, rule.tracked, rule.rule).writesToItsSource();
     // this server's own database, so not a failure of the rule
     if (error && error->messageId == QLatin1StringView("database.unavailable"))
         skip(rule, Skip::Database);

@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/evaluation/replicaverdict.h"
+#include "features/alerting/evaluation/successors.h"
 #include "features/alerting/evaluation/unrecordedmetrics.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/fingerprint.h"
@@ -77,23 +78,6 @@ bool setStateReason(AlertInstance &one, const std::string &reason)
     return std::exchange(one.annotations[stateReasonAnnotation], reason) != reason;
 }
 
-/// Whether @p rule would give another title, folder or fixed label to @p one.
-bool hasOutdatedLabels(const PreparedRule &rule, const AlertInstance &one)
-{
-    return std::ranges::any_of(rule.labelsFor(one.labels, {}), [&](const auto &label) {
-        const auto declared = rule.rule.labels.find(label.first), held = one.labels.find(label.first);
-        const bool isTemplate = declared != rule.rule.labels.end() && declared->second.find("{{") != std::string::npos;
-        return !isTemplate && (held == one.labels.end() || held->second != label.second);
-    });
-}
-
-/// What @p one becomes now that @p rule gives it other labels. Null if @p instances have no such alert.
-const AlertInstance *successorOf(const PreparedRule &rule, const AlertInstance &one, const AlertInstances &instances)
-{
-    const auto found = instances.find(labelsHashOf(rule.labelsFor(one.labels, {})));
-    return found == instances.end() ? nullptr : &found->second;
-}
-
 /// One evaluation.
 class Step
 {
@@ -123,8 +107,13 @@ public:
         const bool hasFailed = outcome.error && outcome.error->isError;
         if (!hasFailed)
             forEachWithEvidence(outcome, [this](AlertInstance &one, const ReplicaEvidence &evidence) {
-                if (joinVerdicts(one, evidence) == Truth::Unknown)
+                const Truth truth = joinVerdicts(one, evidence);
+                if (truth == Truth::Unknown)
                     m_unknown.insert(one.labelsHash);
+                const bool isOverdue =
+                    one.state == AlertState::Pending && m_tick - one.since > m_rule.rule.pendingFor + m_rule.schedule.interval;
+                if (truth == Truth::True && isOverdue && lacksAllWitnesses(one, evidence)) // this server has only just seen it
+                    one.since = m_tick;
             });
         for (std::size_t i = 0; i < outcome.series.size(); ++i)
             follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
@@ -178,9 +167,11 @@ private:
     /// A firing alert whose rule was moved or renamed lasts until its successor fires or is seen to be false. Returns false for any other.
     bool followSuccessor(AlertInstance &one)
     {
-        if (!one.isFiring() || one.lastTick == m_tick || m_rule.hasPrometheusLabels || isOfSource(one) || !hasOutdatedLabels(m_rule, one))
+        if (!one.isFiring() || one.lastTick == m_tick || isOfSource(one) || (one.reason != "Updated" && !hasOutdatedLabels(m_rule, one)))
             return false;
-        const AlertInstance *successor = successorOf(m_rule, one, m_update.instances);
+        if (!m_successors)
+            m_successors.emplace(m_rule, m_update.instances, m_tick);
+        const AlertInstance *successor = m_successors->of(one);
         if (!successor)
             return false;
         if (successor->isFiring())
@@ -496,15 +487,27 @@ private:
     const TimePoint m_tick;
     bool m_keepsAlerts = false;
     std::set<std::string> m_unknown; // the alerts whose replicas do not know that they have ended
+    std::optional<Successors> m_successors;
     MemoryCharge m_memory; // of annotations
     AlertStateUpdate m_update;
 };
 
+/// Gives the reason "Updated" to the firing alerts that a changed rule continues under other labels. @p created is what it makes of
+/// @p outcome alone.
+void markSucceeded(const PreparedRule &rule, AlertInstances &before, const AlertInstances &created, const AlertOutcome &outcome)
+{
+    const Successors successors(rule, created, outcome.tick);
+    for (auto &[hash, one] : before) {
+        const AlertInstance *successor = one.isFiring() && !created.contains(hash) && !isOfSource(one) ? successors.of(one) : nullptr;
+        if (successor && !before.contains(successor->labelsHash))
+            one.reason = "Updated";
+    }
+}
+
 /// Removes the instances that the changed @p rule no longer creates from @p before, and returns them. A series that is only missing from
 /// @p outcome stays, unless the outcome has others and none of them is known. So does an alert whose successor is pending or unknown.
-AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, const AlertOutcome &outcome)
+AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, const AlertInstances &created, const AlertOutcome &outcome)
 {
-    const AlertInstances created = advance(rule, {}, outcome).instances;
     std::set<std::string_view> returned;
     for (const AlertOutcome::Series &series : outcome.series)
         returned.insert(series.labelsHash);
@@ -518,7 +521,7 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
         if (created.contains(hash) || returned.contains(hash))
             continue;
         const bool isOutdated = hasOutdatedLabels(rule, one);
-        const bool awaitsSuccessor = isOutdated && one.isFiring() && (isUnknown || successorOf(rule, one, created));
+        const bool awaitsSuccessor = one.isFiring() && (one.reason == "Updated" || (isOutdated && isUnknown));
         if (rule.settings.recording || isOfSource(one) || (!awaitsSuccessor && (hasOtherSeries || isOutdated)))
             replaced.insert(before.extract(hash));
     }
@@ -560,9 +563,11 @@ AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::st
 
 AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
+    const AlertInstances created = before.empty() ? AlertInstances() : advance(rule, {}, outcome).instances;
+    markSucceeded(rule, before, created, outcome);
     if (rule.kind == RuleKind::Prometheus && !rule.settings.recording)
         return advance(rule, std::move(before), outcome);
-    AlertStateUpdate over = resolveAll(takeReplaced(rule, before, outcome), outcome.tick, "Updated");
+    AlertStateUpdate over = resolveAll(takeReplaced(rule, before, created, outcome), outcome.tick, "Updated");
     AlertStateUpdate update = advance(rule, std::move(before), outcome);
     update.hasOtherNormal = true;
     for (AlertTransition &transition : update.transitions) {

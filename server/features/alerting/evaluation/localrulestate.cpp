@@ -129,6 +129,17 @@ void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint store
         m_current.changed.insert(hash);
 }
 
+void LocalRuleState::inherit(const Handover &handover)
+{
+    for (const TransitionBacklog::Entry &entry : handover.entries) {
+        AlertInstance &one = m_current.instances[entry.instance.labelsHash] = entry.instance;
+        one.lastTick = m_tick;
+        for (const AlertTransition &transition : entry.transitions)
+            m_backlog.add(transition, one);
+    }
+    m_ruleVersion = handover.ruleVersion;
+}
+
 bool LocalRuleState::needsWrite(const AlertRuleState &stored, qint64 configVersion) const
 {
     if (stored.version == 0 || !m_backlog.entries().empty() || m_hasMovedTimers || m_current.hasOtherWitnesses ||

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertrecorder.h"
-#include "features/alerting/evaluation/transitionbacklog.h"
+#include "features/alerting/evaluation/handover.h"
 
 namespace mdash {
 
@@ -32,6 +32,9 @@ public:
     void advance(TimePoint tick, int ruleVersion, const std::function<AlertStateUpdate(AlertInstances)> &step);
     /// Makes the unstored changes continue from @p stored, which is current up to @p storedTo, a time before tick().
     void rebase(const AlertRuleState &stored, TimePoint storedTo);
+
+    /// Adds what another node could not store. Call right after the constructor.
+    void inherit(const Handover &handover);
 
     /// Whether the difference from @p stored must be written now.
     [[nodiscard]] bool needsWrite(const AlertRuleState &stored, qint64 configVersion) const;

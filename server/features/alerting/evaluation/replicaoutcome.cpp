@@ -90,6 +90,13 @@ bool hasFailedForGood(const ServerOutcome &each)
     return each.failure != ServerFailure::None && !each.server.isDown && !isAwaited(each);
 }
 
+/// The error of one server must then not silence the missing data of another.
+bool notifiesOnlyOfNoData(const AlertRule &rule)
+{
+    return (rule.noDataState == NoDataState::Alerting || rule.noDataState == NoDataState::NoData) &&
+           (rule.execErrState == ExecErrState::Ok || rule.execErrState == ExecErrState::KeepLast);
+}
+
 class ReplicaJoin
 {
 public:
@@ -98,7 +105,7 @@ public:
         m_joined.tick = tick;
     }
 
-    AlertOutcome run(const LateOutcomes &late)
+    AlertOutcome run(const EarlierResults &earlier)
     {
         for (ServerOutcome &each : m_all) {
             if (each.outcome.isDefect()) // it would not be reported otherwise
@@ -110,8 +117,14 @@ public:
             ServerOutcome &each = m_all[i];
             if (isOnlySlow && each.failure != ServerFailure::Slow && mayPass(each)) // EvaluationRun has retried it already
                 each.isLate = true;
-            const auto found = late.find(each.server.id);
-            add(i, found == late.end() ? nullptr : found->second.get());
+            const auto found = earlier.late.find(each.server.id);
+            add(i, found == earlier.late.end() ? nullptr : found->second.get());
+        }
+        const bool hasResult = std::ranges::any_of(m_joined.servers, &AlertOutcome::Server::isKnown);
+        for (ServerOutcome &each : m_all) {
+            each.server.isDown |= hasResult && earlier.leftOut.contains(each.server.id);
+            // Rules still read a server that responds, and must know that it lacks these samples.
+            m_joined.keepsAlerts |= m_rule.settings.recording && hasFailedForGood(each) && each.failure != ServerFailure::Unanswered;
         }
         if (m_joined.series.empty())
             explainEmptiness();
@@ -154,8 +167,6 @@ private:
             addNotice(replicaFailure(server.position, errorOf(each).text));
         else if (server.isKnown)
             addNotice(each.outcome.notices);
-        // Rules still read a server that responds, and must know that it lacks these samples.
-        m_joined.keepsAlerts |= m_rule.settings.recording && hasFailedForGood(each) && each.failure != ServerFailure::Unanswered;
     }
 
     void addSeries(std::size_t index, AlertOutcome::Series series)
@@ -196,7 +207,7 @@ private:
         } else if (std::ranges::any_of(m_all, isAwaited)) {
             m_joined.warning =
                 userText("evaluation.replicaAwaited", u"No replica has returned data, and one has not responded yet"_s).toStdString();
-        } else if (failed != m_all.end()) {
+        } else if (failed != m_all.end() && !(known != m_all.end() && notifiesOnlyOfNoData(m_rule.rule))) {
             m_joined.error = errorOf(*failed);
             m_joined.notices = {};
         } else { // no data, or all are down
@@ -255,49 +266,6 @@ std::vector<ServerOutcome> evaluateServers(const PreparedRule &rule, TimePoint t
 
 } // namespace
 
-LateOutcomes LateServers::outcomes() const
-{
-    const std::lock_guard lock(m_mutex);
-    return m_late ? m_late->first : LateOutcomes();
-}
-
-/// Series count once, so that they do not fill a pending period. An error or no data stands until the next response, as it does without
-/// replicas.
-std::vector<ServerId> LateServers::follow(const std::vector<AlertOutcome::Server> &servers)
-{
-    const std::lock_guard lock(m_mutex);
-    if (!m_late && std::ranges::none_of(servers, &AlertOutcome::Server::isLate))
-        return {};
-    if (!m_late)
-        m_late = std::make_unique<std::pair<LateOutcomes, std::set<ServerId>>>();
-    auto &[outcomes, asked] = *m_late;
-    std::vector<ServerId> toAsk;
-    for (const AlertOutcome::Server &server : servers) {
-        const auto late = outcomes.find(server.id);
-        const bool wasUsed = late != outcomes.end() && late->second->outcome.tick == server.lateTick;
-        if (wasUsed && (!server.isLate || !late->second->outcome.error))
-            outcomes.erase(late);
-        if (server.isLate && asked.insert(server.id).second)
-            toAsk.push_back(server.id);
-    }
-    return toAsk;
-}
-
-void LateServers::end(ServerId server, std::shared_ptr<const ServerOutcome> outcome)
-{
-    const std::lock_guard lock(m_mutex);
-    m_late->second.erase(server);
-    if (outcome)
-        m_late->first[server] = std::move(outcome);
-}
-
-void LateServers::dropOutcomes()
-{
-    const std::lock_guard lock(m_mutex);
-    if (m_late)
-        m_late->first.clear();
-}
-
 ServerOutcome evaluateServer(const PreparedRule &rule, TimePoint tick, const QueryResults &data, ServerId server)
 {
     for (ServerOutcome &each : evaluateServers(rule, tick, data)) {
@@ -309,10 +277,10 @@ ServerOutcome evaluateServer(const PreparedRule &rule, TimePoint tick, const Que
     return {{server}, std::move(outcome), hasFailed ? ServerFailure::Unanswered : ServerFailure::None};
 }
 
-AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data, const LateOutcomes &late)
+AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data, const EarlierResults &earlier)
 {
     std::vector<ServerOutcome> all = evaluateServers(rule, tick, data);
-    return all.empty() ? evaluateOneReplica(rule, tick, data) : ReplicaJoin(rule, tick, std::move(all)).run(late);
+    return all.empty() ? evaluateOneReplica(rule, tick, data) : ReplicaJoin(rule, tick, std::move(all)).run(earlier);
 }
 
 void reportReplicas(ReplicaMonitor &monitor, const PreparedRule &rule, AlertOutcome &outcome)

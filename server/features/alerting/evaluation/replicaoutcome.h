@@ -24,30 +24,46 @@ struct ServerOutcome
     Failure failure = Failure::None;
     bool isLate = false; // it is from an earlier evaluation time
 };
-using LateOutcomes = std::map<ServerId, std::shared_ptr<const ServerOutcome>>;
 
-/// The results of the replicas that a rule's evaluations do not wait for. Thread-safe.
-class LateServers
+/// What a rule's earlier evaluations say about its replicas.
+struct EarlierResults
+{
+    std::map<ServerId, std::shared_ptr<const ServerOutcome>> late{}; // that no evaluation has waited for
+    std::set<ServerId> leftOut{}; // they count as down for the rule
+};
+
+/// Carries what one rule has learnt about its replicas from one evaluation to the next. Thread-safe.
+class ReplicaMemory
 {
 public:
-    [[nodiscard]] LateOutcomes outcomes() const;
-    /// Call after each evaluation, which has used outcomes(). Returns the servers to ask; call end() for each.
-    [[nodiscard]] std::vector<ServerId> follow(const std::vector<AlertOutcome::Server> &servers);
+    [[nodiscard]] EarlierResults earlier() const;
+    /// Call after each evaluation, which has used earlier(). Returns the servers to ask; call end() for each.
+    [[nodiscard]] std::vector<ServerId> follow(const AlertOutcome &outcome);
     /// @p outcome may be null.
     void end(ServerId server, std::shared_ptr<const ServerOutcome> outcome);
+    /// Whether @p outcome may lack series only because their server has no result. Call for each outcome of a recording rule.
+    [[nodiscard]] bool lacksSeries(const AlertOutcome &outcome);
     /// Call when the rule has changed.
     void dropOutcomes();
 
 private:
+    struct Data : EarlierResults
+    {
+        std::set<ServerId> asked;
+        std::map<ServerId, TimePoint> knownTo; // the time of its last result that was not late
+        std::map<ServerId, std::set<std::string>> soleSeries; // that only it had, at its last result
+    };
+    Data &data();
+
     mutable std::mutex m_mutex;
-    std::unique_ptr<std::pair<LateOutcomes, std::set<ServerId>>> m_late; // with those that are being asked; null for most rules
+    std::unique_ptr<Data> m_data; // null without replicas
 };
 
 /// For the results of queries to @p server alone.
 [[nodiscard]] ServerOutcome evaluateServer(const PreparedRule &rule, TimePoint tick, const QueryResults &data, ServerId server);
-/// As evaluateOneReplica(), with the series of all replicas. One that has not responded is represented by its @p late outcome.
+/// As evaluateOneReplica(), with the series of all replicas. One that has not responded is represented by its late outcome.
 [[nodiscard]] AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data,
-                                           const LateOutcomes &late = {});
+                                           const EarlierResults &earlier = {});
 /// Tells @p monitor what each replica has given, and marks those that have outlasted its patience as down.
 void reportReplicas(ReplicaMonitor &monitor, const PreparedRule &rule, AlertOutcome &outcome);
 

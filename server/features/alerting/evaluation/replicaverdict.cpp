@@ -59,6 +59,13 @@ Truth joinVerdicts(const AlertInstance &alert, const ReplicaEvidence &evidence)
     return isUnknown || (hasLostWitness && !hasWitness) ? Truth::Unknown : Truth::False;
 }
 
+bool lacksAllWitnesses(const AlertInstance &alert, const ReplicaEvidence &evidence)
+{
+    return !alert.witnesses.empty() && std::ranges::none_of(evidence.servers, [&](const AlertOutcome::Server &server) {
+        return server.isKnown && findWitness(alert.witnesses, server) != alert.witnesses.end();
+    });
+}
+
 bool updateWitnesses(AlertInstance &alert, const ReplicaEvidence &evidence)
 {
     std::vector<AlertWitness> updated;

@@ -42,6 +42,8 @@ struct ReplicaEvidence
 };
 
 [[nodiscard]] Truth joinVerdicts(const AlertInstance &alert, const ReplicaEvidence &evidence);
+/// Whether @p alert has witnesses, of which none has a result.
+[[nodiscard]] bool lacksAllWitnesses(const AlertInstance &alert, const ReplicaEvidence &evidence);
 /// Adds the evaluation to the witnesses of @p alert. Returns true if what is stored of them has changed.
 bool updateWitnesses(AlertInstance &alert, const ReplicaEvidence &evidence);
 

@@ -173,7 +173,13 @@ void SeriesWriter::write(const AlertOutcome &outcome, Done done)
     std::vector<std::string> ended;
     if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid)
         std::ranges::set_difference(previous->labels, current->labels, std::back_inserter(ended));
-    const auto writes = current->labels.empty() && ended.empty() ? std::vector<Write>() : writesOf(outcome, ended);
+    if (outcome.keepsAlerts && !writesToItsSource()) { // it is unknown whether they have ended
+        ended.resize(std::min(ended.size(), AlertOutcome::maxInstances));
+        current->labels.insert(ended.begin(), ended.end());
+        ended.clear();
+    }
+    const bool isEmpty = ended.empty() && (current->labels.empty() || (outcome.series.empty() && outcome.keepsAlerts));
+    const auto writes = isEmpty ? std::vector<Write>() : writesOf(outcome, ended);
     if (writes && writes->empty()) {
         m_tracked->setWritten(current);
         return done(std::nullopt);
@@ -242,7 +248,7 @@ void SeriesWriter::send(const std::vector<Write> &writes, const OnWritten &done)
 
 void SeriesWriter::writeLate(const ServerOutcome &late)
 {
-    if (!m_shared.egress || m_rule->sourceUids() != std::set{m_targetUid}) // otherwise the next evaluation writes the joined series
+    if (!m_shared.egress || !writesToItsSource()) // otherwise the next evaluation writes the joined series
         return;
     AlertOutcome outcome{.tick = late.outcome.tick};
     outcome.ofReplicas = std::make_shared<const std::map<std::size_t, std::vector<AlertOutcome::Series>>>(

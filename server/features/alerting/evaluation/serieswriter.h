@@ -21,6 +21,8 @@ public:
     void write(const AlertOutcome &outcome, Done done);
     /// Gives a slow replica its own result.
     void writeLate(const ServerOutcome &late);
+    /// Then each replica gets its own result.
+    [[nodiscard]] bool writesToItsSource() const { return m_rule->sourceUids() == std::set{m_targetUid}; }
 
     /// The evaluation times before @p tick at which another node, or this one before a restart, may have made the last write.
     [[nodiscard]] std::set<TimePoint> ticksWrittenElsewhere(TimePoint tick) const;

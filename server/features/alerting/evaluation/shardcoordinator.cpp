@@ -90,6 +90,23 @@ bool ShardCoordinator::mayOnlyRead() const
     return work.isSuspended || work.isFailing(WorkMonitor::Work::States);
 }
 
+void ShardCoordinator::leave(Database &database)
+{
+    const auto rules = m_caches.ruleRegistry.rules();
+    for (const auto &rule : *rules) {
+        const auto handover = rule->handOver();
+        const PreparedRulePtr known = rule->rule();
+        if (const auto stored = handover ? storeHandover(database, known->rule.orgId, known->rule.uid, *handover) : Result<void>();
+            !stored) {
+            qCWarning(lcEvaluation).noquote() << "stopping with alerts that could neither be stored nor handed over"
+                                              << "rule" << known->rule.uid << "reason" << stored.error().detail;
+            if (stored.error().code == ErrorCode::Unavailable)
+                break;
+        }
+    }
+    static_cast<void>(m_caches.shards.releaseAll(database));
+}
+
 Result<void> ShardCoordinator::keepLeases(EvaluationContext &context)
 {
     return mayOnlyRead() ? Result<void>() : m_caches.shards.keepLeases(*context.database);
@@ -271,6 +288,7 @@ Result<void> ShardCoordinator::loadStates(EvaluationContext &context, const Aler
 {
     TRY(keepLeases(context));
     auto stored = TRY(AlertStatesStore(*context.database).of(orgId, uids));
+    const auto handovers = findHandovers(*context.database, orgId).value_or(std::map<QString, Handover>()); // must not stop all rules
     QHash<QString, AlertRuleState *> states;
     for (AlertRuleState &state : stored)
         states.insert(state.ruleUid, &state);
@@ -278,10 +296,12 @@ Result<void> ShardCoordinator::loadStates(EvaluationContext &context, const Aler
         const auto rule = m_caches.ruleRegistry.find(orgId, uid);
         const TimePoint evaluatedTo = storedToOf(*rule, snapshot);
         auto state = states.contains(uid) ? std::optional(std::move(*states.value(uid))) : std::nullopt;
-        if (m_caches.shards.epochOf(rule->shard()) > 0)
-            TRY(acquire(context, rule, std::move(state), evaluatedTo));
-        else
+        if (m_caches.shards.epochOf(rule->shard()) == 0) {
             rule->follow(std::move(state), evaluatedTo);
+            continue;
+        }
+        const auto handover = handovers.find(uid);
+        TRY(acquire(context, rule, std::move(state), evaluatedTo, handover == handovers.end() ? nullptr : &handover->second));
     }
     return {};
 }
@@ -320,7 +340,7 @@ void ShardCoordinator::reportBacklog()
 }
 
 Result<void> ShardCoordinator::acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule,
-                                       std::optional<AlertRuleState> state, TimePoint evaluatedTo)
+                                       std::optional<AlertRuleState> state, TimePoint evaluatedTo, const Handover *handover)
 {
     const PreparedRulePtr known = rule->rule();
     const int shard = known->schedule.shard;
@@ -337,7 +357,10 @@ Result<void> ShardCoordinator::acquire(EvaluationContext &context, const std::sh
     }
     if (m_caches.shards.mode() != EvaluationMode::All && state && state->ruleVersion == known->rule.version)
         rule->skipTo(std::max(state->lastTick, evaluatedTo));
+    const AlertRuleState handedOver = handover && state ? *state : AlertRuleState{known->rule.orgId, known->rule.uid};
     rule->acquire(std::move(state), evaluatedTo);
+    if (handover)
+        rule->inherit(handedOver, *handover);
     m_schedulePersist(rule);
     return {};
 }

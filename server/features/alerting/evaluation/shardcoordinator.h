@@ -36,6 +36,8 @@ public:
     void reloadRules() { m_areRulesStale = true; }
     /// As of the last round. Callable from any thread.
     [[nodiscard]] EvaluationReport report() const;
+    /// Releases the shards of a stopping node, and leaves the alerts that it could not store to their next owners.
+    void leave(Database &database);
 
 private:
     /// Updates the leases, the rules and their states.
@@ -64,7 +66,7 @@ private:
     void reportBacklog();
     void regroupAfterEdits(const AlertClusterSnapshot &snapshot);
     Result<void> acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
-                         TimePoint evaluatedTo);
+                         TimePoint evaluatedTo, const Handover *handover);
     /// Resolves the alerts of deleted rules.
     Result<void> resolveDeleted(EvaluationContext &context, TimePoint now);
     Result<void> resolveDeleted(EvaluationContext &context, AlertRuleState state, TimePoint now);

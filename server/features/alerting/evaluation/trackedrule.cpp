@@ -46,7 +46,7 @@ void TrackedRule::change(PreparedRulePtr rule)
     m_hasOtherRoutes = m_hasOtherRoutes || ownRoutesText(rule->settings.routes) != ownRoutesText(m_rule->settings.routes);
     m_rule = std::move(rule);
     m_results.clear();
-    late.dropOutcomes();
+    replicas.dropOutcomes();
     m_newestResult = m_computedTo.load();
     m_mayDiffer = true;
     m_startedTick = TimePoint();

@@ -89,6 +89,10 @@ public:
     [[nodiscard]] bool isHeld() const { return m_isHeld; }
     /// @p state is the stored state, or nullopt if there is none. The rule is recorded up to @p evaluatedTo.
     void acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
+    /// Continues from what the last owner could not store, if that is still current. Call after acquire().
+    void inherit(const AlertRuleState &stored, const Handover &handover);
+    /// Nullopt if all alerts that have fired are stored.
+    [[nodiscard]] std::optional<Handover> handOver();
     void release();
     /// The newest state, stored or not. Empty unless the rule is held.
     [[nodiscard]] AlertInstances instances();
@@ -132,7 +136,7 @@ public:
     [[nodiscard]] std::shared_ptr<const WrittenSeries> written() const;
     void setWritten(std::shared_ptr<const WrittenSeries> written);
 
-    LateServers late;
+    ReplicaMemory replicas;
 
 private:
     struct BufferedResult
@@ -189,6 +193,7 @@ private:
     std::unique_ptr<Pause> m_pause;
     std::list<BufferedResult> m_lastResult; // at most one, while it is unstored; needed again if the stored state replaces this node's
     bool m_isWriting = false;
+    TimePoint m_inheritedTick{};
     TimePoint m_regroupsAt{}; // when findChange() last asked for a write that only regroups
 
     std::atomic<bool> m_isHeld{false}, m_isPutOff{false};

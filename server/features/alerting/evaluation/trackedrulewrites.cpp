@@ -161,6 +161,33 @@ void TrackedRule::endWrite(const StateWrite &write, StateClaim claim)
     setUnstored(nullptr);
 }
 
+std::optional<Handover> TrackedRule::handOver()
+{
+    const std::lock_guard lock(m_stateMutex);
+    if (!m_isHeld)
+        return std::nullopt;
+    Handover handover{m_stored.version, m_state->ruleVersion(), m_state->tick()};
+    for (const auto &[hash, entry] : m_state->backlog().entries()) {
+        if (entry.hasFired())
+            handover.entries.push_back(entry);
+    }
+    return handover.entries.empty() ? std::nullopt : std::optional(std::move(handover));
+}
+
+void TrackedRule::inherit(const AlertRuleState &stored, const Handover &handover)
+{
+    const int ruleVersion = rule()->rule.version;
+    const std::lock_guard lock(m_stateMutex);
+    const bool isCurrent =
+        handover.stateVersion == stored.version && handover.ruleVersion <= ruleVersion && handover.tick > stored.lastTick;
+    if (!m_isHeld || m_isWriting || !isCurrent || handover.tick == m_inheritedTick)
+        return;
+    m_inheritedTick = handover.tick;
+    m_state = std::make_unique<LocalRuleState>(stored, std::max(handover.tick, m_appliedTo.load()), m_budget);
+    m_state->inherit(handover);
+    m_computedTo = m_appliedTo = m_state->tick();
+}
+
 void TrackedRule::abandonWrite()
 {
     const std::lock_guard lock(m_stateMutex);

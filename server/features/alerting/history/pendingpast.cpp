@@ -97,7 +97,10 @@ private:
         if (changes.empty() || changes.front().from != AlertState::Pending || changes.front().instance.reason.empty())
             return std::nullopt;
         const AlertInstance &ended = changes.front().instance;
-        const auto failures = TRY(readFailures(ended.since - 3 * m_rule.interval, pending.since)); // a missing series ends that much later
+        auto failures = TRY(readFailures(ended.since - 3 * m_rule.interval, pending.since)); // a missing series ends that much later
+        // A failure that the rule treats as normal leaves no other trace, so only that evaluation is known to have failed.
+        if ((ended.reason == "Error" || ended.reason == "NoData") && pending.since <= ended.since + m_rule.interval)
+            failures.push_back({ended.since, pending.since, ended.reason == "Error" ? SourceFailed : NoData});
         TimePoint failingSince = pending.since;
         for (const PendingPeriodPart &failure : failures)
             failingSince = failure.to >= failingSince ? std::min(failingSince, failure.from) : failingSince;

@@ -243,6 +243,7 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
     }
     EgressRequest request = forwarded.request;
     const QString host = QUrl(fromUtf8(request.url)).host();
+    const QString address = QUrl(fromUtf8(request.url)).adjusted(QUrl::RemoveUserInfo).authority();
     constexpr std::size_t batch = 500;
     const TimePoint now = databaseTime();
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
@@ -258,7 +259,7 @@ void AlertForwarder::post(const ForwardedAlerts &forwarded, const std::shared_pt
         }
         json.endArray();
         ++line->open;
-        const RefusedAlerts posted{alerts[first].orgId, static_cast<qint64>(std::min(batch, alerts.size() - first)), now, host, now};
+        const RefusedAlerts posted{alerts[first].orgId, static_cast<qint64>(std::min(batch, alerts.size() - first)), now, address, now};
         whenFinished(forwarded.egress->send(request), [line, host, posted, url = request.url,
                                                        failures = m_failures](const Result<EgressResponse> &response) {
             const bool hasFailed = !response || response->status / 100 != 2;

@@ -76,6 +76,7 @@ const QStringList contentTables{
     u"provisioned_folder"_s,
     u"source_choice"_s,
     u"former_source"_s,
+    u"cluster_handover"_s,
     u"annotation"_s,
     u"annotation_tag"_s,
     u"library_element"_s,

@@ -280,20 +280,18 @@ private Q_SLOTS:
         QCOMPARE(instanceOf("host", "b")->resolvedAt, fromEpochMillis(20'000));
     }
 
-    void changedRule_endsTheAlertsWithItsFormerLabels()
+    void changedRule_endsTheAlertsWithItsFormerLabels_onceItsQuerySucceeds()
     {
-        for (const bool fails : {false, true}) {
-            init();
-            at(10, {"a"});
-            const std::string former = instanceOf("host", "a")->labelsHash;
-            m_rule.labels["owner"] = "storage";
-            const PreparedRule rule(m_rule);
-            const TimePoint tick = fromEpochMillis(20'000);
-            follow(advanceChanged(rule, m_instances, fails ? foundError(tick) : found(rule, tick, {"a"})));
-            QCOMPARE(m_instances.at(former).reason, "Updated");
-            QCOMPARE(m_instances.at(former).resolvedAt, tick);
-            QCOMPARE(instanceOf("owner", "storage")->startsAt, tick);
-        }
+        at(10, {"a"});
+        const std::string former = instanceOf("host", "a")->labelsHash;
+        m_rule.labels["owner"] = "storage";
+        const PreparedRule rule(m_rule);
+        follow(advanceChanged(rule, m_instances, foundError(fromEpochMillis(20'000))));
+        QCOMPARE(m_instances.at(former).state, AlertState::Alerting);
+        const TimePoint tick = fromEpochMillis(30'000);
+        follow(mdash::advance(rule, m_instances, found(rule, tick, {"a"})));
+        QCOMPARE(m_instances.at(former).reason, "Updated");
+        QCOMPARE(m_instances.at(former).resolvedAt, tick);
     }
 
     void changedLabels_endNoAlertWhileNoSuccessorCanBegin()

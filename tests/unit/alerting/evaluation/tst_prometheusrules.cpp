@@ -135,6 +135,22 @@ private Q_SLOTS:
         QCOMPARE(at(5'000, failed(ErrorCode::BadGateway)), "Down Alerting");
     }
 
+    void relabelledAlert_endsAsUpdated_onceItsSuccessorFires()
+    {
+        for (const Labels &labels : {Labels{{"team", "b"}}, Labels{}, Labels{{"team", "a"}, {"value", "{{ $value }}"}}}) {
+            init();
+            m_rule.labels = {{"team", "a"}};
+            at(10, host("a"));
+            const std::string former = first().labelsHash;
+            m_rule.labels = labels;
+            m_rule.pendingFor = 20s;
+            QCOMPARE(at(20, host("a"), advanceChanged), "Down Alerting, Down Pending");
+            QCOMPARE(at(30, host("a")), "Down Alerting, Down Pending");
+            QCOMPARE(at(40, host("a")), "Down Alerting");
+            QCOMPARE(m_state.instances.at(former).annotations.at(stateReasonAnnotation), "Updated");
+        }
+    }
+
     void heartbeat_resolvesThreeMinutesAfterItsDataSourceFails()
     {
         m_rule = imported(u"vector(1)"_s);

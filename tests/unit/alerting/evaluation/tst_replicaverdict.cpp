@@ -1,3 +1,4 @@
+#include "features/alerting/evaluation/replicaoutcome.h"
 #include "features/alerting/evaluation/replicaverdict.h"
 
 #include <QTest>
@@ -66,6 +67,16 @@ private slots:
         for (const QString &letters : evaluations.split(u' '))
             values += QLatin1Char("FUT"[std::to_underlying(joined.evaluate(letters.toStdString()))]);
         QCOMPARE(values, expected);
+    }
+
+    void aLateResult_countsOnlyIfTheServerHasNoNewerOne()
+    {
+        for (const qint64 lateAt : {10'000, 30'000}) {
+            ReplicaMemory memory;
+            QVERIFY(memory.follow({.tick = fromEpochMillis(20'000), .servers = {{{.id = ServerId{1}}, true}}}).empty());
+            memory.end(ServerId{1}, std::make_shared<ServerOutcome>(ServerOutcome{{}, {.tick = fromEpochMillis(lateAt)}}));
+            QCOMPARE(memory.earlier().late.empty(), lateAt < 20'000);
+        }
     }
 };
 

@@ -1,0 +1,85 @@
+#include "features/alerting/evaluation/replicaoutcome.h"
+
+#include <algorithm>
+
+namespace mdash {
+
+ReplicaMemory::Data &ReplicaMemory::data()
+{
+    if (!m_data)
+        m_data = std::make_unique<Data>();
+    return *m_data;
+}
+
+EarlierResults ReplicaMemory::earlier() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_data ? EarlierResults{m_data->late, m_data->leftOut} : EarlierResults();
+}
+
+/// Series count once, so that they do not fill a pending period. An error or no data stands until the next response, as it does without
+/// replicas.
+std::vector<ServerId> ReplicaMemory::follow(const AlertOutcome &outcome)
+{
+    const std::lock_guard lock(m_mutex);
+    std::vector<ServerId> toAsk;
+    for (const AlertOutcome::Server &server : outcome.servers) {
+        Data &known = data();
+        const bool isCurrent = server.isKnown && !server.isLate;
+        if (isCurrent)
+            known.knownTo[server.id] = outcome.tick;
+        const auto late = known.late.find(server.id);
+        const bool wasUsed = late != known.late.end() && late->second->outcome.tick == server.lateTick;
+        if (isCurrent || (wasUsed && (!server.isLate || !late->second->outcome.error)))
+            known.late.erase(server.id);
+        if (server.isDown)
+            known.leftOut.insert(server.id);
+        else
+            known.leftOut.erase(server.id);
+        if (server.isLate && known.asked.insert(server.id).second)
+            toAsk.push_back(server.id);
+    }
+    return toAsk;
+}
+
+void ReplicaMemory::end(ServerId server, std::shared_ptr<const ServerOutcome> outcome)
+{
+    const std::lock_guard lock(m_mutex);
+    data().asked.erase(server);
+    if (outcome && outcome->outcome.tick > data().knownTo[server])
+        data().late[server] = std::move(outcome);
+}
+
+bool ReplicaMemory::lacksSeries(const AlertOutcome &outcome)
+{
+    if (outcome.servers.empty())
+        return false;
+    using enum AlertOutcome::Verdict;
+    const std::lock_guard lock(m_mutex);
+    bool lacksSome = std::ranges::none_of(outcome.servers, &AlertOutcome::Server::isKnown);
+    for (std::size_t i = 0; i < outcome.servers.size(); ++i) {
+        std::set<std::string> &sole = data().soleSeries[outcome.servers[i].id];
+        const bool isKnown = outcome.servers[i].isKnown;
+        if (isKnown)
+            sole.clear();
+        for (const AlertOutcome::Series &series : outcome.series) {
+            if (!isKnown)
+                sole.erase(series.labelsHash);
+            else if (series.verdicts[i] != Absent && std::ranges::count(series.verdicts, Absent) + 1 == std::ssize(series.verdicts))
+                sole.insert(series.labelsHash);
+        }
+        lacksSome |= !isKnown && !sole.empty();
+    }
+    return lacksSome;
+}
+
+void ReplicaMemory::dropOutcomes()
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_data)
+        return;
+    m_data->late.clear();
+    m_data->soleSeries.clear();
+}
+
+} // namespace mdash
