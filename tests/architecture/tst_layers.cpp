@@ -265,7 +265,7 @@ private Q_SLOTS:
 
     void earlierReleases_areNamedOnlyInMigrations()
     {
-        static const QRegularExpression release(uR"((?<![\d."])0\.\d\.0(?!\.\d)|[Rr]elease [2-4]\b)"_s);
+        static const QRegularExpression release(uR"((?<![\d.\x22])0\.\d\.0(?!\.\d)|[Rr]elease [2-4]\b)"_s);
         for (const QString &path : sources()) {
             if (!isMigration(path) && !path.contains("/previousrelease."_L1))
                 QVERIFY2(!textOf(path).contains(release), qPrintable(path));

@@ -29,6 +29,24 @@ int shardOfDeleted(const AlertRuleState &state)
     return EvaluationSchedule::of(rule).shard;
 }
 
+void handOverUnstored(Database &database, RuleRegistry &registry)
+{
+    const auto rules = registry.rules();
+    for (const auto &rule : *rules) {
+        const auto handover = rule->isHeld() ? rule->handOver() : std::nullopt;
+        if (!handover)
+            continue;
+        const PreparedRulePtr known = rule->rule();
+        const auto stored = storeHandover(database, known->rule.orgId, known->rule.uid, *handover);
+        if (stored)
+            continue;
+        qCWarning(lcEvaluation).noquote() << "failed to hand over alerts that are not stored"
+                                          << "rule" << known->rule.uid << "reason" << stored.error().detail;
+        if (stored.error().code == ErrorCode::Unavailable)
+            return;
+    }
+}
+
 } // namespace
 
 ShardCoordinator::ShardCoordinator(Caches caches, const BootClock &clock, SchedulePersist schedulePersist)
@@ -43,6 +61,8 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
         if (const auto rule = m_caches.ruleRegistry.find(OrgId{each.orgId}, each.uid))
             unstored.set(static_cast<std::size_t>(rule->shard()));
     }
+    if (!mayHold && m_caches.shards.heldCount() > 0) // the shards are released next
+        handOverUnstored(*context.database, m_caches.ruleRegistry);
     auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold, unstored));
     m_caches.time.set(snapshot.now, requested);
     TRY(syncRules(context, snapshot));
@@ -92,18 +112,7 @@ bool ShardCoordinator::mayOnlyRead() const
 
 void ShardCoordinator::leave(Database &database)
 {
-    const auto rules = m_caches.ruleRegistry.rules();
-    for (const auto &rule : *rules) {
-        const auto handover = rule->handOver();
-        const PreparedRulePtr known = rule->rule();
-        if (const auto stored = handover ? storeHandover(database, known->rule.orgId, known->rule.uid, *handover) : Result<void>();
-            !stored) {
-            qCWarning(lcEvaluation).noquote() << "stopping with alerts that could neither be stored nor handed over"
-                                              << "rule" << known->rule.uid << "reason" << stored.error().detail;
-            if (stored.error().code == ErrorCode::Unavailable)
-                break;
-        }
-    }
+    handOverUnstored(database, m_caches.ruleRegistry);
     static_cast<void>(m_caches.shards.releaseAll(database));
 }
 

@@ -182,6 +182,8 @@ void TrackedRule::inherit(const AlertRuleState &stored, const Handover &handover
         handover.stateVersion == stored.version && handover.ruleVersion <= ruleVersion && handover.tick > stored.lastTick;
     if (!m_isHeld || m_isWriting || !isCurrent || handover.tick == m_inheritedTick)
         return;
+    if (m_state->hasAdvanced() && m_state->tick() >= handover.tick) // its own results reach further
+        return;
     m_inheritedTick = handover.tick;
     m_state = std::make_unique<LocalRuleState>(stored, std::max(handover.tick, m_appliedTo.load()), m_budget);
     m_state->inherit(handover);

@@ -135,7 +135,7 @@ private Q_SLOTS:
             const auto admitted = queue.admit();
             rounds.append(admitted.size());
             for (const EvaluationRun::Rule &each : admitted) {
-                queue.adapt(*each.rule, took, took == 30s);
+                queue.adapt(each, took, took == 30s);
                 queue.leave(each);
             }
         }
@@ -154,7 +154,7 @@ private Q_SLOTS:
             const auto admitted = queue.admit();
             QCOMPARE(admitted.size(), expected);
             for (const EvaluationRun::Rule &each : admitted) {
-                queue.adapt(*each.rule, 30s, true);
+                queue.adapt(each, 30s, true);
                 queue.leave(each);
             }
         }
@@ -180,7 +180,7 @@ private Q_SLOTS:
                 const EvaluationRun::Rule ended = running.extract(running.begin()).mapped();
                 EvaluationQueue::Cost &cost = costs[ended.rule];
                 cost = ended.rule == quick ? EvaluationQueue::Cost{1s} : EvaluationQueue::Cost{timeout, cost.timeouts + 1};
-                queue.adapt(*ended.rule, cost.took, cost.timeouts > 0);
+                queue.adapt(ended, cost.took, cost.timeouts > 0);
                 queue.leave(ended);
                 due.emplace((now / interval + 1) * interval, ended.rule);
             }

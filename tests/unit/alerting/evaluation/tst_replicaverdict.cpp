@@ -38,7 +38,7 @@ class tst_ReplicaVerdict : public QObject
 {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void anAlert_hasTheValueOfTheTable_data()
     {
         QTest::addColumn<bool>("isFiring");
