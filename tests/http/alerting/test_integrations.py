@@ -216,7 +216,8 @@ def test_administrators_choose_who_gets_alerts(node, incident):
 @pytest.mark.parametrize("kind", SERVICES)
 def test_a_huge_alert_is_truncated_to_the_limit_of_the_service(node, services, kind):
     alert = {"labels": {f"k8s.label-{i}": "🔥<" * 60 for i in range(30)}, "annotations": {"summary": '"é\n' * 15000}}
-    assert not sent(node, services, kind, alert, sendTagsAs="both", priority="P2" if kind == "opsgenie" else "2").problem
+    priority = {"opsgenie": "P2", "mattermost": {"priority": "urgent"}}.get(kind, "2")
+    assert not sent(node, services, kind, alert, sendTagsAs="both", priority=priority).problem
 
 
 def test_labels_stay_text(node, services):

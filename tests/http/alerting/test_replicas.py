@@ -124,12 +124,12 @@ def test_an_error_of_the_only_replica_with_the_series_resolves_nothing(scenario,
 
     names, first = ["refused", "overloaded"], pair.servers[0]
     first.set(refused=9, overloaded=9)
-    scenario.put_rules([threshold_rule(name, pair.uid, noDataState="NoData") for name in names])
+    scenario.put_rules([threshold_rule(name, pair.uid, noDataState="NoData", execErrState="Error") for name in names])
     for name in names:
         scenario.notified(name, 1)
     first.refusals["refused"], first.refusals["overloaded"] = 422, 503
-    wait_until(lambda: all("Alerts that are kept" in rule.get("lastError", "") for rule in rules()), 60, "the notices", 0.3)
-    assert [(rule["state"], [alert["state"] for alert in rule["alerts"]]) for rule in rules()] == [("firing", ["Alerting"])] * 2
+    wait_until(lambda: all(rule["health"] == "error" and len(rule["alerts"]) == 2 for rule in rules()), 60, "the errors", 0.3)
+    assert [sorted(alert["state"] for alert in rule["alerts"]) for rule in rules()] == [["Alerting", "Error"]] * 2
     for name in names:
         scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{name}")
 

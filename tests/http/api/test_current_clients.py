@@ -53,7 +53,7 @@ def test_a_rule_and_a_provisioning_file_can_name_the_receiver_empty(make_node):
 
 def test_a_placeholder_host_is_stored_with_a_warning_and_fails_its_test(node):
     point = {"name": "example", "type": "webhook", "settings": {"url": "127.0.0.1"}}
-    assert "does not start with http" in node.api()("POST", f"{PROVISIONING}/contact-points", json=point).json()["warnings"][0]
+    assert "starts with http" in node.api()("POST", f"{PROVISIONING}/contact-points", json=point).json()["warnings"][0]
     receivers = [{"name": "example", "grafana_managed_receiver_configs": [point]}]
     tested = node.api()("POST", f"{ALERTMANAGER}/config/api/v1/receivers/test", json={"receivers": receivers}).json()
     assert "http" in tested["receivers"][0]["grafana_managed_receiver_configs"][0]["error"]

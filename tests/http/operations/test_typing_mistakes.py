@@ -130,6 +130,7 @@ def test_stored_waits_in_months_stay_editable(make_node):
     node.stop()
     with contextlib.closing(sqlite3.connect(next(node.folder.rglob("*.db")))) as database, database:
         database.execute("UPDATE alert_rule SET definition = replace(definition, '7m', '1M')")
+        database.execute("UPDATE schema_state SET data_steps = 0")  # as before the upgrade
     node.start()
     own = scenario.call("GET", f"{PROVISIONING}/alert-rules/own")
     assert own["notification_settings"]["group_wait"] == "30d"

@@ -52,7 +52,8 @@ class tst_knowncrashes : public QObject
             _exit(0);
         }
         wait(nullptr);
-        return Crash::parse(QString::fromUtf8(file.readAll())).value_or(Crash());
+        QFile report(file.fileName()); // the reserved file has taken its place
+        return Crash::parse(QString::fromUtf8(report.open(QIODevice::ReadOnly) ? report.readAll() : QByteArray())).value_or(Crash());
     }
 
     static int recurse(int depth) { return depth < 0 ? 0 : 1 + recurse(depth + 1); }

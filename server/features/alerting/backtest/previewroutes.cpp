@@ -148,6 +148,20 @@ bool findRoutePath(const NotificationRoute &route, const NotificationRoute *want
     return &route == wanted;
 }
 
+/// A preview asks no replica again, so it leaves out those that have not responded.
+AlertOutcome previewedOutcomeOf(const PreparedRule &rule, TimePoint now, const QueryResults &results)
+{
+    AlertOutcome outcome = evaluateResults(rule, now, results);
+    EarlierResults unanswered;
+    for (const AlertOutcome::Server &server : outcome.servers) {
+        if (server.isLate)
+            unanswered.leftOut.insert(server.id);
+    }
+    if (outcome.series.empty() && !unanswered.leftOut.empty())
+        outcome.error = evaluateResults(rule, now, results, unanswered).error;
+    return outcome;
+}
+
 } // namespace
 
 void PreviewRoutes::declare(Router &router)
@@ -241,7 +255,7 @@ Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form
 {
     const PreparedRule prepared(rule, PreparedRule::Purpose::Request);
     const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
-    auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, now, results), memory, isServerAdmin));
+    auto preview = TRY(rulePreviewOf(prepared, previewedOutcomeOf(prepared, now, results), memory, isServerAdmin));
     if (form == Form::Preview)
         preview.steps = previewedStepsOf(prepared, now, results);
     if (form == Form::Alerts && preview.health == "error")

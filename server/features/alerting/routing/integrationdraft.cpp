@@ -334,7 +334,7 @@ StoredIntegration withoutSecretValues(const IntegrationDraft &draft)
     for (const auto &[name, secret] : draft.secrets)
         names.insert(name);
     for (const std::string &name : names) {
-        if (integrationTypeOf(integration.type).option(name))
+        if (integrationTypeOf(integration.type).option(name) || draft.secrets.contains(name))
             integration.secrets.try_emplace(name);
     }
     return integration;

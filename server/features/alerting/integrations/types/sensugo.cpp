@@ -61,6 +61,7 @@ IntegrationType sensuGoIntegration()
         .name = "Sensu Go",
         .description = sendsTo("Sensu Go"),
         .options = sensuGoOptions(),
+        .aliases = {{"apiKey", "apikey"}},
         .messageOption = "message",
         .mayRepeat = false,
         .requests = sensuGoRequests,
