@@ -129,7 +129,7 @@ def test_an_error_of_the_only_replica_with_the_series_resolves_nothing(scenario,
         scenario.notified(name, 1)
     first.refusals["refused"], first.refusals["overloaded"] = 422, 503
     wait_until(lambda: all(rule["health"] == "error" and len(rule["alerts"]) == 2 for rule in rules()), 60, "the errors", 0.3)
-    assert [sorted(alert["state"] for alert in rule["alerts"]) for rule in rules()] == [["Alerting", "Error"]] * 2
+    assert [sorted(alert["state"] for alert in rule["alerts"]) for rule in rules()] == [["Alerting", "Error (Error)"]] * 2
     for name in names:
         scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{name}")
 

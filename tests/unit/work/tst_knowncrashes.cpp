@@ -2,7 +2,7 @@
 #include "platform/work/knowncrashes.h"
 #include "support/testclock.h"
 
-#include <QTemporaryFile>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <csignal>
@@ -41,8 +41,9 @@ class tst_knowncrashes : public QObject
     /// Runs @p fault for panel() on a thread of a child process.
     static Crash reportOf(void (*fault)())
     {
-        QTemporaryFile file;
-        if (file.open() && fork() == 0) {
+        const QTemporaryDir directory;
+        QFile file(directory.filePath(u"report"_s));
+        if (fork() == 0) {
             const rlimit noCore{};
             setrlimit(RLIMIT_CORE, &noCore);
             for (const int signal : {SIGSEGV, SIGABRT})
@@ -52,8 +53,7 @@ class tst_knowncrashes : public QObject
             _exit(0);
         }
         wait(nullptr);
-        QFile report(file.fileName()); // the reserved file has taken its place
-        return Crash::parse(QString::fromUtf8(report.open(QIODevice::ReadOnly) ? report.readAll() : QByteArray())).value_or(Crash());
+        return Crash::parse(QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray())).value_or(Crash());
     }
 
     static int recurse(int depth) { return depth < 0 ? 0 : 1 + recurse(depth + 1); }

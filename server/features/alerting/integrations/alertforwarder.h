@@ -41,7 +41,7 @@ public:
     /// While rounds fail, each node resends the forwarded alerts that still fire.
     void resendWithoutDatabase(const ForwardingMemory::IsFiring &isFiring);
     void warnOfRefusals();
-    void report(JsonWriter &heartbeat) const { m_failures->report(heartbeat, databaseTime()); }
+    void report(JsonWriter &heartbeat) const { m_failures->report(heartbeat); }
 
 private:
     /// Shared with the in-flight requests.

@@ -28,21 +28,21 @@ std::vector<RefusedAlerts> ForwardingFailures::overdue(TimePoint now)
     constexpr std::chrono::seconds overdueAfter{30}, forgottenAfter{90};
     const std::lock_guard lock(m_mutex);
     std::erase_if(m_byTarget, [&](const auto &each) { return now - each.second.postedAt > forgottenAfter; });
-    std::vector<RefusedAlerts> all;
+    m_overdue.clear();
     for (const auto &[target, refused] : m_byTarget) {
         if (now - refused.since >= overdueAfter)
-            all.push_back(refused);
+            m_overdue.push_back(refused);
     }
-    return all;
+    return m_overdue;
 }
 
-void ForwardingFailures::report(JsonWriter &heartbeat, TimePoint now)
+void ForwardingFailures::report(JsonWriter &heartbeat)
 {
-    const std::vector<RefusedAlerts> all = overdue(now);
-    if (all.empty())
+    const std::lock_guard lock(m_mutex);
+    if (m_overdue.empty())
         return;
     heartbeat.key("refusedAlerts").beginArray();
-    for (const RefusedAlerts &each : all)
+    for (const RefusedAlerts &each : m_overdue)
         heartbeat.beginObject()
             .member("orgId", qint64{each.orgId.value})
             .member("alerts", each.alerts)

@@ -26,11 +26,13 @@ public:
     void record(const std::string &url, const RefusedAlerts &batch, bool hasFailed);
     /// Those that have lasted too long to be passing. A target to which nothing is posted any more is forgotten.
     [[nodiscard]] std::vector<RefusedAlerts> overdue(TimePoint now);
-    void report(JsonWriter &heartbeat, TimePoint now);
+    /// Writes the last result of overdue(), because a heartbeat cannot read the database's clock while its node starts or stops.
+    void report(JsonWriter &heartbeat);
 
 private:
     std::mutex m_mutex;
     std::map<std::pair<OrgId, std::string>, RefusedAlerts> m_byTarget;
+    std::vector<RefusedAlerts> m_overdue;
 };
 
 /// What the running nodes report.
