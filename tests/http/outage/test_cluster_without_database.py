@@ -104,10 +104,13 @@ def test_a_request_that_waits_is_answered_when_the_database_returns(pair, databa
     database_server.freeze()
     wait_for_outage(node)
     with ThreadPoolExecutor(1) as pool:
+        sent_at = time.monotonic()
         waiting = pool.submit(timed, lambda: person.request("GET", "/api/user"))
         database_server.thaw()
+        wait_until(lambda: metric(node, "md_db_up") == 1, 10, "the node reconnects")
+        was_back_in_time = time.monotonic() < sent_at + LEAST_WAIT
         answer, waited = waiting.result()
-    if ENFORCES_TIME_LIMITS or waited < LEAST_WAIT:  # that the node reconnects within the wait is a time limit
+    if ENFORCES_TIME_LIMITS or was_back_in_time or waited < LEAST_WAIT:  # only how fast the node reconnects is a time limit
         assert answer.status == 200
     elif answer.status != 200:
         assert_unavailable(answer)
