@@ -23,7 +23,25 @@ export const view = signal<View | undefined>(undefined)
 /** A page is on its way. */
 export const arriving = signal(false)
 
+/** One question for each form with edits. The page is left only if the user agrees. */
+export const leaveGuards = new Set<() => Promise<boolean>>()
+
 let routes: Route[] = []
+
+async function confirmLeaving(leave: () => void): Promise<void> {
+  const [confirm] = leaveGuards
+  if (confirm && !(await confirm())) return
+  leaveGuards.clear()
+  leave()
+}
+
+/** Back and Forward cannot be prevented, so the page returns to its address while it asks. */
+function onHistoryStep(): void {
+  const { path, query, hash } = place.peek()
+  if (leaveGuards.size === 0 || read().path === path) return void show()
+  history.pushState({ orgId: tabOrganisation() }, '', url(path) + (query.size > 0 ? `?${query}` : '') + hash)
+  void confirmLeaving(() => history.back())
+}
 
 function read(): Place {
   const base = basePath()
@@ -115,6 +133,7 @@ function arrived(): void {
 export function navigate(to: string, options: { replace?: boolean } = {}): void {
   const target = new URL(to.startsWith('?') || to.startsWith('#') ? to : url(to), location.href)
   if (target.href === location.href) return
+  if (leaveGuards.size > 0 && !options.replace && target.pathname !== location.pathname) return void confirmLeaving(() => navigate(to))
   const orgId = organisationIn(target.search)
   if (orgId && orgId !== tabOrganisation() && orgId !== organisationIn(location.search)) return location.assign(target)
   if (options.replace) history.replaceState(history.state, '', target)
@@ -153,6 +172,6 @@ export function startRouter(table: Route[]): void {
   routes = table
   for (const type of ['click', 'auxclick', 'contextmenu'] as const) document.addEventListener(type, nameOrganisation, true)
   document.addEventListener('click', onClick)
-  addEventListener('popstate', () => void show())
+  addEventListener('popstate', onHistoryStep)
   void show()
 }

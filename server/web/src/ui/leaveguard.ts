@@ -1,0 +1,21 @@
+import { useLayoutEffect, useMemo } from 'preact/hooks'
+import { leaveGuards } from '../app/router'
+import { confirmDiscard } from './saving'
+
+addEventListener('beforeunload', (event) => {
+  if (leaveGuards.size > 0) event.preventDefault()
+})
+
+/**
+ * While `isEdited`, asks before a link, a shortcut, Back or a reload leaves the page's path. Call the returned function before navigating
+ * away after a save or a deletion.
+ */
+export function useLeaveGuard(isEdited: boolean): () => void {
+  const guard = useMemo(() => () => confirmDiscard(), [])
+  const release = (): void => void leaveGuards.delete(guard)
+  useLayoutEffect(() => {
+    if (isEdited) leaveGuards.add(guard)
+    return release
+  }, [isEdited])
+  return release
+}
