@@ -41,7 +41,7 @@ Result<Resource> retryOnConflict(const std::function<Result<Resource>()> &attemp
 /// Whether @p body is @p item as listed by the trash, rather than an export from before the deletion or another object with the same name.
 bool isListedTrashItem(const ResourceBody &body, const TrashItem &item)
 {
-    return body.document.root()["metadata"]["deletionTimestamp"].isString() &&
+    return !item.isUidInUse && body.document.root()["metadata"]["deletionTimestamp"].isString() &&
            body.preconditions.uid == Resource{.id = item.id, .createdAt = item.createdAt}.uid(item.kind);
 }
 

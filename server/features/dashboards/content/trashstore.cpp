@@ -51,7 +51,8 @@ TrashItem readTrashItem(const Row &row)
                    .createdAt = row.integer(trashItemColumns["created_at"]),
                    .deletedAt = row.integer(trashItemColumns["updated_at"]),
                    .deletedById = row.id<UserId>(trashItemColumns["updated_by"]),
-                   .deletedBy = row.text(trashItemColumns["login"])};
+                   .deletedBy = row.text(trashItemColumns["login"]),
+                   .isUidInUse = !row.isNull(trashItemColumns.size())};
     if (!row.isNull(trashItemColumns["folder_id"])) {
         item.folderId = row.id<FolderId>(trashItemColumns["folder_id"]);
         item.roles = {rightOfNumber(row.integer(trashItemColumns["viewer_right"])).value_or(Right::None),
@@ -102,10 +103,7 @@ Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 
 
 Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filter)
 {
-    SqlConditions where(u"c.org_id = ? AND c.is_deletion = 1 AND c.kind IN (1, 2)"
-                        " AND NOT EXISTS (SELECT 1 FROM folder o WHERE c.kind = 1 AND o.org_id = c.org_id AND o.uid = c.uid)"
-                        " AND NOT EXISTS (SELECT 1 FROM dashboard o WHERE c.kind = 2 AND o.org_id = c.org_id AND o.uid = c.uid)"_s,
-                        {orgId});
+    SqlConditions where(u"c.org_id = ? AND c.is_deletion = 1 AND c.kind IN (1, 2)"_s, {orgId});
     if (filter.kind)
         where.add(u"c.kind = ?"_s, {static_cast<int>(*filter.kind)});
     if (filter.id != 0)
@@ -115,9 +113,10 @@ Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filte
     if (!filter.uid.isEmpty())
         where.add(u"c.uid = ?"_s, {filter.uid});
     return m_database.select(
-        trashItemColumns.select(
-            u"FROM content_change c"
-            " LEFT JOIN trash_item t ON t.kind = c.kind AND t.object_id = c.object_id LEFT JOIN user_account u ON u.id = c.updated_by"_s) +
+        u"SELECT "_s + trashItemColumns.list() +
+            u", COALESCE(f.id, d.id) FROM content_change c LEFT JOIN folder f ON c.kind = 1 AND f.org_id = c.org_id AND f.uid = c.uid"
+            " LEFT JOIN dashboard d ON c.kind = 2 AND d.org_id = c.org_id AND d.uid = c.uid"
+            " LEFT JOIN trash_item t ON t.kind = c.kind AND t.object_id = c.object_id LEFT JOIN user_account u ON u.id = c.updated_by"_s +
             where.sql + u" ORDER BY c.id DESC"_s,
         where.values, readTrashItem);
 }
@@ -169,10 +168,10 @@ Result<void> TrashStore::insertRow(OrgId orgId, const TrashItem &item, const QSt
         const qint64 number = TRY(FoldersStore(m_database).titleNumber(orgId, {.parentUid = folderUid, .title = item.title}));
         return m_database
             .execute(u"INSERT INTO folder (id, org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
-                     " updated_at, updated_by, title_number) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, c.data, c.version, ?,"
+                     " updated_at, updated_by, title_number) {ownid} SELECT c.object_id, c.org_id, ?, ?, ?, c.data, c.version, ?,"
                      " c.created_at, c.created_by, c.updated_at, c.updated_by, ? FROM content_change c WHERE "_s +
                          deletionOfItem,
-                     {folderUid, seq, number, kind, item.id})
+                     {item.uid, folderUid, item.title, seq, number, kind, item.id})
             .and_then(requireRow);
     }
     const QString onlyVersion =
@@ -183,11 +182,11 @@ Result<void> TrashStore::insertRow(OrgId orgId, const TrashItem &item, const QSt
         .and_then([&] {
             return m_database.execute(
                 u"INSERT INTO dashboard (id, org_id, uid, folder_uid, title, tags, version, changed_seq, created_at, created_by,"
-                " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, ?, c.version, ?, c.created_at,"
+                " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, ?, ?, ?, ?, c.version, ?, c.created_at,"
                 " c.created_by, v.created_at, v.created_by FROM content_change c"
                 " JOIN dashboard_version v ON v.dashboard_id = c.object_id AND v.version = c.version WHERE "_s +
                     deletionOfItem,
-                {folderUid, dashboardTagsJson(item.tags), seq, kind, item.id});
+                {item.uid, folderUid, item.title, dashboardTagsJson(item.tags), seq, kind, item.id});
         })
         .and_then(requireRow);
 }
@@ -230,7 +229,11 @@ Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, qint64 id
         TRY(m_database.execute(u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table)), {id}));
     for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
         TRY(m_database.execute(u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table)), {orgId, id}));
-    return {};
+    // See LibraryStore::keepForTrash().
+    return executeEach(
+        {u"DELETE FROM trash_library_element WHERE folder_id < 0 AND org_id = ? AND uid NOT IN (SELECT c.element_uid"
+         " FROM library_connection c JOIN trash_item t ON t.kind = 2 AND t.object_id = c.dashboard_id WHERE c.org_id = ?)"_s},
+        {orgId, orgId});
 }
 
 Result<void> TrashStore::remove(OrgId orgId, const TrashItem &item)

@@ -24,6 +24,7 @@ struct TrashItem
     /// 0 at the top level. Unset for an item of which only the latest version is left.
     std::optional<FolderId> folderId;
     RolePermissions roles; // at the time of deletion
+    bool isUidInUse = false; // by a newer object
 
     [[nodiscard]] bool isFolder() const { return kind == ContentKind::Folder; }
     /// Whether the item was in that folder, rather than in another one with the same uid.
@@ -58,7 +59,7 @@ public:
         qint64 id = 0, seq = 0;
         QString uid{};
     };
-    /// Most recently deleted first. Excludes items whose uid is in use again.
+    /// Most recently deleted first.
     [[nodiscard]] Result<std::vector<TrashItem>> list(OrgId orgId, const Filter &filter);
     /// Fails with InvalidInput if a deleted object had @p uid, unless the caller is an administrator. Deleted content is visible through
     /// any sufficiently old live object with its former owner's uid, so an old object must not take that uid.
@@ -76,7 +77,7 @@ public:
     using AttachmentsByItem = std::map<std::pair<ContentKind, qint64>, Attachments>;
     [[nodiscard]] Result<AttachmentsByItem> attachments(OrgId orgId);
 
-    /// Reinserts the object's row with its original id, and moves its public link or library elements back. Returns false if some of them
+    /// Reinserts the row with the id, uid and title of @p item, and moves its public link or library elements back. Returns false if some
     /// are lost because their uid or token is in use. Fails with NotFound like data().
     Result<bool> restore(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq);
     /// Deletes the item permanently. Its deletion stays in content_change for checkUidChange(), empty and with a negated kind. Fails with

@@ -110,7 +110,7 @@ Result<SavedDashboard> DashboardImport::import(const Principal &caller, const Im
     if (!flat)
         return tl::unexpected(flat.error());
     auto model = withInputs(flat->root(), command.inputs).and_then([](const std::string &text) {
-        return withTopLevelMembers(text, {{"id", "null"}});
+        return withTopLevelMembers(text, {{"id", "null"}, {"version", "0"}}); // a file's version says nothing about a stored dashboard
     });
     const auto filled = model.and_then([](const std::string &text) { return JsonDocument::parse(text); });
     if (!filled)
@@ -128,7 +128,15 @@ Result<SavedDashboard> DashboardImport::import(const Principal &caller, const Im
     save.folderUid = command.folderUid;
     save.folderId = command.folderId;
     save.overwrite = command.overwrite;
-    return m_dashboards.save(caller, save);
+    auto saved = m_dashboards.save(caller, save);
+    if (!saved && saved.error().messageId == "dashboards.versionMismatch"_L1) {
+        const QString uid = filled->root()["uid"].text();
+        const auto other = m_dashboards.get(caller, uid); // the caller may not see it
+        saved.error().detail = userText("dashboards.importUidTaken",
+                                        u"the dashboard \"%1\" has the same uid: overwrite it, or import a copy without the uid"_s,
+                                        other ? other->record.entry.title : uid);
+    }
+    return saved;
 }
 
 } // namespace mdash

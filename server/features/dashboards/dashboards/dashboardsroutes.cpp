@@ -305,8 +305,11 @@ Result<Response> DashboardsRoutes::restore(const Request &request, const Princip
         return tl::unexpected(view.error());
     BodyReader reader(body->root());
     const int number = reader.version("version");
+    const auto replaced = reader.optionalInteger("replacesVersion");
     if (const auto readable = reader.done(); !readable)
         return tl::unexpected(readable.error());
+    if (replaced && *replaced != view->record.entry.version)
+        return dashboardVersionMismatch();
     return m_dashboards.restore(caller, *view, number).map([&](const SavedDashboard &saved) { return Response::json(savedAnswer(saved, m_subUrl)); });
 }
 

@@ -1,5 +1,6 @@
 #include "features/dashboards/dashboards/dashboardsservice.h"
 
+#include "base/try.h"
 #include "features/dashboards/dashboards/dashboarderrors.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -162,14 +163,17 @@ Result<void> DashboardsService::moveToTrash(Transaction &transaction, const Prin
         .and_then([&] { return m_alerts ? m_alerts->remove(transaction, by.orgId, id, by.login) : Result<void>(); });
 }
 
-Result<void> DashboardsService::followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry,
-                                               std::string_view json, const JsonValue &model)
+Result<UserTextList> DashboardsService::followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry,
+                                                       std::string_view json, const JsonValue &model)
 {
     transaction.publish(u"dashboard"_s, entry.uid + u" 0 %1 %2"_s.arg(caller.orgId.value).arg(entry.version));
-    auto done = m_alerts && hasPanelAlerts(model) ? m_alerts->follow(transaction, caller.orgId, entry, json, caller.login) : Result<void>();
-    for (DashboardObserver *observer : m_observers)
-        done = done.and_then([&] { return observer->saved(transaction, caller, entry, model); });
-    return done;
+    TRY(m_alerts && hasPanelAlerts(model) ? m_alerts->follow(transaction, caller.orgId, entry, json, caller.login) : Result<void>());
+    UserTextList warnings;
+    for (DashboardObserver *observer : m_observers) {
+        TRY(observer->saved(transaction, caller, entry, model));
+        warnings += TRY(observer->restored(caller, model));
+    }
+    return warnings;
 }
 
 Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const QString &uid, const BeforeCommit &last)

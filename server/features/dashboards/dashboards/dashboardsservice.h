@@ -76,8 +76,8 @@ public:
     /// Provisioning removes what its files no longer have.
     Result<void> removeProvisioned(OrgId orgId, const QString &uid);
     /// Call in the transaction that restores a dashboard from the trash: panel alerts and other features follow it as after a save.
-    Result<void> followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry, std::string_view json,
-                                const JsonValue &model);
+    Result<UserTextList> followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry,
+                                        std::string_view json, const JsonValue &model);
     /// From now on the dashboard is one like those that people make.
     Result<void> releaseProvisioned(DashboardId id, const QString &uid);
 

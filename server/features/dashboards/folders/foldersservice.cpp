@@ -353,12 +353,12 @@ Result<void> FoldersService::removeTree(Transaction &transaction, const Principa
         dashboards.insert(dashboards.end(), inside->begin(), inside->end());
     }
     auto done = removeAlertRules(transaction, caller, *folders, withAlertRules);
+    for (const DashboardEntry &dashboard : dashboards) // first, so that they no longer use the library panels
+        done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
     for (const FolderEntry &each : *folders) {
         if (done && m_library)
             done = m_library->remove(transaction, caller.orgId, each.uid, caller.login);
     }
-    for (const DashboardEntry &dashboard : dashboards)
-        done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
     for (const FolderEntry &each : *folders)
         done = done.and_then([&] { return m_folders.remove(caller.orgId, each.id); });
     return done;

@@ -24,7 +24,7 @@ struct LibraryElement
     qint64 version = 1;
     std::string model;
     ContentPermission folder; // the store sets only its id
-    qint64 connections = 0;
+    qint64 connections = 0, connectionsInTrash = 0;
     LibraryStamp created, updated;
 };
 

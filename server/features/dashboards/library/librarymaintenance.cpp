@@ -16,6 +16,22 @@ Result<void> LibraryMaintenance::saved(Transaction &, const Principal &caller, c
     return uids.isEmpty() ? Result<void>() : m_store.connect(caller.orgId, dashboard.id, dashboard.version, uids);
 }
 
+Result<UserTextList> LibraryMaintenance::restored(const Principal &caller, const JsonValue &model)
+{
+    UserTextList warnings;
+    for (const QString &uid : libraryUidsIn(model)) {
+        const auto kept = TRY(m_store.takeKept(caller.orgId, uid));
+        if (kept)
+            TRY(insertIfMissing(caller, *kept));
+        const qint64 found = TRY(m_store.count(caller.orgId, {.uid = uid}));
+        if (found == 0)
+            warnings << userText("library.missingAfterRestore",
+                                 u"\"%1\" lacks the library panel %2: restore the panel's folder if it is in the trash"_s,
+                                 model["title"].text(), uid);
+    }
+    return warnings;
+}
+
 Result<void> LibraryMaintenance::dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids)
 {
     const auto added = TRY(m_store.unconnected(caller.orgId, dashboard.id, dashboard.version - 1, uids));
@@ -45,10 +61,15 @@ Result<void> LibraryMaintenance::importOne(const Principal &caller, qint64 folde
     const bool isPanel = exported["kind"].integer(LibraryElement::panel) == LibraryElement::panel && draft.model.isObject();
     if (!isPanel || draft.uid.isEmpty() || !applyLibraryDraft(draft, element))
         return {};
+    return insertIfMissing(caller, std::move(element));
+}
+
+Result<void> LibraryMaintenance::insertIfMissing(const Principal &caller, LibraryElement element)
+{
     const auto known = TRY(m_store.count(caller.orgId, {.uid = element.uid}));
     if (known > 0)
         return {};
-    const qint64 duplicates = TRY(m_store.count(caller.orgId, {.name = element.name, .folderIds = std::set{folderId}}));
+    const qint64 duplicates = TRY(m_store.count(caller.orgId, {.name = element.name, .folderIds = std::set{element.folder.id}}));
     if (duplicates > 0)
         element.name = u"%1 (%2)"_s.arg(element.name.left(200), element.uid);
     return m_store.insert(caller.orgId, element, caller.userId);

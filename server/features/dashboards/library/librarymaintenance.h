@@ -18,6 +18,7 @@ public:
     {}
 
     Result<void> saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model) override;
+    Result<UserTextList> restored(const Principal &caller, const JsonValue &model) override;
     /// Imports the panels in an export's `__elements` into the folder of @p dashboard. Skips uids that already exist.
     Result<void> imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements);
 
@@ -31,6 +32,7 @@ private:
     Result<void> dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids);
     Result<bool> maySee(const Principal &caller, FolderId folderId);
     Result<void> importOne(const Principal &caller, qint64 folderId, const JsonValue &exported);
+    Result<void> insertIfMissing(const Principal &caller, LibraryElement element);
 
     LibraryStore &m_store;
     FoldersStore &m_folders;

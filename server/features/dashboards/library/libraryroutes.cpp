@@ -24,7 +24,7 @@ void writeLibraryElement(JsonWriter &json, OrgId orgId, const LibraryElement &el
     json.member("type", element.type).member("description", element.description).rawMember("model", element.model);
     json.member("version", element.version).key("meta").beginObject().member("folderName", element.folder.title);
     json.member("folderUid", element.folder.uid).member("connectedDashboards", element.connections);
-    writeLibraryStamp(json, "created", element.created);
+    writeLibraryStamp(json.member("deletedDashboards", element.connectionsInTrash), "created", element.created);
     writeLibraryStamp(json, "updated", element.updated);
     json.endObject().endObject();
 }

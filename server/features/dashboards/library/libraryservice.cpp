@@ -173,9 +173,10 @@ Result<LibraryElement> LibraryService::change(const Principal &caller, const QSt
         TRY(requireOpenToViewers(caller.orgId, element));
     element.folder = target;
     const bool keepsUid = draft.uid.isEmpty() || draft.uid == uid;
-    const auto isWritten = (keepsUid ? Result<void>() : requireUnused(caller, element))
-                               .and_then([&] { return applyLibraryDraft(draft, element); })
-                               .and_then([&] { return draft.version == element.version ? m_store.update(element, caller.userId) : false; });
+    const auto isWritten =
+        (keepsUid ? Result<void>() : releaseUid(caller, element)).and_then([&] { return applyLibraryDraft(draft, element); }).and_then([&] {
+            return draft.version == element.version ? m_store.update(element, caller.userId) : false;
+        });
     if (!isWritten)
         return tl::unexpected(asLibraryNameTaken(isWritten.error()));
     if (!*isWritten)
@@ -199,10 +200,10 @@ Result<void> LibraryService::requireOpenToViewers(OrgId orgId, const LibraryElem
         u"library.moreOpen"_s);
 }
 
-Result<void> LibraryService::requireUnused(const Principal &caller, const LibraryElement &element)
+Result<void> LibraryService::releaseUid(const Principal &caller, const LibraryElement &element)
 {
     if (element.connections == 0)
-        return {};
+        return m_store.keepForTrash(caller.orgId, element);
     const auto visible = TRY(connections(caller, element));
     constexpr qsizetype maxNamed = 10;
     QStringList titles;
@@ -220,7 +221,7 @@ Result<qint64> LibraryService::remove(const Principal &caller, const QString &ui
     const LibraryElement element = TRY(get(caller, uid));
     if (element.folder.permission < Right::Edit)
         return tl::unexpected(accessDenied(u"library.panels:delete"_s));
-    TRY(requireUnused(caller, element));
+    TRY(releaseUid(caller, element));
     return m_store.remove(element.id).map([&] { return element.id; });
 }
 

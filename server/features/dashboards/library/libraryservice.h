@@ -46,7 +46,8 @@ public:
 private:
     Result<void> requireOpenToViewers(OrgId orgId, const LibraryElement &element);
     Result<ContentPermission> targetFolder(const Principal &caller, const LibraryDraft &draft);
-    Result<void> requireUnused(const Principal &caller, const LibraryElement &element);
+    /// Fails if dashboards use the element. Those in the trash get it back when they are restored.
+    Result<void> releaseUid(const Principal &caller, const LibraryElement &element);
 
     LibraryStore &m_store;
     ContentPermissionsService &m_permissions;

@@ -23,6 +23,7 @@ namespace {
 const QString liveConnections = u"library_connection c JOIN dashboard d ON d.id = c.dashboard_id AND d.version = c.dashboard_version"_s;
 const QString connectionsOfElement =
     u"(SELECT COUNT(*) FROM %1 WHERE c.org_id = e.org_id AND c.element_uid = e.uid)"_s.arg(liveConnections);
+const QString keptCopy = u"trash_library_element WHERE folder_id < 0 AND org_id = ? AND uid = ?"_s;
 
 constexpr Columns libraryColumns({"e.id",
                                   "e.uid",
@@ -34,6 +35,7 @@ constexpr Columns libraryColumns({"e.id",
                                   "e.model",
                                   "e.folder_id",
                                   {"connections", "%1"},
+                                  {"in_trash", "%2"},
                                   "e.created_at",
                                   "e.created_by",
                                   {"created_login", "cu.login"},
@@ -55,6 +57,7 @@ LibraryElement readLibraryRow(const Row &row)
             .model = row.utf8(libraryColumns["model"]),
             .folder = {.id = row.integer(libraryColumns["folder_id"])},
             .connections = row.integer(libraryColumns["connections"]),
+            .connectionsInTrash = row.integer(libraryColumns["in_trash"]),
             .created = {row.integer(libraryColumns["created_at"]), row.id<UserId>(libraryColumns["created_by"]),
                         row.text(libraryColumns["created_login"]), row.text(libraryColumns["created_email"])},
             .updated = {row.integer(libraryColumns["updated_at"]), row.id<UserId>(libraryColumns["updated_by"]),
@@ -83,9 +86,11 @@ SqlConditions elementsInFolder(OrgId orgId, const QString &folderUid)
 
 } // namespace
 
-QString LibraryStore::connectionCountSql()
+QString LibraryStore::trashCountSql() // without the trash's tables, which outage mode lacks
 {
-    return connectionsOfElement;
+    return u"(SELECT COUNT(*) FROM library_connection c WHERE c.org_id = e.org_id AND c.element_uid = e.uid"
+           " AND NOT EXISTS (SELECT 1 FROM dashboard d WHERE d.id = c.dashboard_id)"
+           " AND c.dashboard_version = (SELECT MAX(v.version) FROM dashboard_version v WHERE v.dashboard_id = c.dashboard_id))"_s;
 }
 
 SqlConditions LibraryStore::conditionsOf(OrgId orgId, const LibrarySearch &wanted) const
@@ -115,10 +120,10 @@ Result<std::vector<LibraryElement>> LibraryStore::search(OrgId orgId, const Libr
 {
     const SqlConditions where = conditionsOf(orgId, wanted);
     const QString sql =
-        libraryColumns.select(u"FROM (SELECT id FROM library_element%2 ORDER BY sort_name %3, id %3 LIMIT ? OFFSET ?) AS shown"
+        libraryColumns.select(u"FROM (SELECT id FROM library_element%3 ORDER BY sort_name %4, id %4 LIMIT ? OFFSET ?) AS shown"
                               " JOIN library_element e ON e.id = shown.id LEFT JOIN user_account cu ON cu.id = e.created_by"
-                              " LEFT JOIN user_account uu ON uu.id = e.updated_by ORDER BY e.sort_name %3, e.id %3"_s);
-    return m_database.select(sql.arg(connectionsOfElement, where.sql, wanted.isDescending ? u"DESC"_s : u"ASC"_s),
+                              " LEFT JOIN user_account uu ON uu.id = e.updated_by ORDER BY e.sort_name %4, e.id %4"_s);
+    return m_database.select(sql.arg(connectionsOfElement, trashCountSql(), where.sql, wanted.isDescending ? u"DESC"_s : u"ASC"_s),
                              where.paged(wanted.limit, wanted.offset), readLibraryRow);
 }
 
@@ -177,6 +182,31 @@ Result<void> LibraryStore::remove(qint64 id)
 {
     TRY(m_database.execute(u"DELETE FROM library_element WHERE id = ?"_s, {id}));
     return {};
+}
+
+Result<void> LibraryStore::keepForTrash(OrgId orgId, const LibraryElement &element)
+{
+    if (element.connectionsInTrash == 0)
+        return {};
+    const QString columns = u"id, org_id, uid, name, sort_name, kind, type, description, version, created_at, created_by, updated_at,"
+                            " updated_by, model"_s;
+    TRY(m_database.execute(u"DELETE FROM "_s + keptCopy, {orgId, element.uid}));
+    TRY(m_database.execute(
+        u"INSERT INTO trash_library_element (folder_id, %1) SELECT -1 - folder_id, %1 FROM library_element WHERE id = ?"_s.arg(columns),
+        {element.id}));
+    return {};
+}
+
+Result<std::optional<LibraryElement>> LibraryStore::takeKept(OrgId orgId, const QString &uid)
+{
+    const QString rows = keptCopy + u" AND (folder_id = -1 OR EXISTS (SELECT 1 FROM folder f WHERE f.id = -1 - folder_id))"_s;
+    const auto read = [&](const Row &row) {
+        return LibraryElement{0, uid, row.text(0), row.integer(1), row.text(2), row.text(3), 1, row.utf8(4), {.id = row.integer(5)}};
+    };
+    auto kept =
+        TRY(m_database.selectOne(u"SELECT name, kind, type, description, model, -1 - folder_id FROM "_s + rows, {orgId, uid}, read));
+    TRY(m_database.execute(u"DELETE FROM "_s + rows, {orgId, uid}));
+    return kept;
 }
 
 Result<qint64> LibraryStore::countInFolder(OrgId orgId, const QString &folderUid)

@@ -23,6 +23,11 @@ public:
     /// Returns false if the stored version differs.
     Result<bool> update(const LibraryElement &element, UserId by);
     Result<void> remove(qint64 id);
+    /// Keeps a copy for the dashboards in the trash that use the element. Its folder_id in trash_library_element is -1 - the folder's id,
+    /// so that the copy is not taken for the contents of a deleted folder.
+    Result<void> keepForTrash(OrgId orgId, const LibraryElement &element);
+    /// Removes and returns that copy, unless its folder is gone. Call in a transaction.
+    [[nodiscard]] Result<std::optional<LibraryElement>> takeKept(OrgId orgId, const QString &uid);
 
     [[nodiscard]] Result<qint64> countInFolder(OrgId orgId, const QString &folderUid);
     /// The names of the first ten elements that dashboards use.
@@ -34,8 +39,8 @@ public:
     [[nodiscard]] Result<std::vector<std::pair<QString, FolderId>>> unconnected(OrgId orgId, DashboardId dashboard, int version,
                                                                                 const QStringList &uids);
     Result<void> connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids);
-    /// An expression for the number of dashboards that use the element `e`.
-    [[nodiscard]] static QString connectionCountSql();
+    /// An expression for the number of dashboards in the trash that use the element `e`.
+    [[nodiscard]] static QString trashCountSql();
 
 private:
     [[nodiscard]] SqlConditions conditionsOf(OrgId orgId, const LibrarySearch &wanted) const;

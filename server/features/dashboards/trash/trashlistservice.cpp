@@ -104,7 +104,7 @@ Result<std::vector<TrashItem>> TrashListService::foldersAbove(const Principal &c
                                                : list(caller, {.kind = ContentKind::Folder, .uid = item.folderUid}));
         const auto parent =
             std::ranges::find_if(folders, [&](const TrashItem &each) { return item.wasIn(each.id, each.uid, each.createdAt); });
-        if (parent == folders.end())
+        if (parent == folders.end() || parent->isUidInUse)
             break;
         item = *above.insert(above.begin(), *parent);
     }
@@ -124,6 +124,7 @@ Result<std::vector<TrashItem>> TrashListService::restoredWith(const Principal &c
         const QString uid = items->at(next).uid;
         std::ranges::copy_if(*others, std::back_inserter(*items), [&](const TrashItem &each) { return each.folderUid == uid; });
     }
+    std::ranges::stable_partition(*items, &TrashItem::isFolder); // a dashboard may use the library panels of any of them
     return items;
 }
 

@@ -26,7 +26,7 @@ public:
     [[nodiscard]] Result<std::vector<SearchHit>> search(const Principal &caller, const SearchQuery &query);
     /// The deleted ancestors of @p item that the caller may restore, outermost first.
     [[nodiscard]] Result<std::vector<TrashItem>> foldersAbove(const Principal &caller, TrashItem item);
-    /// The ancestors of @p item, the item itself, and everything that was deleted with it. Each folder precedes its contents.
+    /// The ancestors of @p item, the item itself, and everything that was deleted with it. Folders come first, outermost first.
     [[nodiscard]] Result<std::vector<TrashItem>> restoredWith(const Principal &caller, const TrashItem &item, bool withFoldersAbove);
     [[nodiscard]] Result<TrashStore::AttachmentsByItem> attachments(OrgId orgId) { return m_store.attachments(orgId); }
 

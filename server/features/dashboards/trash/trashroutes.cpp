@@ -3,6 +3,7 @@
 #include "api/codec/bodyreader.h"
 #include "base/try.h"
 #include "base/usertextjson.h"
+#include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,7 +21,7 @@ void writeTrashTexts(JsonWriter &json, std::string_view name, const QStringList 
 void writeTrashItem(JsonWriter &json, const TrashItem &item, const TrashStore::Attachments &attached)
 {
     json.beginObject().member("kind", item.isFolder() ? "folder" : "dashboard").member("id", item.id).member("uid", item.uid);
-    json.member("title", item.title).member("folderUid", item.folderUid);
+    json.member("title", item.title).member("folderUid", item.folderUid).member("isUidInUse", item.isUidInUse);
     json.member("deletedAt", item.deletedAt).member("deletedBy", item.deletedBy);
     if (attached.isPublicLinkEnabled)
         json.member("publicLink", *attached.isPublicLinkEnabled ? "enabled" : "paused");
@@ -40,7 +41,7 @@ void TrashRoutes::declare(Router &router)
             Effect::writes({kind == ContentKind::Folder ? "folder" : "dashboard", "uid id", {}, AuditedObject::Recording::TrashItem});
         router.add({Method::Get, path, member, 0, std::bind_front(&TrashRoutes::preview, this, kind)});
         router.add({Method::Post, path + "/restore", member,
-                    changes.worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 1_KiB,
+                    changes.worded(userText("auditAction.restoredFromTrash", u"{actor} restored {object} from the trash"_s)), 4_KiB,
                     std::bind_front(&TrashRoutes::restore, this, kind)});
         router.add({Method::Delete, path, Access::to("orgs:write"),
                     changes.worded(userText("auditAction.permanentlyDeleted", u"{actor} permanently deleted {object}"_s)), 0,
@@ -73,16 +74,31 @@ Result<Response> TrashRoutes::preview(ContentKind kind, const Request &request, 
 
 Result<Response> TrashRoutes::restore(ContentKind kind, const Request &request, const Principal &caller)
 {
+    constexpr qsizetype maxTitleLength = 255;
     const auto document = TRY(request.json());
     BodyReader body(document.root());
     const auto folderUid = body.value("folderUid").isNull() ? std::nullopt : std::optional(body.text("folderUid"));
+    const QString title = body.text("title").trimmed();
+    if (title.size() > maxTitleLength)
+        body.refuse("title", userText("expected.maxCharacters", u"at most %1 characters"_s, maxTitleLength));
     TRY(body.done());
     const qint64 id = TRY(request.idParam("id"));
-    const auto item = TRY(m_list.find(caller, kind, id));
-    const std::vector<TrashItem> items = TRY(m_list.restoredWith(caller, item, !folderUid));
+    TrashItem item = TRY(m_list.find(caller, kind, id));
+    if (!title.isEmpty())
+        item.title = title;
+    std::vector<TrashItem> items = TRY(m_list.restoredWith(caller, item, !folderUid));
+    UserTextList newUids;
+    for (TrashItem &each : items) {
+        if (!each.isUidInUse)
+            continue;
+        each.uid = randomUid();
+        newUids << userText("trash.newUid", u"\"%1\" has a new uid and address, because its former uid is in use"_s, each.title);
+        if (each.kind == kind && each.id == id)
+            item.uid = each.uid;
+    }
     return m_trash.restore(caller, items, {.folderUid = folderUid}).map([&](const UserTextList &warnings) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            writeUserTexts(json.beginObject().member("uid", item.uid).member("title", item.title), "warnings", warnings);
+            writeUserTexts(json.beginObject().member("uid", item.uid).member("title", item.title), "warnings", newUids + warnings);
             json.endObject();
         }));
     });

@@ -1,5 +1,6 @@
 #include "features/dashboards/trash/trashservice.h"
 
+#include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "features/dashboards/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboards/dashboardsservice.h"
@@ -37,6 +38,8 @@ Result<void> TrashService::restoreProvisioned(const Principal &provisioner, Dash
                                               const std::function<Result<QString>()> &folderOfFile)
 {
     const auto item = TRY(m_services.list.find(provisioner, ContentKind::Dashboard, id.value));
+    if (item.isUidInUse)
+        return notInTrash();
     const auto items = TRY(m_services.list.restoredWith(provisioner, item, true));
     const auto place = TRY(placeOf(provisioner.orgId, item, std::nullopt));
     if (place.keepsPermissions || items.size() > 1) {
@@ -54,6 +57,8 @@ Result<void> TrashService::restoreProvisioned(const Principal &provisioner, Dash
 Result<void> TrashService::restoreProvisioned(const Principal &provisioner, FolderId id)
 {
     const auto item = TRY(m_services.list.find(provisioner, ContentKind::Folder, id.value));
+    if (item.isUidInUse)
+        return notInTrash();
     auto items = TRY(m_services.list.restoredWith(provisioner, item, true));
     items.erase(std::next(std::ranges::find(items, item.id, &TrashItem::id)), items.end()); // only folders precede it
     auto done = restore(provisioner, items, {.isProvisioning = true});
@@ -117,26 +122,39 @@ Result<void> TrashService::restorePermissions(const Principal &caller, const Tra
 Result<void> TrashService::restoreFolder(Run &run, const TrashItem &item, const QString &parentUid)
 {
     run.transaction.publish(u"folder"_s, item.uid);
-    TRY(m_services.folders.checkPlace(run.caller.orgId, {.parentUid = parentUid, .title = item.title}, 1));
+    auto fits = m_services.folders.checkPlace(run.caller.orgId, {.parentUid = parentUid, .title = item.title}, 1);
+    if (!fits && fits.error().code == ErrorCode::Conflict)
+        fits.error().detail = userText("trash.nameTaken", u"the name \"%1\" is in use there: choose another name or folder"_s, item.title);
+    TRY(fits);
     TRY(run.isProvisioning ? Result<void>() : restoreRules(run, item, item.uid));
     return namingTheConflict(restoreRow(run, item, parentUid));
 }
 
 Result<void> TrashService::restoreDashboard(Run &run, TrashItem item, const QString &folderUid)
 {
-    const auto json = TRY(m_store.data(item));
+    auto json = TRY(m_store.data(item));
     const auto model = TRY(JsonDocument::parse(json));
     const auto duplicate = TRY(m_folders.findByTitle(run.caller.orgId, folderUid, item.title));
     if (duplicate && !m_services.folders.allowsEqualTitles())
         return dashboardTitleOfFolder();
     item.tags = dashboardTagsOf(model.root());
-    const DashboardEntry entry{DashboardId{item.id}, item.uid, folderUid, item.title, item.tags, item.version};
+    DashboardEntry entry{DashboardId{item.id}, item.uid, folderUid, item.title, item.tags, item.version};
     DashboardsStore dashboards(m_database);
     TRY((run.isProvisioning ? dashboards.setFileMissing(entry.id, false) : dashboards.clearProvisioned(entry.id)));
     TRY(run.isProvisioning ? Result<void>() : m_services.quotas.requireRoom(run.caller, u"dashboard"_s));
-    TRY(restoreRules(run, item, folderUid));
+    const bool keepsUid = model.root()["uid"].text() == item.uid;
+    if (keepsUid) // otherwise its panel alerts are created anew, because their uids derive from it
+        TRY(restoreRules(run, item, folderUid));
     TRY(restoreRow(run, item, folderUid));
-    return m_services.dashboards.followRestored(run.transaction, run.caller, entry, json, model.root());
+    if (!keepsUid || model.root()["title"].text().trimmed() != item.title) {
+        entry.version = item.version + 1;
+        entry.updatedBy = run.caller.userId;
+        json = withMembersOfObject(json, {{"uid", jsonOf(item.uid)}, {"title", jsonOf(item.title)}, {"version", jsonOf(entry.version)}});
+        TRY(dashboards.update(run.caller.orgId, entry));
+        TRY(dashboards.insertVersion({0, entry.id, entry.version, item.version, 0, 0, run.caller.userId}, json));
+    }
+    run.warnings += TRY(m_services.dashboards.followRestored(run.transaction, run.caller, entry, json, model.root()));
+    return {};
 }
 
 Result<void> TrashService::restoreRules(Run &run, const TrashItem &item, const QString &folderUid)

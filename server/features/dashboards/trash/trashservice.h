@@ -34,7 +34,8 @@ public:
         BeforeCommit last{};
     };
     /// Restores all of @p items or none. Each folder must precede its contents. Returns warnings about anything that could not be restored
-    /// with them. Fails with Conflict if a name is in use, or if a different target folder would widen access to an item.
+    /// with them. Fails with Conflict if a name is in use, or if a different target folder would widen access to an item. Each item gets
+    /// the uid and title that it has in @p items.
     Result<UserTextList> restore(const Principal &caller, const std::vector<TrashItem> &items, const Options &options);
     /// Restores a dashboard whose provisioning file has reappeared, together with its deleted ancestors. If those cannot be restored, it
     /// uses the folder whose uid @p folderOfFile returns, or the top level if that folder would widen access. Fails with NotFound if
