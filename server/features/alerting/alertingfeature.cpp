@@ -1,6 +1,7 @@
 #include "features/alerting/alertingfeature.h"
 
 #include "features/dashboards/trash/trashfeature.h"
+#include "platform/net/mailer.h"
 
 namespace mdash {
 
@@ -15,6 +16,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, deps.get<ProvisioningWorker>().folders), notificationFiles(notifications),
+      m_notifications(notifications, worker.node.mailer.isOn()),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))
 {

@@ -50,11 +50,11 @@ struct AlertingWorker final : WorkerPart
 private:
     ProvisionedRulesRoutes m_provisionedRules{rules, groups};
     RulerRoutes m_ruler{rules, groups};
-    NotificationsRoutes m_notifications{notifications};
+    NotificationsRoutes m_notifications;
     AlertmanagerConfigRoutes m_config{notifications, configHistory};
     SilencesRoutes m_silences{silences};
     RuleStatesRoutes m_states{states};
-    ExportRoutes m_exports{groups, notifications};
+    ExportRoutes m_exports{groups, configs};
     AlertmanagerRoutes m_alertmanager;
 };
 

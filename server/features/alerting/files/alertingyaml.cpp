@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/policyjson.h"
@@ -206,6 +207,27 @@ Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml)
     yaml.accept("version provenance");
     return fields.finish(
         NotificationTemplate{fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
+}
+
+Result<std::vector<InhibitRule>> readYamlInhibitionRules(const YamlValue &item)
+{
+    if (!item["rules"].isList())
+        return item["rules"].failExpecting(userText("expected.list", u"a list"_s));
+    const QStringList known = fromUtf8(yamlInhibitionKeys).split(u' ');
+    std::vector<InhibitRule> rules;
+    for (const YamlValue &yaml : item["rules"].elements()) {
+        for (const auto &[name, value] : yaml.members()) {
+            if (!known.contains(name))
+                return fail(ErrorCode::InvalidInput,
+                            withLabel(value.field(), value.asUnread(known).withDetails(
+                                                         userText("import.unsupportedSetting", u"this setting is not supported"_s))));
+        }
+        yaml.accept(yamlInhibitionKeys);
+        const JsonDocument json = TRY(yamlObjectWith(yaml.textual(), {}).and_then(parsedYamlJson));
+        const InhibitRule rule = TRY(readInhibitRule(json.root(), yaml.field(), ReadFrom::Input));
+        rules.push_back(rule);
+    }
+    return rules;
 }
 
 Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml)

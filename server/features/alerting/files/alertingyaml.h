@@ -14,6 +14,8 @@ using RawMembers = std::vector<std::pair<std::string, std::string>>;
 inline constexpr std::string_view yamlPolicyKeys =
     "receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
     " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId";
+inline constexpr std::string_view yamlInhibitionKeys =
+    "name equal source_matchers source_match source_match_re target_matchers target_match target_match_re";
 
 /// The fields in @p replaced override those in @p yaml, which then has another format.
 [[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, const RawMembers &replaced = {});
@@ -22,6 +24,8 @@ inline constexpr std::string_view yamlPolicyKeys =
 [[nodiscard]] Result<NotificationPolicy> readYamlNamedTree(const YamlValue &yaml);
 [[nodiscard]] Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml);
 [[nodiscard]] Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml);
+/// An item of `inhibitionRules`. An unknown key in a rule is an error, because a rule that has lost its matchers inhibits everything.
+[[nodiscard]] Result<std::vector<InhibitRule>> readYamlInhibitionRules(const YamlValue &item);
 [[nodiscard]] Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml);
 /// The `settings` of an integration as JSON, in which texts that look like numbers stay as they are written.
 [[nodiscard]] Result<std::string> yamlIntegrationSettings(const YamlValue &yaml);

@@ -7,6 +7,7 @@
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
 #include "features/alerting/integrationtypes/integrationtree.h"
+#include "features/alerting/routing/inhibitrules.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policytrees.h"
@@ -20,15 +21,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Builds `{"apiVersion":1, member: […]}` in the requested format: the `format` parameter, else the first accepted type, else YAML.
+/// Builds `{"apiVersion":1, section: […], …}` in the requested format: the `format` parameter, else the first accepted type, else YAML.
 class ExportedFile
 {
 public:
-    ExportedFile(const Request &request, std::string_view member)
-        : m_request(request),
+    ExportedFile(const Request &request, std::string name, std::string_view section)
+        : m_request(request), m_name(std::move(name)),
           m_format(request.query("format").value_or(request.headerList("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s))
     {
-        m_json.beginObject().member("apiVersion", 1).key(member).beginArray();
+        m_json.beginObject().member("apiVersion", 1).key(section).beginArray();
     }
 
     [[nodiscard]] bool isHcl() const { return m_format == "hcl"_L1; }
@@ -43,8 +44,11 @@ public:
         return m_json.beginObject().member("orgId", orgId.value).member("name", escaped(name.toStdString()));
     }
 
-    /// @p omitted names what this kind of file cannot hold. JSON has no comment to say so.
-    Result<Response> finish(const std::string &omitted = {})
+    void nextSection(std::string_view section) { m_json.endArray().key(section).beginArray(); }
+    /// Adds a comment, unless the format is JSON.
+    void omit(const std::string &what) { m_comments += "# Not exported: " + what + '\n'; }
+
+    Result<Response> finish()
     {
         if (m_format != "json"_L1 && m_format != "yaml"_L1 && !isHcl())
             return fail(ErrorCode::InvalidInput, withLabel(u"format"_s, userText("provisioning.invalidExportFormat",
@@ -53,19 +57,20 @@ public:
         Response response = Response::json(m_text);
         if (m_format != "json"_L1) {
             const auto document = TRY(parseWithRules(m_text));
-            response = Response::text((isHcl() ? hclText(document.root()) : yamlText(document.root())) +
-                                      (omitted.empty() ? "" : "# Not exported: " + omitted + '\n'));
+            response = Response::text((isHcl() ? hclText(document.root()) : yamlText(document.root())) + m_comments);
             response.contentType = isHcl() ? "text/hcl" : "application/yaml";
         }
         if (m_request.queryBoolean("download"))
-            response.header("Content-Disposition", "attachment; filename=\"export." + (isHcl() ? "tf" : m_format.toStdString()) + '"');
+            response.header("Content-Disposition",
+                            "attachment; filename=\"" + m_name + '.' + (isHcl() ? "tf" : m_format.toStdString()) + '"');
         return response;
     }
 
 private:
     const Request &m_request;
+    const std::string m_name;
     const QString m_format;
-    std::string m_text;
+    std::string m_text, m_comments;
     JsonWriter m_json{m_text};
 };
 
@@ -119,15 +124,83 @@ Result<void> writeFileGroup(ExportedFile &file, OrgId orgId, const AlertRuleGrou
     return {};
 }
 
+void writeFilePolicies(ExportedFile &file, OrgId orgId, const NotificationDocument &document)
+{
+    const auto write = [&](const NotificationPolicy &tree, const QString &name) {
+        std::string text = jsonBody([&](JsonWriter &json) { writePolicy(json, tree); });
+        if (!name.isEmpty())
+            text = withMembersOfObject(text, {{"name", jsonOf(name)}});
+        file.json().raw(withMembersOfObject(file.escaped(text), {{"orgId", std::to_string(orgId.value)}}));
+    };
+    write(defaultTreeOf(document.policies), {});
+    for (bool isFirst = true; NotificationPolicy tree : document.policies.routes) {
+        const QString name = treeNameOf(tree);
+        if (name.isEmpty())
+            continue;
+        if (std::exchange(isFirst, false))
+            file.nextSection("policyTrees");
+        tree.matchers.clear();
+        write(tree, name);
+    }
+    std::vector<RawJson> rules; // one without matchers may be unreadable, and is left for the import to judge
+    for (const StoredInhibitRule &each : storedInhibitRules(document))
+        rules.push_back({file.escaped(each.rule.source.empty() && each.rule.target.empty() ? each.json : inhibitRuleJson(each.rule))});
+    if (rules.empty())
+        return;
+    file.nextSection("inhibitionRules");
+    file.json().beginObject().member("orgId", orgId.value).rawMember("rules", jsonOf(rules)).endObject();
+}
+
+void writeFileMuteTimings(ExportedFile &file, OrgId orgId, const NotificationDocument &document)
+{
+    for (const MuteTiming &each : document.muteTimings)
+        file.beginNamed(orgId, each.name).rawMember("time_intervals", normalizedTimeIntervals(each.intervals)).endObject();
+}
+
+Result<std::string> decryptedFileSettings(NotificationConfigStore &configs, OrgId orgId, const StoredIntegration &integration)
+{
+    std::string settings = integration.settings;
+    for (const auto &[name, encrypted] : integration.secrets) {
+        const auto secret = TRY(configs.open(orgId, integration.uid, name, encrypted));
+        settings = withSetting(integrationTypeOf(integration.type), settings, name,
+                               jsonBody([&](JsonWriter &json) { json.value(secret.reveal().toStdString()); }));
+    }
+    return settings;
+}
+
+/// Also writes the templates. Secrets are redacted if @p secrets is null.
+Result<void> writeFileContactPoints(ExportedFile &file, OrgId orgId, const NotificationDocument &document, NotificationConfigStore *secrets)
+{
+    for (const StoredContactPoint &point : document.contactPoints) {
+        if (point.isEmptied && point.integrations.empty())
+            file.omit("the integrations of " + point.name.simplified().toStdString() + ", which could not be read. It notifies nobody.");
+        JsonWriter &json = file.beginNamed(orgId, point.name).key("receivers").beginArray();
+        for (const StoredIntegration &each : point.integrations) {
+            const auto settings =
+                TRY(secrets ? decryptedFileSettings(*secrets, orgId, each) : redactedSettings(each, SettingsView::Export));
+            json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(settings));
+            json.member("disableResolveMessage", !each.sendResolved).endObject();
+        }
+        json.endArray().endObject();
+    }
+    if (!document.templates.empty())
+        file.nextSection("templates");
+    for (const NotificationTemplate &each : document.templates)
+        file.beginNamed(orgId, each.name).member("template", each.text).endObject();
+    return {};
+}
+
 } // namespace
 
 void ExportRoutes::declare(Router &router)
 {
-    const auto read = Access::to("alert.provisioning:read");
+    const auto read = Access::to("alert.provisioning:read"), readSecrets = Access::to("alert.provisioning.secrets:read");
     const std::string base = "/api/v1/provisioning";
     router.add({Method::Get, base + "/alert-rules/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/alert-rules/:uid/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/folder/:folderUid/rule-groups/:group/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
+    router.add({Method::Get, base + "/contact-points/export", readSecrets, 1_KiB, handler(this, &ExportRoutes::contactPoints)});
+    router.add({Method::Get, "/api/alerting/export", readSecrets, 1_KiB, handler(this, &ExportRoutes::everything)});
     router.add({Method::Get, base + "/policies/export", read, 1_KiB, handler(this, &ExportRoutes::policies)});
     router.add({Method::Get, base + "/mute-timings/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
     router.add({Method::Get, base + "/mute-timings/:name/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
@@ -142,7 +215,7 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
     QStringList folders;
     for (const QString &each : request.queryAll("folderUid"))
         folders += each.split(u',', Qt::SkipEmptyParts);
-    ExportedFile file(request, "groups");
+    ExportedFile file(request, "alert-rules", "groups");
     Result<void> written;
     bool isEmpty = true;
     TRY(m_groups.forEach(caller, {.folderUid = request.param("folderUid"), .group = name, .uid = uid}, [&](const AlertRuleGroup &group) {
@@ -159,85 +232,53 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
 
 Result<Response> ExportRoutes::policies(const Request &request, const Principal &caller)
 {
-    const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
-    ExportedFile file(request, "policies");
-    const auto write = [&](const NotificationPolicy &tree, const QString &name) {
-        std::string text = jsonBody([&](JsonWriter &json) { writePolicy(json, tree); });
-        if (!name.isEmpty())
-            text = withMembersOfObject(text, {{"name", jsonOf(name)}});
-        file.json().raw(withMembersOfObject(file.escaped(text), {{"orgId", std::to_string(caller.orgId.value)}}));
-    };
-    write(defaultTreeOf(document.policies), {});
-    for (bool isFirst = true; NotificationPolicy tree : document.policies.routes) {
-        const QString name = treeNameOf(tree);
-        if (name.isEmpty())
-            continue;
-        if (std::exchange(isFirst, false))
-            file.json().endArray().key("policyTrees").beginArray();
-        tree.matchers.clear();
-        write(tree, name);
-    }
-    const auto others = JsonDocument::parse(document.otherSettings);
-    const bool inhibits = others && !others->root()["inhibit_rules"].elements().empty();
-    return file.finish(inhibits ? "the inhibition rules. Copy them with the resource API." : "");
+    const NotificationDocument document = TRY(m_configs.document(caller.orgId));
+    ExportedFile file(request, "policies", "policies");
+    writeFilePolicies(file, caller.orgId, document);
+    return file.finish();
 }
 
 Result<Response> ExportRoutes::muteTimings(const Request &request, const Principal &caller)
 {
     const QString wanted = request.param("name");
-    const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
-    if (!wanted.isEmpty() && std::ranges::count(document.muteTimings, wanted, &MuteTiming::name) == 0)
+    NotificationDocument document = TRY(m_configs.document(caller.orgId));
+    std::erase_if(document.muteTimings, [&](const MuteTiming &each) { return !wanted.isEmpty() && each.name != wanted; });
+    if (!wanted.isEmpty() && document.muteTimings.empty())
         return fail(ErrorCode::NotFound, userText("provisioning.muteTimingNotFound", u"there is no mute timing \"%1\""_s, wanted));
-    ExportedFile file(request, "muteTimes");
-    for (const MuteTiming &muteTiming : document.muteTimings) {
-        if (wanted.isEmpty() || muteTiming.name == wanted)
-            file.beginNamed(caller.orgId, muteTiming.name)
-                .rawMember("time_intervals", normalizedTimeIntervals(muteTiming.intervals))
-                .endObject();
-    }
+    ExportedFile file(request, "mute-timings", "muteTimes");
+    writeFileMuteTimings(file, caller.orgId, document);
     return file.finish();
 }
 
-void ContactPointExportRoutes::declare(Router &router)
-{
-    router.add({Method::Get, "/api/v1/provisioning/contact-points/export", Access::to("alert.provisioning.secrets:read"), 1_KiB,
-                handler(this, &ContactPointExportRoutes::contactPoints)});
-}
-
-Result<std::string> ContactPointExportRoutes::decryptedSettings(OrgId orgId, const StoredIntegration &integration)
-{
-    std::string settings = integration.settings;
-    for (const auto &[name, encrypted] : integration.secrets) {
-        const auto secret = TRY(m_configs.open(orgId, integration.uid, name, encrypted));
-        settings = withSetting(integrationTypeOf(integration.type), settings, name,
-                               jsonBody([&](JsonWriter &json) { json.value(secret.reveal().toStdString()); }));
-    }
-    return settings;
-}
-
-Result<Response> ContactPointExportRoutes::contactPoints(const Request &request, const Principal &caller)
+Result<Response> ExportRoutes::contactPoints(const Request &request, const Principal &caller)
 {
     const QString wanted = request.query("name").value_or(QString());
-    const auto document = TRY(m_configs.document(caller.orgId));
-    ExportedFile file(request, "contactPoints");
-    std::string omitted = document.templates.empty() ? "" : "the templates. Copy them with /api/v1/provisioning/templates.";
-    for (const StoredContactPoint &point : document.contactPoints) {
-        if (!wanted.isEmpty() && point.name != wanted)
-            continue;
-        if (point.isEmptied && point.integrations.empty()) {
-            omitted += (omitted.empty() ? "" : "\n# Not exported: ") + std::string("the integrations of ") +
-                       point.name.simplified().toStdString() + ", which could not be read. It notifies nobody.";
-        }
-        JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
-        for (const StoredIntegration &each : point.integrations) {
-            const auto settings =
-                TRY(request.queryBoolean("decrypt") ? decryptedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export));
-            json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(settings));
-            json.member("disableResolveMessage", !each.sendResolved).endObject();
-        }
-        json.endArray().endObject();
+    NotificationDocument document = TRY(m_configs.document(caller.orgId));
+    ExportedFile file(request, "contact-points", "contactPoints");
+    std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) { return !wanted.isEmpty() && each.name != wanted; });
+    if (!wanted.isEmpty() && !document.templates.empty()) { // or the files of two contact points would both define them
+        file.omit("the templates. The export of all contact points has them.");
+        document.templates.clear();
     }
-    return file.finish(omitted);
+    TRY(writeFileContactPoints(file, caller.orgId, document, request.queryBoolean("decrypt") ? &m_configs : nullptr));
+    return file.finish();
+}
+
+Result<Response> ExportRoutes::everything(const Request &request, const Principal &caller)
+{
+    const NotificationDocument document = TRY(m_configs.document(caller.orgId));
+    ExportedFile file(request, "alerting", "contactPoints");
+    TRY(writeFileContactPoints(file, caller.orgId, document, request.queryBoolean("decrypt") ? &m_configs : nullptr));
+    file.nextSection("muteTimes");
+    writeFileMuteTimings(file, caller.orgId, document);
+    file.nextSection("policies");
+    writeFilePolicies(file, caller.orgId, document);
+    file.nextSection("groups");
+    Result<void> written;
+    TRY(m_groups.forEach(caller, {}, [&](const AlertRuleGroup &group) {
+        written = written.and_then([&] { return writeFileGroup(file, caller.orgId, group, m_groups); });
+    }));
+    return written.and_then([&] { return file.finish(); });
 }
 
 } // namespace mdash

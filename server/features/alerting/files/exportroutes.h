@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/routing/notificationsservice.h"
+#include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/rules/alertgroupsservice.h"
 #include "platform/http/router.h"
 
@@ -10,29 +10,17 @@ namespace mdash {
 class ExportRoutes
 {
 public:
-    ExportRoutes(AlertGroupsService &groups, NotificationsService &notifications) : m_groups(groups), m_notifications(notifications) {}
+    ExportRoutes(AlertGroupsService &groups, NotificationConfigStore &configs) : m_groups(groups), m_configs(configs) {}
     void declare(Router &router);
 
 private:
     Result<Response> rules(const Request &request, const Principal &caller);
     Result<Response> policies(const Request &request, const Principal &caller);
     Result<Response> muteTimings(const Request &request, const Principal &caller);
+    Result<Response> contactPoints(const Request &request, const Principal &caller);
+    Result<Response> everything(const Request &request, const Principal &caller);
 
     AlertGroupsService &m_groups;
-    NotificationsService &m_notifications;
-};
-
-/// Exports contact points, and can decrypt their secrets. One per worker.
-class ContactPointExportRoutes
-{
-public:
-    explicit ContactPointExportRoutes(NotificationConfigStore &configs) : m_configs(configs) {}
-    void declare(Router &router);
-
-private:
-    Result<Response> contactPoints(const Request &request, const Principal &caller);
-    Result<std::string> decryptedSettings(OrgId orgId, const StoredIntegration &integration);
-
     NotificationConfigStore &m_configs;
 };
 

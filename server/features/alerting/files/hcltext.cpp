@@ -222,6 +222,10 @@ std::string hclText(const JsonValue &file)
     }
     for (const JsonValue &tree : file["policyTrees"].elements())
         writer.text += "# Not exported: the policy tree " + tree["name"].json() + ", because grafana_notification_policy has no name.\n";
+    if (file["templates"].exists())
+        writer.text += "# Not exported: the templates. The YAML export has them.\n";
+    if (file["inhibitionRules"].exists())
+        writer.text += "# Not exported: the inhibition rules. The YAML export has them.\n";
     return writer.text;
 }
 

@@ -21,16 +21,11 @@ struct AlertImportWorker final : WorkerPart
                worker.node.settings->duration(QStringLiteral("unified_alerting"), QStringLiteral("min_interval")),
                MetricCheck::isOn(*worker.node.settings) ? &dependencies.get<QueriesWorker>().service : nullptr}
     {}
-    void declare(Router &router) override
-    {
-        routes.declare(router);
-        contactPointExports.declare(router);
-    }
+    void declare(Router &router) override { routes.declare(router); }
 
     const ImportDependencies deps;
     AlertImportService service{deps};
     AlertImportRoutes routes{service};
-    ContactPointExportRoutes contactPointExports{deps.configs};
 };
 
 } // namespace mdash

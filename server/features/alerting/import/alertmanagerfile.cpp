@@ -32,7 +32,7 @@ void readRestOfRoute(const ImportReader &reader, const YamlValue &route, Notific
 
 void readImportedInhibitRule(const ImportReader &reader, const YamlValue &yaml)
 {
-    reader.skipOthers(yaml, u"name equal source_matchers source_match source_match_re target_matchers target_match target_match_re"_s);
+    reader.skipOthers(yaml, fromUtf8(yamlInhibitionKeys));
     const auto rules = yaml.textual()
                            .json()
                            .and_then([](const std::string &json) { return JsonDocument::parse('[' + json + ']'); })

@@ -93,13 +93,23 @@ bool isProvisioningDocument(const YamlValue &root)
     const auto groups = root["groups"].elements();
     if (std::ranges::any_of(groups, [](const YamlValue &group) { return anyRuleHas(group, "data") || anyRuleHas(group, "condition"); }))
         return true;
-    return groups.empty() && (root["apiVersion"].integer(0).value_or(0) > 0 || root["contactPoints"].exists() ||
-                              root["policies"].exists() || root["policyTrees"].exists() || root["muteTimes"].exists());
+    return groups.empty() &&
+           (root["apiVersion"].integer(0).value_or(0) > 0 || root["contactPoints"].exists() || root["policies"].exists() ||
+            root["policyTrees"].exists() || root["muteTimes"].exists() || root["inhibitionRules"].exists());
+}
+
+void readProvisionedInhibitions(const ImportReader &reader, const YamlValue &item)
+{
+    const auto rules = readYamlInhibitionRules(item);
+    if (!rules)
+        return reader.skip(item, rules.error().detail);
+    std::ranges::copy(*rules, std::back_inserter(reader.all.inhibitRules));
 }
 
 void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
 {
-    const QStringList sections{u"groups"_s, u"contactPoints"_s, u"policies"_s, u"policyTrees"_s, u"muteTimes"_s, u"templates"_s};
+    const QStringList sections{u"groups"_s,    u"contactPoints"_s, u"policies"_s,       u"policyTrees"_s,
+                               u"muteTimes"_s, u"templates"_s,     u"inhibitionRules"_s};
     for (const auto &[member, value] : root.members()) {
         if (member == "apiVersion"_L1)
             continue;
@@ -121,11 +131,14 @@ void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
                 reader.add(reader.all.muteTimings, each, readYamlMuteTiming(each));
             else if (member == "templates"_L1)
                 reader.add(reader.all.templates, each, readYamlTemplate(each));
+            else if (member == "inhibitionRules"_L1)
+                readProvisionedInhibitions(reader, each);
             else
-                reader.skip(each,
-                            value.asUnread(sections).withDetails(userText(
-                                "import.unsupportedSection",
-                                u"only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted"_s)));
+                reader.skip(
+                    each,
+                    value.asUnread(sections).withDetails(userText(
+                        "import.unsupportedSection",
+                        u"only groups, contactPoints, policies, muteTimes, templates and inhibitionRules are imported, and nothing is deleted"_s)));
         }
         if (sections.contains(member))
             reader.recordUnreadKeys(value);

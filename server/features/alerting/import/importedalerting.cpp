@@ -52,6 +52,11 @@ void ImportedAlerting::skip(const ImportLocation &place, UserText reason)
     record(place, userText("import.notImported", u"not imported: %1"_s, reason));
 }
 
+void ImportedAlerting::recordReplaced(const ImportLocation &place, const QString &name)
+{
+    record(place, userText("import.replacesEarlier", u"replaces \"%1\" of an earlier import"_s, name));
+}
+
 void ImportReader::skipUnlessMapping(const YamlValue &yaml) const
 {
     if (!yaml.exists() || yaml.isMapping())

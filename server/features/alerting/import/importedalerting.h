@@ -63,6 +63,8 @@ struct ImportedAlerting
     Millis evaluationInterval{60'000}; // this and the next come from prometheus.yml
     Labels externalLabels;
     std::optional<ImportLocation> replicaHint; // where that file shows that its server is one of several
+    bool changesRoutes = false; // `tree` has changed the policies
+    bool keepsOrigins = false; // the files' own routing reads the origin label, so their rules keep theirs
     AlertImportReport report;
     bool readsLocalFiles = false; // those that settings such as `url_file` name
     std::set<std::pair<std::size_t, QString>> skippedFields; // by file
@@ -70,6 +72,7 @@ struct ImportedAlerting
 
     void record(const ImportLocation &place, const UserText &text);
     void skip(const ImportLocation &place, UserText reason);
+    void recordReplaced(const ImportLocation &place, const QString &name);
 };
 
 [[nodiscard]] QStringList namesDefinedIn(const NotificationTemplate &text);

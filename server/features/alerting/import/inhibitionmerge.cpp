@@ -41,7 +41,7 @@ void editInhibitRules(NotificationDocument &document, const std::function<void(I
 
 } // namespace
 
-void mergeInhibitRules(NotificationDocument &document, ImportOrigin &origin, std::vector<InhibitRule> rules, bool isScoped)
+QStringList mergeInhibitRules(NotificationDocument &document, ImportOrigin &origin, std::vector<InhibitRule> rules, bool isScoped)
 {
     const LabelMatcher ours{originLabel, LabelMatcher::Operator::Equal, origin.name().toStdString()};
     std::set<std::string> wanted;
@@ -53,15 +53,19 @@ void mergeInhibitRules(NotificationDocument &document, ImportOrigin &origin, std
         wanted.insert(inhibitRuleJson(rule));
     }
     std::set<std::string> written = wanted;
+    QStringList removed;
     const auto dropPrevious = [&](const InhibitRule &rule, std::string &json) {
         const std::string content = inhibitRuleJson(rule);
         written.erase(content);
-        if (!wanted.contains(content) && origin.wrote({u"inhibit"_s, fromUtf8(content)}))
+        if (!wanted.contains(content) && origin.wrote({u"inhibit"_s, fromUtf8(content)})) {
+            removed.append(fromUtf8(content));
             json.clear();
+        }
     };
     editInhibitRules(document, dropPrevious, wanted);
     for (const std::string &content : written)
         origin.writes({u"inhibit"_s, fromUtf8(content)});
+    return removed;
 }
 
 void isolateInhibitRules(NotificationDocument &document, const QString &origin, bool isIsolated)

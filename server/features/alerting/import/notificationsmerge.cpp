@@ -11,8 +11,8 @@
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/provenance.h"
+#include "features/alerting/routing/templatewarnings.h"
 #include "features/alerting/rules/rulesettings.h"
-#include "features/alerting/templates/templatelibrary.h"
 
 #include <algorithm>
 
@@ -22,6 +22,7 @@ namespace mdash {
 namespace {
 
 const UserText changedSinceImport = userText("import.modifiedSinceImport", u"it has been edited since it was imported"_s);
+const UserText replacesEarlierTree = userText("import.replacesEarlierTree", u"replaces the policy tree of an earlier import"_s);
 
 // Kind, name and content, for ImportOrigin.
 QStringList importedObject(const MuteTiming &muteTiming)
@@ -87,6 +88,16 @@ qint64 policiesInTree(const NotificationPolicy &policy)
     return count;
 }
 
+/// True for the export of an organisation that has itself imported routes or inhibition rules separately.
+bool readsOriginLabel(const NotificationPolicy &tree, const std::vector<InhibitRule> &rules)
+{
+    const auto reads = [](const std::vector<LabelMatcher> &matchers) {
+        return std::ranges::count(matchers, originLabel, &LabelMatcher::label) > 0;
+    };
+    return std::ranges::any_of(tree.routes, reads, &NotificationPolicy::matchers) ||
+           std::ranges::any_of(rules, reads, &InhibitRule::target);
+}
+
 /// Whether notifications without a custom text use the template definition with this name.
 bool affectsDefaultTemplates(const QString &name)
 {
@@ -142,6 +153,8 @@ bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const Im
     if (known == present.end()) {
         present.push_back(std::move(wanted));
     } else if (isOwned(*known) || importedObject(*known) == object) {
+        if (importedObject(*known) != object && !isUntouchedDefault(importedObject(*known)))
+            m_all.recordReplaced(place, wanted.name);
         *known = std::move(wanted);
     } else if (m_origin.isInstallation() && comesFromFile(*known)) { // the file has moved here with the installation
         m_all.record(place, userText("import.fileIsKept", u"\"%1\" keeps the settings of its provisioning file"_s, name));
@@ -221,6 +234,13 @@ void NotificationsMerge::addTemplates()
         else if (put(m_document.templates, text, place))
             ++m_all.report.templates;
     }
+    TemplateLibrary library(templateFilesOf(m_document));
+    for (const auto &point : m_all.contactPoints) {
+        for (const auto &[place, draft] : point.value.integrations) {
+            for (const UserText &warning : templateWarnings(draft.integration, library))
+                m_all.record(place, warning);
+        }
+    }
 }
 
 void NotificationsMerge::addResolveTimeout()
@@ -234,6 +254,8 @@ void NotificationsMerge::addResolveTimeout()
         return;
     if (!present.isEmpty() && !m_origin.wrote({u"timeout"_s, present}))
         return m_all.skip(m_all.resolveTimeout->place, userText("import.settingKept", u"the current value, %1, is kept"_s, present));
+    if (!present.isEmpty())
+        m_all.recordReplaced(m_all.resolveTimeout->place, present);
     const std::string changed = withMembersOfObject(global.isObject() ? global.json() : "{}", {{"resolve_timeout", jsonOf(wanted)}});
     m_document.otherSettings = withMembersOfObject(m_document.otherSettings, {{"global", changed}});
     m_origin.writes({u"timeout"_s, wanted});
@@ -317,9 +339,10 @@ bool NotificationsMerge::replaceRoot(const NotificationPolicy &tree, const Impor
         m_all.skip(place, changedSinceImport);
         return false;
     }
-    if (before != after && !isUntouchedDefault(before))
-        m_all.record(place, userText("import.replacesEarlierTree", u"replaces the policy tree of an earlier import"_s));
-    m_document.policies = withBranchesOf(m_document.policies, tree);
+    NotificationPolicy root = withBranchesOf(m_document.policies, tree);
+    if (policyText(root) != policyText(m_document.policies) && !isUntouchedDefault(before))
+        m_all.record(place, replacesEarlierTree);
+    m_document.policies = std::move(root);
     m_origin.writes(after);
     return true;
 }
@@ -336,6 +359,8 @@ bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportLocation
         m_all.skip(place, changedSinceImport);
         return false;
     }
+    if (known != routes.end() && importedObject(*known) != object)
+        m_all.record(place, replacesEarlierTree);
     routes.insert(known == routes.end() ? routes.begin() : routes.erase(known), std::move(tree));
     m_origin.writes(object);
     if (!m_origin.isShadow())
@@ -359,7 +384,12 @@ void NotificationsMerge::mergeRoutes(const NotificationPolicy &tree, const Impor
     const auto markOf = [](const NotificationPolicy &route) { return QStringList{u"route"_s, fromUtf8(policyText(route))}; };
     const NotificationRoute standard;
     NotificationPolicy &root = m_document.policies;
-    std::erase_if(root.routes, [&](const NotificationPolicy &each) { return m_origin.wrote(markOf(each)); });
+    std::set<QStringList> removed;
+    for (const NotificationPolicy &each : root.routes) {
+        if (m_origin.wrote(markOf(each)))
+            removed.insert(markOf(each));
+    }
+    std::erase_if(root.routes, [&](const NotificationPolicy &each) { return removed.contains(markOf(each)); });
     for (NotificationPolicy route : tree.routes) {
         route.receiver = route.receiver.isEmpty() ? tree.receiver : route.receiver;
         route.groupBy = route.groupBy.empty() ? tree.groupBy : route.groupBy;
@@ -367,8 +397,11 @@ void NotificationsMerge::mergeRoutes(const NotificationPolicy &tree, const Impor
         route.groupInterval = route.groupInterval.value_or(tree.groupInterval.value_or(standard.groupInterval));
         route.repeatInterval = route.repeatInterval.value_or(tree.repeatInterval.value_or(standard.repeatInterval));
         m_origin.writes(markOf(route));
+        removed.erase(markOf(route));
         root.routes.push_back(std::move(route));
     }
+    for (const QStringList &mark : removed)
+        m_all.record(place, userText("import.removesPolicy", u"removes this policy of an earlier import: %1"_s, mark.last()));
     const StoredContactPoint *present = m_document.contactPoint(root.receiver);
     if (present && isUntouchedDefault(importedObject(*present))) {
         root.receiver = tree.receiver;
@@ -396,6 +429,7 @@ bool NotificationsMerge::joinTree(NotificationPolicy tree, const ImportLocation 
             m_all.skip(place, changedSinceImport);
             return false;
         }
+        m_all.record(place, replacesEarlierTree);
         root.routes.erase(branch);
     }
     if (isOwned(root))
@@ -417,15 +451,20 @@ void NotificationsMerge::addTree(NotificationPolicy tree, const ImportLocation &
     probe.policies = tree;
     if (const auto good = checkNotifications(probe); !good)
         return m_all.skip(place, good.error().detail);
-    const bool hasBranch = std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) > 0;
+    const bool hasBranch = std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) > 0 &&
+                           std::ranges::count(tree.routes, m_origin.name(), originOfBranch) == 0;
     const bool isRootFree = m_document.policiesProvenance.isEmpty() && isOwned(m_document.policies);
     const bool isBeside = hasBranch || !(isRootFree || m_origin.wrote(importedObject(tree)));
     const bool isJoined = m_all.routeJoin != RouteJoin::Separate && !m_origin.isShadow();
     if (m_all.routeJoin != RouteJoin::Separate && !isJoined)
         m_all.record(place,
                      userText("import.shadowRoutesSeparate", u"in shadow mode, routes always stay separate from the other policies"_s));
-    if (isJoined ? joinTree(tree, place) : isBeside ? putBranch(tree, place) : replaceRoot(tree, place))
-        m_all.report.policies = policiesInTree(tree);
+    const std::string before = policyText(m_document.policies);
+    if (!(isJoined ? joinTree(tree, place) : isBeside ? putBranch(tree, place) : replaceRoot(tree, place)))
+        return;
+    m_all.report.policies = policiesInTree(tree);
+    m_all.changesRoutes = policyText(m_document.policies) != before;
+    m_all.keepsOrigins = (isJoined || !isBeside) && !m_isShadowed && readsOriginLabel(tree, m_all.inhibitRules);
 }
 
 void NotificationsMerge::addNamedTree(NotificationPolicy tree, const ImportLocation &place)
@@ -437,6 +476,8 @@ void NotificationsMerge::addNamedTree(NotificationPolicy tree, const ImportLocat
     if (present && policyText(*present) != policyText(tree) &&
         (!m_origin.wrote(importedObject(*present)) || m_document.treeProvenances.contains(treeNameOf(tree))))
         return m_all.skip(place, userText("routing.treeExists", u"the policy tree \"%1\" already exists"_s, treeNameOf(tree)));
+    if (present && policyText(*present) != policyText(tree))
+        m_all.recordReplaced(place, treeNameOf(tree));
     m_all.report.policies += policiesInTree(tree);
     m_origin.writes(importedObject(tree));
     putNamedTree(m_document.policies, std::move(tree));
@@ -474,7 +515,9 @@ Result<void> NotificationsMerge::run()
     if ((m_all.tree && m_all.report.policies > 0) || !m_all.inhibitRules.empty()) {
         const bool isRoot =
             !m_origin.isShadow() && m_all.tree && std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) == 0;
-        mergeInhibitRules(m_document, m_origin, m_all.inhibitRules, !isRoot);
+        for (const QString &rule : mergeInhibitRules(m_document, m_origin, m_all.inhibitRules, !isRoot && !m_all.keepsOrigins))
+            m_all.record({m_all.tree ? m_all.tree->place.file : 0, {}},
+                         userText("import.removesInhibition", u"removes this inhibition rule of an earlier import: %1"_s, rule));
         m_all.report.inhibitRules = std::ssize(m_all.inhibitRules);
     }
     if (m_isShadowed)

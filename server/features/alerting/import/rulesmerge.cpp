@@ -9,6 +9,7 @@
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/prometheusrule.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/rules/selectedmetrics.h"
 #include "features/alerting/templates/alerttemplate.h"
@@ -39,6 +40,11 @@ QStringList importedRuleObject(const AlertRule &rule)
             rule.provenance,
             QString::number(rule.isPaused),
             fromUtf8(definitionOf(rule))};
+}
+
+QStringList importedIntervalObject(const AlertRuleGroup &group, std::chrono::seconds interval)
+{
+    return {u"interval"_s, group.folderUid, group.name, QString::number(interval.count())};
 }
 
 bool importedRuleRecords(const AlertRule &rule)
@@ -355,7 +361,8 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     if (from.isOfPrometheus)
         chooseLabels(rule);
     if (!importedRuleRecords(rule)) {
-        rule.labels[originLabel] = m_origin.name().toStdString();
+        if (!m_all.keepsOrigins)
+            rule.labels[originLabel] = m_origin.name().toStdString();
     } else if (m_isShadowed) {
         rule.isPaused = true;
         if (m_counts[{u"paused"_s, QString::number(imported.place.file)}]++ == 0)
@@ -364,9 +371,15 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     }
     if (const auto good = checkAlertRule(rule).and_then([&] { return m_deps.groups.checkAlone(m_caller, rule); }); !good)
         return m_all.skip(imported.place, good.error().detail);
-    if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleObject(present->second)))
-        return m_all.skip(imported.place,
-                          userText("import.ruleModified", u"the rule \"%1\" was created or edited here"_s, present->second.title));
+    if (const auto found = m_present.find(rule.uid); found != m_present.end()) {
+        const AlertRule &present = found->second;
+        if (!m_origin.wrote(importedRuleObject(present)))
+            return m_all.skip(imported.place,
+                              userText("import.ruleModified", u"the rule \"%1\" was created or edited here"_s, present.title));
+        if (importedRuleObject(present) != importedRuleObject(rule) ||
+            (present.interval != group.interval && m_origin.wrote(importedIntervalObject(group, present.interval))))
+            m_all.recordReplaced(imported.place, present.title);
+    }
     recordRuleTemplates(m_all, imported);
     if (kindOf(rule) == RuleKind::Prometheus)
         recordAlertsReader(rule, imported.place);
@@ -382,24 +395,39 @@ Result<void> RulesMerge::write(AlertRuleGroup group)
     auto rules = TRY(m_deps.rules.list(m_caller, {.folderUid = group.folderUid, .group = group.name}));
     const QString firstUid = rules.empty() ? QString() : rules.front().uid;
     mergeInOrder(rules, std::move(group.rules));
-    const auto intervalObject = [&](std::chrono::seconds interval) {
-        return QStringList{u"interval"_s, group.folderUid, group.name, QString::number(interval.count())};
-    };
     if (const auto first = m_present.find(firstUid); first != m_present.end() && first->second.group == group.name &&
                                                      first->second.folderUid == group.folderUid &&
-                                                     !m_origin.wrote(intervalObject(first->second.interval)))
+                                                     !m_origin.wrote(importedIntervalObject(group, first->second.interval)))
         group.interval = first->second.interval; // a user chose it
     else
-        m_origin.writes(intervalObject(group.interval));
+        m_origin.writes(importedIntervalObject(group, group.interval));
     group.rules = std::move(rules);
     TRY(AlertOriginStore(m_deps.database).addMarks(m_caller.orgId, m_origin.takeNewMarks()));
     return m_deps.groups.replace(m_caller, std::move(group), ChangedBy::User, AlertGroupsService::UnknownUids::Create)
         .map([](const AlertGroupChange &) {});
 }
 
+/// All imports share one origin, so the routes of the latest also get the alerts of the others.
+void RulesMerge::recordRerouted()
+{
+    constexpr qsizetype maxNamed = 5;
+    QStringList titles;
+    for (const auto &[uid, rule] : m_present) {
+        if (hasOrigin(rule.labels, m_origin.name()) && ownReceiversOf(rule).isEmpty() && chosenTreeOf(rule).isEmpty())
+            titles.append(rule.title);
+    }
+    titles.sort();
+    if (!titles.isEmpty())
+        m_all.record(m_all.tree->place,
+                     userText("import.reroutesRules", u"these routes also apply to rules that were imported earlier (%1), such as: %2"_s,
+                              titles.size(), titles.mid(0, maxNamed).join(u", "_s)));
+}
+
 Result<void> RulesMerge::run(bool isShadowed)
 {
     m_isShadowed = isShadowed;
+    if (m_all.changesRoutes)
+        recordRerouted();
     for (const auto &from : m_all.groups) {
         const auto folder = TRY(folderOf(from.value));
         if (from.value.isOfPrometheus && m_sourceUid.isEmpty() && m_counts[{u"source"_s, {}}]++ == 0)

@@ -41,6 +41,7 @@ private:
     void setSources(AlertRule &rule, const ImportLocation &place);
     void setUidAndTitle(AlertRule &rule, const ImportedGroup &from);
     void chooseLabels(AlertRule &rule);
+    void recordRerouted();
     void recordAlertsReader(const AlertRule &rule, const ImportLocation &place);
     void add(AlertRuleGroup &group, const ImportedGroup &from, const Imported<AlertRule> &imported);
     Result<void> write(AlertRuleGroup group);

@@ -227,6 +227,11 @@ Result<void> checkSettings(const StoredIntegration &integration, const Integrati
                              typeNames().join(u", "_s), integration.type));
     if (const UserText missing = missingSetting(settings, isChanged); !missing.isEmpty())
         return badIntegration(integration, missing);
+    // Files and tools only get the warning, so that their other addresses keep getting mail.
+    if (isChanged && draft.source == IntegrationDraft::Source::Form && settings.type().isMail()) {
+        if (const UserText invalid = settings.ask(&IntegrationType::warning); !invalid.isEmpty())
+            return badIntegration(integration, invalid);
+    }
     return checkValuesOfDraft(integration, settings, isChanged, !draft.secrets.empty()).map_error([&](const Error &error) {
         return badIntegration(integration, error.detail).value();
     });

@@ -153,10 +153,12 @@ void writeTypeOption(JsonWriter &json, const IntegrationOption &option)
     json.member("validationRule", "").member("secure", option.isSecret).member("dependsOn", "").endObject();
 }
 
-void writeType(JsonWriter &json, const IntegrationType &type)
+void writeType(JsonWriter &json, const IntegrationType &type, bool canMail)
 {
     json.beginObject().member("type", type.type).member("name", type.name).member("heading", std::string(type.name) + " settings");
     writeUserText(json, "description", type.description).member("info", "");
+    if (type.isMail() && !canMail)
+        writeWarnings(json, {userText("integrations.smtpNotConfigured", u"no e-mail can be sent: set up [smtp] in the configuration"_s)});
     json.member("deliverable", type.isDeliverable()).member("mayRepeat", type.mayRepeat);
     writeArray(json, "options", type.options, writeTypeOption);
     json.endObject();
@@ -197,7 +199,7 @@ void NotificationsRoutes::declare(Router &router)
 
 Result<Response> NotificationsRoutes::types(const Request &, const Principal &)
 {
-    return listResponse(integrationTypes(), writeType);
+    return listResponse(integrationTypes(), [this](JsonWriter &json, const IntegrationType &type) { writeType(json, type, m_canMail); });
 }
 
 Result<Response> NotificationsRoutes::listContactPoints(const Request &request, const Principal &caller)

@@ -9,7 +9,7 @@ namespace mdash {
 class NotificationsRoutes
 {
 public:
-    explicit NotificationsRoutes(NotificationsService &notifications) : m_notifications(notifications) {}
+    NotificationsRoutes(NotificationsService &notifications, bool canMail) : m_notifications(notifications), m_canMail(canMail) {}
     void declare(Router &router);
 
 private:
@@ -32,6 +32,7 @@ private:
     Result<Response> removeTemplate(const Request &request, const Principal &caller);
 
     NotificationsService &m_notifications;
+    const bool m_canMail;
 };
 
 } // namespace mdash

@@ -1,4 +1,5 @@
 #include "features/alerting/integrations/typesupport.h"
+#include "platform/net/mailmessage.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,6 +21,17 @@ std::vector<IntegrationOption> emailOptions()
     };
 }
 
+/// Names the first address that cannot get mail. Those of a template are known only when it is sent.
+UserText invalidMailAddressIn(const IntegrationSettings &settings)
+{
+    const std::string list = settings.text("addresses");
+    for (const QString &address : list.contains("{{") ? QStringList() : addressesInList(fromUtf8(list))) {
+        if (const auto checked = mailAddressOf(address); !checked)
+            return withLabel(u"addresses"_s, checked.error().detail);
+    }
+    return {};
+}
+
 } // namespace
 
 IntegrationType emailIntegration()
@@ -30,6 +42,7 @@ IntegrationType emailIntegration()
         .description = userText("integrationTypes.email", u"Sends notifications through the configured SMTP server"_s),
         .transport = IntegrationType::Transport::Mail,
         .options = emailOptions(),
+        .warning = invalidMailAddressIn,
         .titleOption = "subject",
         .messageOption = "message",
         .uploadsImage = always<true>,
