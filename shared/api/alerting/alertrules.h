@@ -76,11 +76,15 @@ struct RuleForm
     int version = 0;
     bool canEdit = false;
     std::vector<UnknownMetric> unknownMetrics{};
+    bool canSilence = false; // as far as its folder decides
 };
 template<>
-inline constexpr auto members<RuleForm> = MemberList{member("rule", &RuleForm::rule), member("intervalSeconds", &RuleForm::intervalSeconds),
-                                                     member("version", &RuleForm::version), member("canEdit", &RuleForm::canEdit),
-                                                     sparse("unknownMetrics", &RuleForm::unknownMetrics)};
+inline constexpr auto members<RuleForm> = MemberList{member("rule", &RuleForm::rule),
+                                                     member("intervalSeconds", &RuleForm::intervalSeconds),
+                                                     member("version", &RuleForm::version),
+                                                     member("canEdit", &RuleForm::canEdit),
+                                                     sparse("unknownMetrics", &RuleForm::unknownMetrics),
+                                                     member("canSilence", &RuleForm::canSilence)};
 
 struct RuleChange
 {
@@ -117,6 +121,7 @@ struct RuleTrashEntry
     QString uid, title, folderTitle, group;
     qint64 deletedAt = 0;
     QString deletedBy;
+    QStringList receivers{}, muteTimings{}; // those that the rule names itself
 };
 template<>
 inline constexpr auto members<RuleTrashEntry> = MemberList{member("uid", &RuleTrashEntry::uid),
@@ -124,7 +129,9 @@ inline constexpr auto members<RuleTrashEntry> = MemberList{member("uid", &RuleTr
                                                            member("folderTitle", &RuleTrashEntry::folderTitle),
                                                            member("group", &RuleTrashEntry::group),
                                                            member("deletedAt", &RuleTrashEntry::deletedAt),
-                                                           member("deletedBy", &RuleTrashEntry::deletedBy)};
+                                                           member("deletedBy", &RuleTrashEntry::deletedBy),
+                                                           sparse("receivers", &RuleTrashEntry::receivers),
+                                                           sparse("muteTimings", &RuleTrashEntry::muteTimings)};
 
 struct RuleTrash
 {

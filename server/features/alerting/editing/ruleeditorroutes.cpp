@@ -7,6 +7,7 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/alerting/rules/bulkedit.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "features/dashboards/dashboards/dashboarddifference.h"
 
 #include <QSet>
@@ -102,10 +103,10 @@ void RuleEditorRoutes::declare(Router &router)
 Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<AlertRule> &rule)
 {
     TRY(rule);
-    const bool canEdit = rule->provenance.isEmpty() && m_folders.require(caller, *rule, Right::Edit);
+    const bool canSilence = m_folders.require(caller, *rule, Right::Edit).has_value(), canEdit = canSilence && rule->provenance.isEmpty();
     auto unknownMetrics = TRY(m_list.unknownMetricsOf(*rule));
     return Response::json(
-        jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit, std::move(unknownMetrics)}));
+        jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit, std::move(unknownMetrics), canSilence}));
 }
 
 Result<Response> RuleEditorRoutes::list(const Request &request, const Principal &caller)
@@ -193,7 +194,10 @@ Result<Response> RuleEditorRoutes::restore(const Request &request, const Princip
     const int version = body.version("version");
     if (version < 1)
         body.refuse("version", userText("expected.versionNumber", u"a version number"_s));
-    return formOf(caller, body.done().and_then([&] { return m_versions.restore(caller, request.param("uid"), version); }));
+    const bool withPlace = body.boolean("withPlace");
+    const RestoreChoices choices{.receiver = body.optionalText("receiver")};
+    return formOf(caller,
+                  body.done().and_then([&] { return m_versions.restore(caller, request.param("uid"), version, withPlace, choices); }));
 }
 
 Result<Response> RuleEditorRoutes::trash(const Request &, const Principal &caller)
@@ -201,8 +205,8 @@ Result<Response> RuleEditorRoutes::trash(const Request &, const Principal &calle
     return m_versions.trash(caller).map([](const std::vector<PastRule> &all) {
         RuleTrash result;
         for (const PastRule &each : all)
-            result.rules.push_back(
-                {each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, epochMillisOf(each.deletedAt), each.deletedBy});
+            result.rules.push_back({each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, epochMillisOf(each.deletedAt),
+                                    each.deletedBy, ownReceiversOf(each.rule), ownMuteTimingsOf(each.rule)});
         return Response::json(jsonOf(result));
     });
 }
@@ -211,8 +215,8 @@ Result<Response> RuleEditorRoutes::undelete(const Request &request, const Princi
 {
     const auto document = TRY(request.json());
     BodyReader body(document.root());
-    const QString folderUid = body.text("folderUid");
-    return formOf(caller, body.done().and_then([&] { return m_versions.undelete(caller, request.param("uid"), folderUid); }));
+    const RestoreChoices choices{body.text("title"), body.text("folderUid"), body.text("group"), body.optionalText("receiver")};
+    return formOf(caller, body.done().and_then([&] { return m_versions.undelete(caller, request.param("uid"), choices); }));
 }
 
 Result<Response> RuleEditorRoutes::purge(const Request &request, const Principal &caller)

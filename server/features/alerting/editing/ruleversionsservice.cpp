@@ -2,6 +2,7 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "features/alerting/rules/bulkedit.h"
 #include "model/accessdenied.h"
 
 #include <algorithm>
@@ -10,13 +11,27 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+AlertRule withRestoreChoices(AlertRule rule, const RestoreChoices &choices)
+{
+    rule.title = choices.title.isEmpty() ? rule.title : choices.title;
+    rule.folderUid = choices.folderUid.isEmpty() ? rule.folderUid : choices.folderUid;
+    rule.group = choices.group.isEmpty() ? rule.group : choices.group;
+    BulkEdit edit;
+    edit.receiver = choices.receiver;
+    return edited(std::move(rule), edit);
+}
+
+} // namespace
 
 Result<std::vector<PastRule>> RuleVersionsService::versions(const Principal &caller, const QString &uid)
 {
     return m_rules.find(caller, uid).and_then([&](const AlertRule &rule) { return m_store.of(rule.id); });
 }
 
-Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QString &uid, int version)
+Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QString &uid, int version, bool withPlace,
+                                               const RestoreChoices &choices)
 {
     const auto all = TRY(versions(caller, uid));
     const auto wanted = std::ranges::find(all, version, [](const PastRule &each) { return each.rule.version; });
@@ -25,11 +40,18 @@ Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QS
                     withLabel(u"version"_s, userText("rules.versionNotFound", u"the rule has no version %1"_s, version)),
                     u"alerting.versionNotFound"_s);
     const AlertRule &present = all.front().rule;
-    AlertRule rule = wanted->rule;
-    rule.folderUid = present.folderUid;
-    rule.group = present.group;
+    AlertRule rule = withRestoreChoices(wanted->rule, choices);
+    RuleSaveOptions options{.knownVersion = present.version};
+    if (withPlace) {
+        const auto group = TRY(m_rules.list(caller, {.folderUid = rule.folderUid, .group = rule.group}));
+        if (std::ranges::all_of(group, [&](const AlertRule &each) { return each.uid == uid; }))
+            options.groupInterval = rule.interval;
+    } else {
+        rule.folderUid = present.folderUid;
+        rule.group = present.group;
+    }
     rule.isPaused = present.isPaused;
-    return m_rules.update(caller, std::move(rule), ChangedBy::User, {.knownVersion = present.version});
+    return m_rules.update(caller, std::move(rule), ChangedBy::User, options);
 }
 
 Result<std::vector<PastRule>> RuleVersionsService::trash(const Principal &caller)
@@ -55,13 +77,10 @@ Result<std::vector<PastRule>> RuleVersionsService::inTrash(const Principal &call
     return found;
 }
 
-Result<AlertRule> RuleVersionsService::undelete(const Principal &caller, const QString &uid, const QString &folderUid)
+Result<AlertRule> RuleVersionsService::undelete(const Principal &caller, const QString &uid, const RestoreChoices &choices)
 {
     const std::vector<PastRule> found = TRY(inTrash(caller, uid));
-    AlertRule rule = found.front().rule;
-    if (!folderUid.isEmpty())
-        rule.folderUid = folderUid;
-    return m_rules.create(caller, std::move(rule), ChangedBy::User, {.isFromTrash = true});
+    return m_rules.create(caller, withRestoreChoices(found.front().rule, choices), ChangedBy::User, {.isFromTrash = true});
 }
 
 /// Also purges earlier rules with that UID in the same folder, which would otherwise replace it in the list.

@@ -5,6 +5,13 @@
 
 namespace mdash {
 
+/// What a restore takes from the user instead of the stored rule. An empty text keeps the stored one.
+struct RestoreChoices
+{
+    QString title{}, folderUid{}, group{};
+    std::optional<QString> receiver{}; // as in BulkEdit
+};
+
 /// Earlier versions of rules and the trash, limited by the caller's permissions. One per worker.
 class RuleVersionsService
 {
@@ -15,13 +22,14 @@ public:
 
     /// Newest first.
     [[nodiscard]] Result<std::vector<PastRule>> versions(const Principal &caller, const QString &uid);
-    /// Saves an earlier version as the next version. The rule keeps its folder, group and paused state.
-    Result<AlertRule> restore(const Principal &caller, const QString &uid, int version);
+    /// Saves an earlier version as the next version. The rule keeps its paused state and, unless @p withPlace, its folder, group and
+    /// interval. The interval of a group that has other rules never changes.
+    Result<AlertRule> restore(const Principal &caller, const QString &uid, int version, bool withPlace, const RestoreChoices &choices);
 
     /// For each UID, the last deleted rule that the caller may see.
     [[nodiscard]] Result<std::vector<PastRule>> trash(const Principal &caller);
-    /// Restores the rule without provenance. An empty @p folderUid means its previous folder.
-    Result<AlertRule> undelete(const Principal &caller, const QString &uid, const QString &folderUid);
+    /// Restores the rule without provenance.
+    Result<AlertRule> undelete(const Principal &caller, const QString &uid, const RestoreChoices &choices);
     Result<void> purge(const Principal &caller, const QString &uid);
 
 private:

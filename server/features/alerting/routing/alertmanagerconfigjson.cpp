@@ -73,6 +73,7 @@ Result<void> readMuteTimings(AlertmanagerConfig &config, const std::vector<JsonV
 {
     for (const JsonValue &each : muteTimings) {
         auto muteTiming = TRY(readMuteTiming(each));
+        muteTiming.renamedFrom = each["renamedFrom"].text();
         config.document.muteTimings.push_back(std::move(muteTiming));
     }
     return {};

@@ -51,6 +51,7 @@ struct MuteTiming
     QString name;
     std::string intervals = "[]"; // JSON of time_intervals
     QString provenance;
+    QString renamedFrom{}; // in a change that renames it; not stored
 
     friend bool operator==(const MuteTiming &, const MuteTiming &) = default;
 };

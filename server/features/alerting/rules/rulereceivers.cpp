@@ -7,6 +7,7 @@
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/rules/ruleversionsstore.h"
 
 #include <QDebug>
 #include <QHash>
@@ -52,7 +53,7 @@ std::optional<UserText> validateOwnRoute(const NotificationPolicy &route, const 
 }
 
 /// Maps each name that a configuration change removes to the new name, or to an empty one if the object is deleted. A contact point is
-/// identified by its integrations, and a mute timing by its intervals.
+/// identified by its integrations, and a mute timing by `renamedFrom` or its intervals.
 struct NameSuccessors
 {
     NameSuccessors(const NotificationDocument &before, const NotificationDocument &after)
@@ -78,8 +79,9 @@ struct NameSuccessors
                 newMuteTimings.emplace(each.intervals, each.name);
         }
         for (const MuteTiming &each : before.muteTimings) {
+            const auto renamed = std::ranges::find(after.muteTimings, each.name, &MuteTiming::renamedFrom);
             if (!present.muteTimings.contains(each.name))
-                muteTimings.insert(each.name, newMuteTimings[each.intervals]);
+                muteTimings.insert(each.name, renamed != after.muteTimings.end() ? renamed->name : newMuteTimings[each.intervals]);
         }
     }
 
@@ -141,6 +143,16 @@ QStringList ownReceiversOf(const AlertRule &rule)
     for (const NotificationPolicy &route : routesNamedBy(rule))
         receivers.append(route.receiver);
     return receivers;
+}
+
+QStringList ownMuteTimingsOf(const AlertRule &rule)
+{
+    QStringList names;
+    for (const NotificationPolicy &route : routesNamedBy(rule)) {
+        std::ranges::transform(route.muteTimings, std::back_inserter(names), fromUtf8);
+        std::ranges::transform(route.activeTimings, std::back_inserter(names), fromUtf8);
+    }
+    return names;
 }
 
 bool isRecordingRule(const AlertRule &rule)
@@ -210,7 +222,15 @@ Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDo
             TRY(m_rules.update(rule, change, caller.login));
         }
     }
-    return users.empty() ? Result<void>() : rejectRemoval(caller, loss, std::move(users));
+    if (!users.empty())
+        return rejectRemoval(caller, loss, std::move(users));
+    RuleVersionsStore versions(m_database);
+    auto deleted = TRY(versions.trash(caller.orgId, {}));
+    for (PastRule &each : deleted) { // they block no removal, because a restore can choose another contact point
+        if (successors.rename(each.rule).value_or(false))
+            TRY(versions.redefineInTrash(each.rule));
+    }
+    return {};
 }
 
 } // namespace mdash

@@ -17,8 +17,8 @@ public:
     /// Call in the transaction that writes @p rules, after taking its change number. Fails with InvalidInput that names the rule and the
     /// field.
     [[nodiscard]] Result<void> check(OrgId orgId, const std::vector<AlertRule> &rules);
-    /// Call in the transaction that stores @p after. Propagates renames to rules. Fails with Conflict that names the rules that use a
-    /// removed object.
+    /// Call in the transaction that stores @p after. Propagates renames to rules, also in the trash. Fails with Conflict that names
+    /// the rules that use a removed object.
     Result<void> follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after);
 
 private:
@@ -32,6 +32,7 @@ private:
 
 /// The names of the contact points that @p rule notifies directly, bypassing the policies.
 [[nodiscard]] QStringList ownReceiversOf(const AlertRule &rule);
+[[nodiscard]] QStringList ownMuteTimingsOf(const AlertRule &rule);
 
 /// A recording rule sends no notifications.
 [[nodiscard]] bool isRecordingRule(const AlertRule &rule);

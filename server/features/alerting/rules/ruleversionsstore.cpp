@@ -1,6 +1,8 @@
 #include "features/alerting/rules/ruleversionsstore.h"
 
 #include "base/try.h"
+#include "base/utf8.h"
+#include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/tabledeclaration.h"
@@ -80,9 +82,17 @@ Result<std::vector<PastRule>> RuleVersionsStore::trash(OrgId orgId, const QStrin
         values.emplace_back(uid);
     const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2 AND NOT %3"
                         " ORDER BY deleted_at DESC, rule_id DESC"_s;
-    return m_database.select(uid.isEmpty() ? sql.arg(pastRuleOutline(), QString(), isRuleUidInUse)
+    const QString ifRouted = u"CASE WHEN definition LIKE '%notification%' THEN definition ELSE '{}' END"_s;
+    return m_database.select(uid.isEmpty() ? sql.arg(QString(pastRuleColumns).replace("definition"_L1, ifRouted), QString(), isRuleUidInUse)
                                            : sql.arg(pastRuleColumns, u" AND uid = ?"_s, isRuleUidInUse),
                              values, readPastRule);
+}
+
+Result<void> RuleVersionsStore::redefineInTrash(const AlertRule &deleted)
+{
+    TRY(m_database.execute(u"UPDATE alert_rule_version SET definition = ? WHERE rule_id = ? AND deleted_at > 0"_s,
+                           {fromUtf8(definitionOf(deleted)), deleted.id}));
+    return {};
 }
 
 Result<std::optional<PastRule>> RuleVersionsStore::inTrash(qint64 ruleId)

@@ -29,8 +29,10 @@ public:
 
     /// Newest first, starting with the current version.
     [[nodiscard]] Result<std::vector<PastRule>> of(qint64 ruleId);
-    /// Most recently deleted first. Omits UIDs that are in use again. An empty @p uid returns all rules, without their definitions.
+    /// Most recently deleted first. Omits UIDs that are in use again. An empty @p uid returns all rules, and only those with
+    /// notification settings have their definition.
     [[nodiscard]] Result<std::vector<PastRule>> trash(OrgId orgId, const QString &uid);
+    Result<void> redefineInTrash(const AlertRule &deleted);
     /// Nullopt if the rule is no longer in the trash.
     [[nodiscard]] Result<std::optional<PastRule>> inTrash(qint64 ruleId);
     /// Deleted rules, also permanently deleted ones, without their definitions; newest first.

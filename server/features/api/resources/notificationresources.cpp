@@ -250,8 +250,9 @@ Result<DocumentEdit> readTimeIntervalSpec(const SentSpec &sent)
     const MuteTiming wanted = TRY(readYamlMuteTiming(sent.yaml));
     const auto apply = [=](NotificationDocument &document) {
         MuteTiming &target = sent.targetIn(document.muteTimings, wanted.name);
+        target.renamedFrom = target.name;
         renameMuteTiming(document, target, wanted.name);
-        if (normalizedTimeIntervals(target.intervals) != normalizedTimeIntervals(wanted.intervals)) // rules follow a rename by them
+        if (normalizedTimeIntervals(target.intervals) != normalizedTimeIntervals(wanted.intervals))
             target.intervals = wanted.intervals;
         target.provenance = sent.provenance();
         return Result<void>();
