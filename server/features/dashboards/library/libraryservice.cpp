@@ -175,7 +175,7 @@ Result<LibraryElement> LibraryService::change(const Principal &caller, const QSt
     const bool keepsUid = draft.uid.isEmpty() || draft.uid == uid;
     const auto isWritten =
         (keepsUid ? Result<void>() : releaseUid(caller, element)).and_then([&] { return applyLibraryDraft(draft, element); }).and_then([&] {
-            return draft.version == element.version ? m_store.update(element, caller.userId) : false;
+            return draft.version == element.version ? m_store.updateAndPublish(caller.orgId, element, caller.userId) : false;
         });
     if (!isWritten)
         return tl::unexpected(asLibraryNameTaken(isWritten.error()));

@@ -178,6 +178,16 @@ Result<bool> LibraryStore::update(const LibraryElement &element, UserId by)
         .map(anyRow);
 }
 
+Result<bool> LibraryStore::updateAndPublish(OrgId orgId, const LibraryElement &element, UserId by)
+{
+    return m_database.transact([&](Transaction &transaction) -> Result<bool> {
+        const auto publish = [&](const Row &row) { transaction.publish(u"library"_s, u"%1 %2"_s.arg(orgId.value).arg(row.text(0))); };
+        TRY(m_database.forEach(u"SELECT d.uid FROM %1 WHERE c.org_id = ? AND c.element_uid = ?"_s.arg(liveConnections),
+                               {orgId, element.uid}, publish));
+        return update(element, by);
+    });
+}
+
 Result<void> LibraryStore::remove(qint64 id)
 {
     TRY(m_database.execute(u"DELETE FROM library_element WHERE id = ?"_s, {id}));

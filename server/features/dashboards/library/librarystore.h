@@ -22,6 +22,8 @@ public:
     Result<void> insert(OrgId orgId, const LibraryElement &element, UserId by);
     /// Returns false if the stored version differs.
     Result<bool> update(const LibraryElement &element, UserId by);
+    /// As update(), in a transaction that publishes a `library` event for each dashboard that uses the element.
+    Result<bool> updateAndPublish(OrgId orgId, const LibraryElement &element, UserId by);
     Result<void> remove(qint64 id);
     /// Keeps a copy for the dashboards in the trash that use the element. Its folder_id in trash_library_element is -1 - the folder's id,
     /// so that the copy is not taken for the contents of a deleted folder.

@@ -80,6 +80,11 @@ void followEvents(EventBus &bus, LiveHub &hub)
 {
     bus.subscribe(u"dashboard"_s, [&hub](const ReceivedEvent &event) { tellOfDashboard(hub, event.payload.split(u' ')); });
     bus.subscribe(u"folder"_s, [&hub](const ReceivedEvent &) { tellChanges(hub, hub.dashboards()); }); // it may be gone with them
+    bus.subscribe(u"library"_s, [&hub](const ReceivedEvent &event) {
+        const QStringList words = event.payload.split(u' '); // organisation, dashboard uid
+        const LiveChannel channel = LiveChannel::ofDashboard(OrgId{words.value(0).toLongLong()}, words.value(1).toStdString());
+        hub.deliver(channel.name(), R"({"action":"library-panel-saved"})");
+    });
     bus.subscribe(u"session"_s, [&hub](const ReceivedEvent &event) {
         reconnectWithoutSession(hub, signedOutUser(event.payload));
         review(hub, false);
