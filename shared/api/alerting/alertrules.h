@@ -84,7 +84,7 @@ inline constexpr auto members<RuleForm> = MemberList{member("rule", &RuleForm::r
                                                      member("version", &RuleForm::version),
                                                      member("canEdit", &RuleForm::canEdit),
                                                      sparse("unknownMetrics", &RuleForm::unknownMetrics),
-                                                     member("canSilence", &RuleForm::canSilence)};
+                                                     sparse("canSilence", &RuleForm::canSilence)};
 
 struct RuleChange
 {

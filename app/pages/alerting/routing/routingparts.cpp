@@ -203,6 +203,8 @@ void applyRoutingChange(JsonTree &document, const RoutingChange &change)
         all.erase(found);
     } else {
         *found = change.after;
+        if (change.kind == RoutingKind::MuteTiming && previous != name)
+            found->set("renamedFrom", previous);
         renameInPolicy(config.at("route"), change.kind, previous, name);
         if (change.kind == RoutingKind::ContactPoint)
             renameInFallbacks(config.at("receivers"), previous, name);
