@@ -1,5 +1,6 @@
 #include "platform/http/dispatcher.h"
 
+#include "base/try.h"
 #include "model/accessdenied.h"
 #include "model/failurereason.h"
 #include "platform/http/compression.h"
@@ -257,6 +258,8 @@ Reply Dispatcher::run(HandlerContext &context, const Route &route, const Request
                         u"session.readOnly"_s);
         if (auto error = refusal(context, route, caller))
             return tl::unexpected(std::move(*error));
+        if (isWrite)
+            TRY(route.effect.refuseDryRun(request));
         return guarded(route, request, caller);
     };
     Auditor *const auditor = isWrite && route.effect.audited() ? context.auditor() : nullptr;

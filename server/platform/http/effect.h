@@ -58,6 +58,7 @@ public:
     [[nodiscard]] Effect unless(Predicate onlyReads) const;
     /// For writes that a read-only session needs to keep reading, to enable writes or to end.
     [[nodiscard]] Effect evenIfReadOnly() const;
+    [[nodiscard]] Effect passingOnDryRun() const; // for a proxy
     /// For requests that can let more people read an existing object, because they name its permissions, a membership or its new folder.
     /// tests/http/identity/test_widening_sequences.py fails if any other route does that.
     [[nodiscard]] Effect wideningAccess() const;
@@ -67,6 +68,8 @@ public:
 
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] bool isWrite(const Request &request, const Principal &caller) const;
+    /// For a request that isWrite(). Fails with InvalidInput if a parameter or a top-level field of its body asks for a dry run.
+    [[nodiscard]] Result<void> refuseDryRun(const Request &request) const;
     [[nodiscard]] bool isAllowedIfReadOnly() const { return m_isAllowedIfReadOnly; }
     [[nodiscard]] bool mayWidenAccess() const { return m_mayWidenAccess; }
     /// Null if requests are not recorded.
@@ -78,6 +81,7 @@ private:
 
     Kind m_kind;
     bool m_isAllowedIfReadOnly = false;
+    bool m_passesOnDryRun = false;
     bool m_mayWidenAccess = false;
     std::shared_ptr<const AuditedObject> m_audited;
     Predicate m_onlyReads;

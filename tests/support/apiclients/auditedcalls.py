@@ -96,8 +96,9 @@ class AuditedCalls:
         self.called.add((method, route["path"]))
         if path.startswith("/apis/"):
             self.read(method, path, body, params={"dryRun": "All"}, **options)
-        else:
-            options["params"] = {"dryRun": "All"}  # means nothing here
+        elif not re.search("/proxy/|/resources", route["path"]):
+            refused, _, changes = self.observe(method, path, body, params={"dryRun": "All"}, **options)
+            assert refused.status_code in (400, status) and not changes, (label, refused.text)
         if route["who"] != "everybody" and not OPEN_TO_READ_ONLY.fullmatch(route["path"]):
             refused, events, changes = self.observe(method, path, body, **options | {"by": self.read_only})
             assert (refused.status_code, changes) == (403, {}) and "read-only" in refused.text, label

@@ -167,6 +167,7 @@ void DataSourceProxyRoutes::declare(Router &router)
     for (const char *path : {"/api/prometheus/:uid/api/v1/rules", "/api/prometheus/:uid/api/v1/alerts"})
         router.add({Method::Get, path, Access::to("alert.rules.external:read"), 1_KiB, handler(this, &DataSourceProxyRoutes::ownAlerting)});
     const Effect changes = Effect::writes({"data-source", "uid id"})
+                               .passingOnDryRun()
                                .worded(userText("auditAction.sentWriteRequest", u"{actor} sent a write request to {object}"_s));
     const Effect ofProxy = changes.unless(std::bind_front(&DataSourceProxyRoutes::onlyReads, this, false));
     const Effect ofResource = changes.unless(std::bind_front(&DataSourceProxyRoutes::onlyReads, this, true));
