@@ -84,7 +84,8 @@ Result<Response> PublicDashboardsRoutes::change(const Request &request, const Pr
 {
     auto draft = TRY(request.json().and_then(readPublicDraft));
     PublicSwitches &wanted = draft.switches;
-    if (request.method == Method::Put)
+    const bool isWhole = !draft.uid.isEmpty() && !draft.token.isEmpty(); // as from Terraform, which omits switches that are off
+    if (request.method == Method::Put || isWhole)
         wanted = {wanted.isEnabled.value_or(false), wanted.showsAnnotations.value_or(false), wanted.selectsTime.value_or(false)};
     return m_shared.change(caller, request.param("uid"), request.param("publicUid"), wanted).map(publicDashboardResponse);
 }
