@@ -138,12 +138,29 @@ QFuture<Result<UserText>> InfluxBackend::checkHealth(const DataSourceSettings &s
         [&](const InfluxOptions &known) { return rawInfluxQuery(source, known, known.usesFlux ? "buckets()" : "SHOW MEASUREMENTS", {}); });
     if (!sent)
         return readyFuture(Result<UserText>(tl::unexpected(sent.error())));
-    const std::string thing = options->usesFlux ? "buckets" : "measurements";
-    return ask<UserText>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
-        return read(std::move(response)).map([&](const QueryStep &result) {
-            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, influxValues(result.frames).size(), thing);
+    // SHOW MEASUREMENTS also succeeds for a database that does not exist, and buckets() does not involve the default bucket.
+    const std::string probe =
+        options->usesFlux ? "from(bucket: v.defaultBucket) |> range(start: -1s) |> limit(n: 1)" : "SELECT * FROM health LIMIT 1";
+    const auto probing = rawInfluxQuery(source, *options, probe, {});
+    const auto count = std::make_shared<std::size_t>();
+    const auto readList = [count, probing, known = *options, read = sent->read](EgressResponse response) -> Result<QueryStep> {
+        const QueryStep listed = TRY(read(std::move(response)));
+        const std::vector<std::string> names = influxValues(listed.frames);
+        *count = names.size();
+        if (known.usesFlux ? known.defaultBucket.empty() || std::ranges::count(names, known.defaultBucket) > 0 : !names.empty())
+            return listed;
+        const SentQuery next = TRY(probing);
+        return QueryStep(*hurried(next.request), next.read);
+    };
+    DataQuery query;
+    query.memory = MemoryCharge(MemoryBudget(MemoryBudget::Owner::Request));
+    return whenFinished(
+        runSteps(m_egress, m_executor, query, QueryStep(*hurried(sent->request), readList)),
+        [count, thing = std::string(options->usesFlux ? "buckets" : "measurements")](const QueryResult &result) -> Result<UserText> {
+            if (result.error)
+                return tl::unexpected(*result.error);
+            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, *count, thing);
         });
-    });
 }
 
 QFuture<Result<std::vector<std::string>>> InfluxBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
