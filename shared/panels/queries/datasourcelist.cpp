@@ -26,7 +26,8 @@ const DataSourceEntry *DataSourceList::find(const SourceRef &ref) const
         if (found != m_entries.end())
             return &*found;
     }
-    return nullptr;
+    const auto renamed = std::ranges::find_if(m_entries, [&](const DataSourceEntry &entry) { return entry.wasNamed(ref.uid); });
+    return renamed == m_entries.end() ? nullptr : &*renamed;
 }
 
 void DataSourceList::standIn(const SourceRef &ref, const std::string &uid)

@@ -3,6 +3,7 @@
 #include "panels/dashboardmodel.h"
 #include "panels/variables/interpolate.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -20,6 +21,8 @@ struct DataSourceEntry
     std::string minInterval{}; // least distance of points that makes sense, "15s"; empty = any
     std::int64_t id = 0, version = 0; // 0 for a built-in one
     std::int64_t createdAt = 0; // database ms
+    std::vector<std::string> formerNames{};
+    [[nodiscard]] bool wasNamed(const std::string &text) const { return std::ranges::count(formerNames, text) > 0; }
     friend bool operator==(const DataSourceEntry &, const DataSourceEntry &) = default;
 };
 
@@ -30,7 +33,7 @@ public:
     DataSourceList() = default;
     explicit DataSourceList(std::vector<DataSourceEntry> entries);
 
-    /// The source that @p ref means once its variables are replaced: by uid, else by name. An empty uid, and a variable that
+    /// The source that @p ref means once its variables are replaced: by uid, name or else former name. An empty uid, and a variable that
     /// nobody could replace, mean the default source of its type. nullptr if there is none.
     [[nodiscard]] const DataSourceEntry *find(const SourceRef &ref) const;
     /// With the former ones of freeze().

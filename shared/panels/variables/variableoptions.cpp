@@ -188,7 +188,8 @@ std::vector<VariableOption> intervalOptions(const VariableModel &variable)
     return options;
 }
 
-Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sources, std::string_view type, std::string_view regex)
+Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sources, std::string_view type, std::string_view regex,
+                                                      const std::vector<std::string> &saved)
 {
     std::optional<Regex> filter;
     if (!regex.empty()) {
@@ -199,8 +200,13 @@ Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sour
     }
     std::vector<VariableOption> options;
     RegexBudget watch;
-    for (const DataSourceEntry &entry : sources.ofType(type)) {
-        if (!filter || filter->matches(entry.name))
+    const std::vector<DataSourceEntry> entries = sources.ofType(type);
+    const auto matches = [&](const std::string &name) { return !filter || filter->matches(name); };
+    const bool matchesNone = std::ranges::none_of(entries, matches, &DataSourceEntry::name);
+    for (const DataSourceEntry &entry : entries) {
+        const bool isSaved =
+            std::ranges::any_of(saved, [&](const std::string &value) { return value == entry.uid || entry.wasNamed(value); });
+        if (matches(entry.name) || ((isSaved || matchesNone) && std::ranges::any_of(entry.formerNames, matches)))
             options.push_back({entry.name, entry.uid});
     }
     return watch.result().map([&] { return std::move(options); });

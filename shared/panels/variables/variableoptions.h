@@ -18,8 +18,10 @@ namespace mdash {
 [[nodiscard]] std::vector<VariableOption> intervalOptions(const VariableModel &variable);
 
 /// Of a data source variable: the sources of type @p type whose name @p regex matches (empty = all); the values are uids.
-/// Fails with InvalidInput if @p regex is none.
-[[nodiscard]] Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sources, std::string_view type, std::string_view regex);
+/// A former name counts only for a source among the @p saved values, or if no present name matches. Fails with InvalidInput if @p regex is
+/// none.
+[[nodiscard]] Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sources, std::string_view type,
+                                                                    std::string_view regex, const std::vector<std::string> &saved = {});
 
 /// Of a query variable: what its source answered, through @p regex and in the order @p sort. A regular expression keeps
 /// what matches, or its first group, or its groups named text and value; with the flag g each match is an option.

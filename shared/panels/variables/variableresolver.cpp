@@ -207,7 +207,8 @@ void VariableResolver::start(std::size_t index, std::vector<VariableQuestion> &q
         settle(index, intervalOptions(variable));
         return;
     case VariableKind::DataSource:
-        settle(index, dataSourceOptions(m_context.sources, variable.query, interpolate(variable.regex, scope(variable.section), "regex")));
+        settle(index, dataSourceOptions(m_context.sources, variable.query, interpolate(variable.regex, scope(variable.section), "regex"),
+                                        variable.currentValues));
         return;
     case VariableKind::Constant:
     case VariableKind::TextBox:
@@ -318,6 +319,12 @@ std::optional<std::vector<std::string>> VariableResolver::requestedOf(const Vari
     const DataSourceEntry *source = variable.kind == VariableKind::DataSource ? m_context.sources.find({"default", variable.query}) : nullptr;
     if (source)
         replace("default", source->uid);
+    if (variable.kind == VariableKind::DataSource && values) {
+        for (std::string &value : *values) {
+            if (const DataSourceEntry *meant = m_context.sources.find({value, {}}); meant && meant->wasNamed(value))
+                value = meant->uid;
+        }
+    }
     return values;
 }
 

@@ -49,6 +49,9 @@ Result<JsonTree> sourceOfPanelAlert(const SourceRef &ref, const std::vector<Data
     auto found = std::ranges::find(sources, name, &DataSource::uid);
     if (found == sources.end())
         found = std::ranges::find(sources, name, &DataSource::name);
+    if (found == sources.end())
+        found = std::ranges::find_if(sources,
+                                     [&](const DataSource &each) { return std::ranges::count(each.formerNames, name.toStdString()) > 0; });
     if (found == sources.end() && name == "default"_L1)
         found = std::ranges::find(sources, true, &DataSource::isDefault);
     if (found == sources.end())

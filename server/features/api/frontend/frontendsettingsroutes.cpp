@@ -1,5 +1,6 @@
 #include "features/api/frontend/frontendsettingsroutes.h"
 
+#include "api/codec/describedjson.h"
 #include "base/duration.h"
 #include "features/api/frontend/panelkinds.h"
 #include "features/datasources/datasources/builtinsources.h"
@@ -42,6 +43,8 @@ void writeSource(JsonWriter &json, DataSource source, const QString &subUrl)
     json.key("meta").beginObject().member("id", source.type).member("name", dataSourceTypeName(source.type)).member("type", "datasource").endObject();
     json.member("isDefault", source.isDefault).member("readOnly", source.isReadOnly).member("access", source.access);
     json.member("url", u"%1/api/datasources/proxy/uid/%2"_s.arg(subUrl, source.uid)).member("preload", false).member("module", "");
+    if (!source.formerNames.empty())
+        json.rawMember("formerNames", jsonOf(source.formerNames));
     json.rawMember("jsonData", source.jsonData).endObject();
 }
 

@@ -101,7 +101,7 @@ private:
         auto access = TRY(accessTo(DashboardsService::secured(view), view.right));
         ExportedDashboard exported{std::move(access), entry.uid, entry.title};
         exported.folderUid = TRY(addFolder(entry.folderUid));
-        exported.dashboard.text = *view.body;
+        exported.dashboard.text = withPresentNames(document.root(), *view.body);
         for (const QString &uid : libraryUidsIn(document.root())) {
             exported.libraryPanelUids.push_back(uid);
             if (!m_panelUids.contains(uid))
@@ -123,10 +123,21 @@ private:
                 const JsonDocument model = TRY(JsonDocument::parse(element.model));
                 addSourcesOf(model.root());
                 TRY(addFolder(element.folder.uid));
-                TRY(append(m_export.libraryPanels, {element.uid, element.name, element.folder.uid, {element.model}}));
+                TRY(append(m_export.libraryPanels,
+                           {element.uid, element.name, element.folder.uid, {withPresentNames(model.root(), element.model)}}));
             }
         }
         return {};
+    }
+
+    /// Another server does not know the former names of data sources. @p text is that of @p json.
+    [[nodiscard]] std::string withPresentNames(const JsonValue &json, const std::string &text) const
+    {
+        const auto renamed = [this](const SourceRef &ref) {
+            const DataSourceEntry *source = m_sources.find(ref);
+            return source && source->wasNamed(ref.uid) ? source : nullptr;
+        };
+        return std::ranges::any_of(sourceReferencesIn(json), renamed) ? withReplacedSources(json, renamed) : text;
     }
 
     void addSourcesOf(const JsonValue &json)

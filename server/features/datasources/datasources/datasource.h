@@ -28,6 +28,7 @@ struct DataSource
     bool isReadOnly = false;
     QStringList secretNames; // sorted; which secrets are stored
     qint64 createdAt = 0; // database ms
+    std::vector<std::string> formerNames{}; // that no other data source has given up since; only in lists
 };
 
 /// What a client sends to make or change one.

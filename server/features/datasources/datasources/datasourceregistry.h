@@ -14,6 +14,8 @@ namespace mdash {
 /// A data source with its decrypted secrets, as a query needs it. Never leaves the server, never logged.
 struct DataSourceSettings
 {
+    static constexpr qint64 unsaved = -1; // the version of settings that are only tested
+
     DataSourceId id;
     OrgId orgId;
     std::string uid;

@@ -2,6 +2,8 @@
 
 #include "api/codec/bodyreader.h"
 #include "api/warnings.h"
+#include "base/try.h"
+#include "base/utf8.h"
 #include "features/datasources/datasources/datasourcereader.h"
 #include "features/datasources/datasources/datasourcetypes.h"
 #include "features/datasources/datasources/replicaurls.h"
@@ -9,6 +11,7 @@
 #include "platform/http/paging.h"
 
 #include <QLoggingCategory>
+#include <QRegularExpression>
 #include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
@@ -83,8 +86,33 @@ Result<QMap<QString, Secret>> readSecrets(const JsonValue &object)
     return body.done().map([&] { return secrets; });
 }
 
-Result<DataSourceDraft> readDraft(const JsonValue &root)
+/// GET returns only booleans in `secureJsonFields`, and older clients send empty passwords at the top level.
+Result<void> refuseMisplacedSecrets(const JsonValue &root)
 {
+    static const QRegularExpression secret(u"(password|token|key|secret|cert)$|^httpHeaderValue"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    const auto check = [&](const QString &field, const JsonMember &sent) -> Result<void> {
+        if (sent.value.string().empty() || sent.value.string() == root.member("secureJsonData")[sent.key].string())
+            return {};
+        return fail(ErrorCode::InvalidInput, userText("datasources.misplacedSecret", u"%1 has no effect: expected it in secureJsonData"_s,
+                                                      (field + fromUtf8(sent.key)).left(100)));
+    };
+    for (const JsonMember &member : root.members()) {
+        if (fromUtf8(member.key).contains(secret))
+            TRY(check({}, member));
+    }
+    for (const JsonMember &member : root.member("secureJsonFields").members()) {
+        if (!asBoolean(member.value))
+            TRY(check(u"secureJsonFields."_s, member));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<DataSourceDraft> readSourceDraft(const JsonValue &root)
+{
+    TRY(refuseMisplacedSecrets(root));
     DataSourceDraft draft;
     DataSource &source = draft.source;
     BodyReader body(root);
@@ -111,8 +139,6 @@ Result<DataSourceDraft> readDraft(const JsonValue &root)
         return std::move(draft);
     });
 }
-
-} // namespace
 
 void DataSourcesRoutes::declare(Router &router)
 {
@@ -171,7 +197,7 @@ Result<Response> DataSourcesRoutes::list(const Request &request, const Principal
 Result<Response> DataSourcesRoutes::create(const Request &request, const Principal &caller)
 {
     return request.json()
-        .and_then([](const JsonDocument &body) { return readDraft(body.root()); })
+        .and_then([](const JsonDocument &body) { return readSourceDraft(body.root()); })
         .and_then([&](DataSourceDraft draft) { return m_sources.create(caller.orgId, std::move(draft)); })
         .map([&](const DataSource &source) { return savedAnswer(source, caller.orgId, "Datasource added"); });
 }
@@ -195,7 +221,7 @@ Result<Response> DataSourcesRoutes::update(const Request &request, const Princip
     const auto body = request.json();
     if (!body)
         return tl::unexpected(body.error());
-    auto draft = readDraft(body->root());
+    auto draft = readSourceDraft(body->root());
     if (!draft)
         return tl::unexpected(draft.error());
     const auto existing = named(request, caller);

@@ -26,4 +26,6 @@ private:
     DataSourcesService &m_sources;
 };
 
+[[nodiscard]] Result<DataSourceDraft> readSourceDraft(const JsonValue &root);
+
 } // namespace mdash

@@ -344,6 +344,22 @@ Result<DataSourceRegistry::Settings> DataSourcesService::open(OrgId orgId, const
     return shared;
 }
 
+Result<DataSourceRegistry::Settings> DataSourcesService::unsavedSettings(OrgId orgId, const DataSource &existing, DataSourceDraft draft)
+{
+    TRY(checkDataSource(draft.source));
+    const bool keepsStored = !hasNewOrigin(draft.source, existing) && draft.source.type == existing.type;
+    resolveRedactedSecrets(draft.secrets, keepsStored);
+    auto secrets = TRY(keepsStored ? opened(orgId, existing) : Result<QMap<QString, Secret>>());
+    secrets.insert(draft.secrets);
+    const auto settings = std::make_shared<DataSourceSettings>(settingsOf(orgId, draft.source));
+    settings->version = DataSourceSettings::unsaved;
+    for (auto it = secrets.cbegin(); it != secrets.cend(); ++it) {
+        if (!it.value().isEmpty())
+            settings->secureJsonData.emplace(it.key().toStdString(), it.value());
+    }
+    return Settings(settings);
+}
+
 Result<DataSourceRegistry::Settings> DataSourcesService::find(OrgId orgId, const DataSourceRef &ref)
 {
     if (auto builtIn = builtInDataSource(orgId, ref))

@@ -47,6 +47,8 @@ public:
 
     /// With opened secrets, for queries; nullptr if there is none.
     [[nodiscard]] Result<Settings> find(OrgId orgId, const DataSourceRef &ref) override;
+    /// The settings that @p draft would give @p existing. They have none of its stored secrets if the draft has a new origin or type.
+    [[nodiscard]] Result<Settings> unsavedSettings(OrgId orgId, const DataSource &existing, DataSourceDraft draft);
 
 private:
     Result<DataSource> found(Result<std::optional<DataSource>> source);

@@ -21,9 +21,9 @@ const DeclaredTables dataSourceTables{
 
 namespace {
 
-const QString selectSource =
+const QString sourceColumns =
     u"SELECT id, uid, name, type, access, url, user_name, database_name, basic_auth, basic_auth_user, with_credentials, is_default,"
-    " json_data, version, read_only, created_at FROM data_source WHERE org_id = ?"_s;
+    " json_data, version, read_only, created_at"_s;
 
 DataSource readSource(const Row &row)
 {
@@ -67,12 +67,23 @@ SqlValues valuesOf(const DataSource &source)
 
 Result<std::vector<DataSource>> DataSourcesStore::list(OrgId orgId)
 {
-    return m_database.select(selectSource + u" ORDER BY LOWER(name), id"_s, {orgId}, readSource);
+    const QString sql = sourceColumns +
+                        u", f.former_name FROM data_source LEFT JOIN (SELECT uid AS former_uid, name AS former_name FROM former_source"
+                        " WHERE id IN (SELECT MAX(id) FROM former_source WHERE org_id = ? GROUP BY name)) f"
+                        " ON f.former_uid = uid AND f.former_name <> name WHERE org_id = ? ORDER BY LOWER(name), id, f.former_name"_s;
+    std::vector<DataSource> sources;
+    const auto read = [&](const Row &row) {
+        if (sources.empty() || sources.back().id != row.id<DataSourceId>(0))
+            sources.push_back(readSource(row));
+        if (!row.isNull(16))
+            sources.back().formerNames.push_back(row.utf8(16));
+    };
+    return m_database.forEach(sql, {orgId, orgId}, read).map([&] { return std::move(sources); });
 }
 
 Result<std::optional<DataSource>> DataSourcesStore::findWhere(const QString &condition, const SqlValues &values)
 {
-    return m_database.selectOne(selectSource + condition, values, readSource);
+    return m_database.selectOne(sourceColumns + u" FROM data_source WHERE org_id = ?"_s + condition, values, readSource);
 }
 
 Result<std::optional<DataSource>> DataSourcesStore::findByUid(OrgId orgId, const QString &uid)

@@ -29,6 +29,8 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure, bool
     return chargedResponse(writeQueryResults(results, isServerAdmin), *memory, hasError(results) ? statusOfFailure : 200);
 }
 
+} // namespace
+
 Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList &warnings, int statusOfFailure, bool isServerAdmin)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
@@ -44,8 +46,6 @@ Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList
                           }),
                           health ? 200 : statusOfFailure);
 }
-
-} // namespace
 
 Result<DataSourceRef> dataSourceRefOf(const Request &request)
 {

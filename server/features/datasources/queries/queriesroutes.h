@@ -27,5 +27,7 @@ private:
 
 /// The data source that ":uid" or ":id" of a route names. Fails with InvalidInput for an id that is no number.
 [[nodiscard]] Result<DataSourceRef> dataSourceRefOf(const Request &request);
+[[nodiscard]] Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList &warnings, int statusOfFailure,
+                                            bool isServerAdmin);
 
 } // namespace mdash

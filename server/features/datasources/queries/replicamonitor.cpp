@@ -45,6 +45,8 @@ ReplicaMonitor::Replicas ReplicaMonitor::choose(const DataSourceSettings &source
     Replicas chosen;
     for (std::size_t i = 0; i <= source.replicas.size(); ++i)
         chosen.push_back(replicaAt(source, i));
+    if (source.version == DataSourceSettings::unsaved)
+        return chosen;
     const std::lock_guard lock(m_mutex);
     Source &known = m_sources[source.id];
     if (known.states.size() != chosen.size() || known.settings.version < source.version) {

@@ -11,7 +11,7 @@ struct SourceReportsWorker final : WorkerPart
     using Dependencies = Uses<ReferencesWorker, ClusterRpc, QueriesNode, DataSourcesWorker, QueriesWorker>;
     SourceReportsWorker(WorkerBase &worker, Dependencies deps)
         : queries(deps.get<QueriesWorker>().service), loads(deps.get<QueriesNode>().counters().bySource),
-          routes(worker, deps.get<DataSourcesWorker>().service, deps.get<ClusterRpc>(), deps.get<ReferencesWorker>().references)
+          routes(worker, deps.get<DataSourcesWorker>().service, queries, deps.get<ClusterRpc>(), deps.get<ReferencesWorker>().references)
     {}
     void declare(Router &router) override { routes.declare(router); }
     /// Runs the health check of a data source.

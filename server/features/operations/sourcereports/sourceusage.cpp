@@ -3,10 +3,14 @@
 #include "api/codec/describedjson.h"
 #include "api/views/missingsourcetypes.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/variables/variablechoice.h"
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
+
+#include <span>
 
 using namespace Qt::StringLiterals;
 
@@ -16,78 +20,123 @@ namespace {
 
 constexpr std::size_t maxSourceUsers = 100;
 
-/// A substring of every dashboard that refers to @p source by name, regardless of JSON escaping. Empty if a dashboard can use the source
-/// without naming it.
-QString wordOfSource(const DataSource &source, const DataSourceList &sources)
+/// Matches the JSON of every dashboard that may use @p source, regardless of escaping. That saves upgrading the others.
+QRegularExpression signOfSource(const DataSource &source, const DataSourceList &sources)
 {
     static const QRegularExpression escapable(u"[^A-Za-z0-9 ._-]"_s);
-    const DataSourceEntry *ofType = sources.find({{}, source.type.toStdString()});
-    if (ofType && ofType->uid == source.uid.toStdString())
-        return {};
-    return std::ranges::max(source.name.split(escapable), {}, [](const QString &part) { return part.size(); });
+    const bool isImplicit = source.isDefault || sources.ofType(source.type.toStdString()).front().uid == source.uid.toStdString();
+    if (isImplicit || !source.formerNames.empty())
+        return QRegularExpression(u"^"_s);
+    const QString word = std::ranges::max(source.name.split(escapable), {}, [](const QString &part) { return part.size(); });
+    return QRegularExpression(
+        uR"(%1|%2|"regex"\s*:\s*"[^"]|\$__all)"_s.arg(QRegularExpression::escape(source.uid), QRegularExpression::escape(word)));
 }
 
-bool dashboardUses(const SourceUsageStore::Candidate &candidate, DataSourceList sources, const std::string &uid)
+/// The uid of the one that @p variable selects, followed by all that its pattern matches.
+std::vector<std::string> sourcesOfVariable(const VariableModel &variable, const DataSourceList &sources)
 {
-    const auto model = upgradeDashboard(candidate.json);
-    if (!model)
-        return false;
-    std::vector<NamedSource> named = namedSources(**model);
-    addSubstitutes(sources, named, {readResponse<SourceChoiceList>(candidate.choices).value_or(SourceChoiceList()).choices});
-    for (const VariableModel &variable : (*model)->variables) {
-        if (variable.kind == VariableKind::DataSource) {
-            const SourceRef saved{variable.currentValues.empty() ? std::string() : variable.currentValues.front(), variable.query};
-            named.push_back({sources.find(saved) ? saved : SourceRef{{}, variable.query}, {}, {}});
-        }
+    const std::string pattern = referencedNames(variable.regex).empty() ? variable.regex : "/./"; // with variables, it may match any
+    const auto options =
+        dataSourceOptions(sources, variable.query, pattern, variable.currentValues).value_or(std::vector<VariableOption>());
+    std::vector<std::string> saved = variable.currentValues;
+    for (std::string &value : saved) {
+        if (const DataSourceEntry *meant = value.starts_with('$') || value.empty() ? nullptr : sources.find({value, variable.query}))
+            value = meant->uid;
     }
-    return std::ranges::any_of(named, [&](const NamedSource &each) {
-        const DataSourceEntry *meant = sources.find(each.ref);
-        return meant && meant->uid == uid;
-    });
+    const VariableChoice choice = choose(variable, options, saved);
+    std::vector<std::string> uids = choice.values;
+    if (choice.all || !pattern.empty())
+        std::ranges::transform(options, std::back_inserter(uids), &VariableOption::value);
+    std::sort(uids.begin() + std::ssize(choice.values), uids.end());
+    return uids;
 }
 
-using UsagePages = std::function<Result<std::vector<SourceUsageStore::Candidate>>(const QString &after)>;
+std::vector<std::string> sourcesUsedBy(const DashboardModel &model, const std::string &choices, DataSourceList sources)
+{
+    const std::vector<NamedSource> named = namedSources(model);
+    addSubstitutes(sources, named, {readResponse<SourceChoiceList>(choices).value_or(SourceChoiceList()).choices});
+    std::vector<std::string> uids;
+    for (const NamedSource &each : named) {
+        if (const DataSourceEntry *meant = sources.find(each.ref))
+            uids.push_back(meant->uid);
+    }
+    for (const VariableModel &variable : model.variables) {
+        if (variable.kind == VariableKind::DataSource)
+            std::ranges::move(sourcesOfVariable(variable, sources), std::back_inserter(uids));
+    }
+    return uids;
+}
 
-/// Returns whether all pages were read.
-Result<bool> findSourceUsers(std::vector<SourceUser> &users, const UsagePages &pageAfter, const DataSourceList &sources,
-                             const std::string &uid)
+using IsSourceUser = std::function<bool(const SourceUsageStore::Candidate &)>;
+
+IsSourceUser sourceUserTest(const DataSource &source, const std::vector<DataSource> &all, const QString &newName)
+{
+    std::vector<DataSourceEntry> entries;
+    for (const DataSource &each : all)
+        entries.push_back(
+            {each.uid.toStdString(), each.name.toStdString(), each.type.toStdString(), each.isDefault, {}, 0, 0, 0, each.formerNames});
+    const DataSourceList before(entries);
+    const std::string uid = source.uid.toStdString();
+    const auto entry = std::ranges::find(entries, uid, &DataSourceEntry::uid);
+    const QRegularExpression sign = newName.isEmpty() ? signOfSource(source, before) : QRegularExpression(u"^"_s);
+    entry->formerNames.push_back(entry->name);
+    entry->name = newName.toStdString();
+    return [=, after = DataSourceList(entries)](const SourceUsageStore::Candidate &candidate) {
+        if (candidate.choices.empty() && !fromUtf8(candidate.json).contains(sign))
+            return false;
+        const auto model = upgradeDashboard(candidate.json);
+        if (!model)
+            return false;
+        const std::vector<std::string> used = sourcesUsedBy(**model, candidate.choices, before);
+        return newName.isEmpty() ? std::ranges::count(used, uid) > 0 : used != sourcesUsedBy(**model, candidate.choices, after);
+    };
+}
+
+/// Returns whether all of @p place was read.
+Result<bool> findSourceUsers(std::vector<SourceUser> &users, SourceUsageStore &store, OrgId orgId, SourceUsageStore::Place place,
+                             const IsSourceUser &isUser)
 {
     const QDeadlineTimer timeout(std::chrono::seconds(3));
-    for (QString after = u""_s; users.size() <= maxSourceUsers && !timeout.hasExpired();) {
-        const auto page = TRY(pageAfter(after));
+    for (qint64 after = 0; users.size() <= maxSourceUsers && !timeout.hasExpired();) {
+        const auto page = TRY(store.candidates(orgId, place, after));
         if (page.empty())
             return true;
         for (const SourceUsageStore::Candidate &candidate : page) {
-            if (!candidate.json.empty() && dashboardUses(candidate, sources, uid))
+            if (isUser(candidate))
                 users.push_back(candidate.user);
         }
-        after = page.back().user.uid;
+        after = page.back().id;
     }
     return false;
 }
 
 } // namespace
 
-Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const DataSource &source, const std::vector<DataSource> &all)
+Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const DataSource &source, const std::vector<DataSource> &all,
+                                  const QString &newName)
 {
-    std::vector<DataSourceEntry> entries;
-    for (const DataSource &each : all)
-        entries.push_back({each.uid.toStdString(), each.name.toStdString(), each.type.toStdString(), each.isDefault});
-    const DataSourceList sources(std::move(entries));
-    auto rules = TRY(store.rules(orgId, source.uid, maxSourceUsers + 1));
-
-    SourceUsage usage{{}, {}, std::move(rules), false};
-    const QString word = wordOfSource(source, sources);
-    const UsagePages dashboards = [&](const QString &after) { return store.dashboards(orgId, after, source.uid, word); };
-    const UsagePages panels = [&](const QString &after) { return store.libraryPanels(orgId, after); };
-    for (const auto &[users, pages] : {std::pair{&usage.dashboards, dashboards}, std::pair{&usage.libraryPanels, panels}}) {
-        const auto isComplete = TRY(findSourceUsers(*users, pages, sources, source.uid.toStdString()));
+    using enum SourceUsageStore::Place;
+    SourceUsage usage;
+    std::vector<SourceUser> trashed;
+    if (newName.isEmpty()) {
+        usage.rules = TRY(store.rules(orgId, source.uid, maxSourceUsers + 1));
+        trashed = TRY(store.trashedRules(orgId, source.uid));
+    }
+    const IsSourceUser isUser = sourceUserTest(source, all, newName);
+    for (const auto &[users, place] : {std::pair{&usage.dashboards, Dashboards}, std::pair{&usage.libraryPanels, LibraryPanels},
+                                       std::pair{&trashed, TrashedDashboards}, std::pair{&trashed, TrashedLibraryPanels}}) {
+        const auto isComplete = TRY(findSourceUsers(*users, store, orgId, place, isUser));
         usage.more = usage.more || !isComplete;
     }
     for (std::vector<SourceUser> *users : {&usage.dashboards, &usage.libraryPanels, &usage.rules}) {
         usage.more = usage.more || users->size() > maxSourceUsers;
         std::ranges::sort(*users, {}, &SourceUser::title);
         users->resize(std::min(users->size(), maxSourceUsers));
+    }
+    if (!trashed.empty()) {
+        usage.uses.push_back({u"trash"_s, std::ssize(trashed), {}, userText("references.inTrash", u"In the trash"_s)});
+        std::ranges::transform(std::span(trashed).first(std::min<std::size_t>(trashed.size(), 10)),
+                               std::back_inserter(usage.uses.back().titles), &SourceUser::title);
     }
     return usage;
 }

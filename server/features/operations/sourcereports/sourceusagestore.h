@@ -10,18 +10,19 @@ namespace mdash {
 class SourceUsageStore
 {
 public:
+    enum class Place { Dashboards, TrashedDashboards, LibraryPanels, TrashedLibraryPanels };
     struct Candidate
     {
+        qint64 id = 0;
         SourceUser user;
-        std::string json, choices; // both empty if neither contains a search term
+        std::string json, choices; // a library panel comes as a dashboard with that one panel
     };
 
     explicit SourceUsageStore(Database &database) : m_database(database) {}
 
-    /// The next page of dashboards after the uid @p after. Includes their JSON if it contains @p uid or @p word.
-    [[nodiscard]] Result<std::vector<Candidate>> dashboards(OrgId orgId, const QString &after, const QString &uid, const QString &word);
-    /// The next page of library panels, each as a dashboard with that one panel.
-    [[nodiscard]] Result<std::vector<Candidate>> libraryPanels(OrgId orgId, const QString &after);
+    /// The next page after the id @p after.
+    [[nodiscard]] Result<std::vector<Candidate>> candidates(OrgId orgId, Place place, qint64 after);
+    [[nodiscard]] Result<std::vector<SourceUser>> trashedRules(OrgId orgId, const QString &uid);
     [[nodiscard]] Result<std::vector<SourceUser>> rules(OrgId orgId, const QString &uid, qint64 limit);
     [[nodiscard]] Result<ReferenceTargets::ById> dashboardsById(OrgId orgId, const std::vector<SourceUser> &dashboards);
 

@@ -64,7 +64,8 @@ Result<DataSourceList> FeatureSources::dataSources(OrgId orgId)
                  {},
                  source.id.value,
                  source.version,
-                 source.createdAt},
+                 source.createdAt,
+                 source.formerNames},
                 source.jsonData);
         for (const DataSourceSettings &source : builtInDataSources())
             add({source.uid, source.name, source.type, false}, source.jsonData);
