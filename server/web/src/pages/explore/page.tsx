@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
@@ -10,6 +10,7 @@ import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Check } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { confirmDiscard } from '../../ui/saving'
 import { NotPermitted } from '../notpermitted'
 import { ExplorePane } from './pane'
 import { addressOf, brokenParameter, panesOf, type Pane } from './place'
@@ -44,20 +45,25 @@ function linkedPane({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): Pane | 
   return link.pathname === url('explore') ? panesOf(new URLSearchParams(link.search))[0] : undefined
 }
 
+const go = (next: Pane[], range?: RangeText): void => navigate(addressOf(next.map((pane) => ({ ...pane, range: range ?? pane.range }))))
+
+async function unlessUnrun(dropped: Pane | undefined, act: () => void): Promise<void> {
+  if (!dropped || (await confirmDiscard())) act()
+}
+
 function Explorer(): JSX.Element {
   const panes = panesOf(place.value.query)
   const broken = brokenParameter(place.value.query)
   const [wantsSync, setSync] = useState(true)
   const isSplit = panes.length > 1
   const isSynced = wantsSync && isDeepEqual(panes[0]?.range, panes[1]?.range)
-  const go = (next: Pane[], range?: RangeText): void => navigate(addressOf(next.map((pane) => ({ ...pane, range: range ?? pane.range }))))
-  const openBeside = (event: MouseEvent, pane: Pane, at: number): void => {
-    const linked = linkedPane(event)
-    if (!linked) return
-    event.preventDefault()
-    go(at === 0 ? [pane, linked] : [linked, pane])
+  const unrun = useRef<(Pane | undefined)[]>([]).current
+  const onScreen = (): Pane[] => panes.map((pane, at) => unrun[at] ?? pane)
+  const toggleSplit = (): void => (isSplit ? void unlessUnrun(unrun[1], () => go(panes.slice(0, 1))) : go([...onScreen(), ...onScreen()]))
+  const sync = (isOn: boolean): void => {
+    setSync(isOn)
+    if (isOn) go(panes, panes[0]?.range)
   }
-  const names = isSplit ? [t('explore.leftPane'), t('explore.rightPane')] : [t('explore.queries')]
   return (
     <>
       <div class="page-head">
@@ -66,20 +72,17 @@ function Explorer(): JSX.Element {
           <Check
             label={t('explore.sameTimeRange')}
             checked={isSynced}
-            onChecked={(isOn) => {
-              setSync(isOn)
-              if (isOn) go(panes, panes[0]?.range)
-            }}
+            onChecked={sync}
           />
         )}
         <span class="group">
           <Button
             label={t('explore.split')}
             aria-pressed={isSplit}
-            onClick={() => go(isSplit ? panes.slice(0, 1) : [...panes, ...panes])}
+            onClick={toggleSplit}
           />
         </span>
-        <ShareMenu panes={panes} />
+        <ShareMenu panes={onScreen} />
       </div>
       {broken && (
         <Banner state="warning" word={t('explore.linkBroken')}>
@@ -87,19 +90,39 @@ function Explorer(): JSX.Element {
         </Banner>
       )}
       <PanelNotes />
+      <Panes panes={panes} unrun={unrun} isSynced={isSynced} />
+    </>
+  )
+}
+
+function Panes({ panes, unrun, isSynced }: { panes: Pane[]; unrun: (Pane | undefined)[]; isSynced: boolean }): JSX.Element {
+  const isSplit = panes.length > 1
+  const [firstKey, setFirstKey] = useState(0)
+  const close = (at: number): void => {
+    if (at === 0) setFirstKey(firstKey + 1) // the other pane keeps its key, and so its edits
+    go(panes.toSpliced(at, 1))
+  }
+  const openBeside = (event: MouseEvent, pane: Pane, at: number): void => {
+    const linked = linkedPane(event)
+    if (!linked) return
+    event.preventDefault()
+    void unlessUnrun(isSplit ? unrun[1 - at] : undefined, () => go(at === 0 ? [pane, linked] : [linked, pane]))
+  }
+  const names = isSplit ? [t('explore.leftPane'), t('explore.rightPane')] : [t('explore.queries')]
+  return (
       <div class="explore-panes">
         {panes.map((pane, at) => (
           <ExplorePane
-            key={at}
+            key={firstKey + at}
             pane={pane}
             name={names[at] ?? ''}
             onClick={(event) => openBeside(event, pane, at)}
+            onUnrun={(edited) => (unrun[at] = edited)}
             onPane={(next) => go(panes.with(at, next), isSynced ? next.range : undefined)}
           >
-            {isSplit && <Button kind="ghost" icon={xIcon} name={t('explore.closeThisPane')} onClick={() => go(panes.toSpliced(at, 1))} />}
+            {isSplit && <Button kind="ghost" icon={xIcon} name={t('explore.closeThisPane')} onClick={() => void unlessUnrun(unrun[at], () => close(at))} />}
           </ExplorePane>
         ))}
       </div>
-    </>
   )
 }

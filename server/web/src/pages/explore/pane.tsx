@@ -129,12 +129,14 @@ type PaneProps = {
   pane: Pane
   name: string
   onPane: (pane: Pane) => void
+  /** Gets the pane as it is on the screen, or undefined if that is what was run. */
+  onUnrun: (pane: Pane | undefined) => void
   onClick: (event: MouseEvent) => void
   children: ComponentChildren
 }
 
 /** Queries and their results. Edits reach the URL, the query history and the data sources only when the queries are run. */
-export function ExplorePane({ pane, name, onPane, onClick, children }: PaneProps): JSX.Element {
+export function ExplorePane({ pane, name, onPane, onUnrun, onClick, children }: PaneProps): JSX.Element {
   const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
   const [draft, setDraft] = useDraft(() => draftOf(pane), queries)
   const [options, setOptions] = useDraft(() => pane.options, JSON.stringify(pane.options))
@@ -145,6 +147,8 @@ export function ExplorePane({ pane, name, onPane, onClick, children }: PaneProps
   const { preview, table, kind, again } = result
   const written = objectsAt(draft, 'targets')
   const { foldAfterRun, ...folding } = useFolding(queries, result, !isDeepEqual(written, queries))
+  const isUnrun = !written.every(isBlank) && !isDeepEqual([written, options ?? null], [queries, pane.options ?? null])
+  useLayoutEffect(() => void onUnrun(isUnrun ? { ...pane, datasource: sourceOfAll(written), options, queries: written } : undefined))
   const scope = { ...NO_SCOPE, missingSources: preview.missingSources, range: resolveRange(pane.range, presentTime()) ?? undefined }
   const added = (): JsonObject => ({ ...panelsOf(written, kind, style).main, ...options, title: titleOf(written) })
   const run = (change: Partial<Pane> = {}): void => {

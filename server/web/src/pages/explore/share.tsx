@@ -21,12 +21,12 @@ async function copyLink(panes: Pane[], isShort: boolean): Promise<void> {
     toast(t('explore.linkCopied'))
 }
 
-export function ShareMenu({ panes }: { panes: Pane[] }): JSX.Element {
-  const fixed = (): Pane[] => panes.map((pane) => ({ ...pane, range: fixedRange(pane.range) }))
+export function ShareMenu({ panes }: { panes: () => Pane[] }): JSX.Element {
+  const fixed = (): Pane[] => panes().map((pane) => ({ ...pane, range: fixedRange(pane.range) }))
   const items = [
-    { label: t('explore.copyLink'), run: () => void copyLink(panes, false) },
+    { label: t('explore.copyLink'), run: () => void copyLink(panes(), false) },
     { label: t('explore.copyFixed'), run: () => void copyLink(fixed(), false) },
-    { label: t('explore.copyShortLink'), run: () => void copyLink(panes, true) },
+    { label: t('explore.copyShortLink'), run: () => void copyLink(panes(), true) },
     { label: t('explore.copyShortFixed'), run: () => void copyLink(fixed(), true) },
   ]
   return (
