@@ -301,6 +301,10 @@ qtTrId("error.missing");
 qtTrId("error.missingDo");
 //% "Someone else changed this"
 qtTrId("error.conflict");
+//% "The form will show their changes, so that you can check them before you go on. Yours stay, except in fields that both of you changed."
+qtTrId("form.mergeEffect");
+//% "Show their changes"
+qtTrId("form.merge");
 //% "Too many requests"
 qtTrId("error.throttled");
 //% "Wait %1 s, then retry."

@@ -149,6 +149,8 @@ qtTrId("auth.no");
 qtTrId("auth.test");
 //% "Shows what a sign-in would do with the saved settings. The test changes nothing."
 qtTrId("auth.testAbout");
+//% "Save your changes first. The test uses the saved settings."
+qtTrId("auth.testUnsaved");
 //% "Token"
 qtTrId("auth.token");
 //% "Request headers"

@@ -336,6 +336,12 @@ qtTrId("datasources.build");
 qtTrId("datasources.worksWord");
 //% "Test failed."
 qtTrId("datasources.failsWord");
+//% "Nothing was changed."
+qtTrId("datasources.unchangedWord");
+//% "Rename %1"
+qtTrId("datasources.renameTitle");
+//% "With the new name, these would use or offer other data sources."
+qtTrId("datasources.renameEffect");
 //% "Read-only."
 qtTrId("datasources.readOnlyWord");
 //% "This data source is provisioned from a file. Change it there."
@@ -346,7 +352,7 @@ qtTrId("datasources.unknownKind");
 qtTrId("datasources.deleteAsk");
 //% "Delete %1"
 qtTrId("datasources.deleteTitle");
-//% "Panels that query it will show an error. The data itself is not deleted."
+//% "Panels that query it will show an error, and variables will select another one. The data itself is not deleted."
 qtTrId("datasources.deleteEffect");
 //% "Deleted %1"
 qtTrId("datasources.deleted");

@@ -10,7 +10,7 @@ export type RequestOptions = {
   method?: Method
   /** Sent as JSON. */
   body?: unknown
-  signal?: AbortSignal
+  signal?: AbortSignal | undefined
   headers?: Record<string, string>
   /** Wait for a node that is away instead of failing; the default of GET. Never set it for what must not happen twice. */
   patient?: boolean

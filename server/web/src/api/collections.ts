@@ -67,5 +67,5 @@ const linkPath = (link: PublicLink): string => `${publicPath(link.dashboardUid)}
 export const listPublicLinks = countedList('api/dashboards/public-dashboards', 'publicDashboards', publicLink)
 export const publicOptionsOf = (link: PublicLink) => request(publicPath(link.dashboardUid), publicOptions, { patient: false })
 export const createPublicLink = (dashboardUid: string, options: PublicOptions) => sendWrite('POST', publicPath(dashboardUid), options)
-export const changePublicLink = (link: PublicLink, options: PublicOptions) => sendWrite('PATCH', linkPath(link), options)
+export const changePublicLink = (link: PublicLink, options: Partial<PublicOptions>) => sendWrite('PATCH', linkPath(link), options)
 export const deletePublicLink = (link: PublicLink) => sendWrite('DELETE', linkPath(link))

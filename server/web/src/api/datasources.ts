@@ -34,11 +34,12 @@ export async function saveSource(uid: string | undefined, draft: SourceDraft): P
 
 /** Asks the source itself. An unhealthy one is a 400 whose message says why, so it comes back as an error. */
 export const checkSource = (uid: string, signal?: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health`, healthDecoder, { patient: false, ...signalled(signal) })
-/** The same test where nobody asked for it: an unhealthy source is an answer, which counts as no error of the node. */
+export const checkDraft = (uid: string, draft: SourceDraft): Promise<Result<Health>> => request(`${path(uid)}/test`, healthDecoder, { method: 'POST', body: draft, patient: false })
+/** The test of the saved settings where nobody asked for it: an unhealthy source is an answer, which counts as no error of the node. */
 export const probeSource = (uid: string, signal: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health?quiet=true`, healthDecoder, { patient: false, signal })
 
 export type NodeHealth = Api.SourceHealthAtNode
 /** Has every node of the cluster ask the source. */
 export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, Api.SourceHealthReport, { patient: false, signal })
 
-export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, Api.SourceUsage, { patient: false })
+export const sourceUsage = (uid: string, newName = '') => request(`${path(uid)}/usage${newName && `?${new URLSearchParams({ newName })}`}`, Api.SourceUsage, { patient: false })

@@ -21,7 +21,7 @@ export type Membership = Decoded<typeof membership>
 const userPath = (id: number | string | undefined): string => (id === undefined ? 'api/user' : `api/users/${encodeURIComponent(id)}`)
 
 export const listUsers = countedList('api/users/search', 'users', Api.UserReport)
-export const getUser = (id: string | undefined, signal: AbortSignal) => request(userPath(id), Api.ProfileReport, { signal })
+export const getUser = (id: string | undefined, signal?: AbortSignal) => request(userPath(id), Api.ProfileReport, { signal })
 export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, createdDecoder)
 export const confirmAddress = (code: string): WriteResult => sendWrite('POST', 'api/user/email/confirm', { code })
 export const setPassword = (id: number, password: string): WriteResult => sendWrite('PUT', `api/admin/users/${id}/password`, { password })
@@ -41,7 +41,7 @@ export type Organisation = Api.OrganisationHit
 export type Member = Api.OrgUserReport
 
 export const listOrganisations = countedList('api/orgs/search', 'orgs', Api.OrganisationHit)
-export const getOrganisation = (id: number, signal: AbortSignal) => request(`api/orgs/${id}`, Api.OrganisationHit, { signal })
+export const getOrganisation = (id: number, signal?: AbortSignal) => request(`api/orgs/${id}`, Api.OrganisationHit, { signal })
 export const createOrganisation = (name: string) => write('POST', 'api/orgs', { name }, object({ orgId: number }))
 export const renameOrganisation = (id: number, name: string): WriteResult => sendWrite('PUT', `api/orgs/${id}`, { name })
 export const deleteOrganisation = (id: number): WriteResult => sendWrite('DELETE', `api/orgs/${id}`)
@@ -82,7 +82,7 @@ type TeamDraft = Pick<Team, 'name' | 'email'>
 
 export const listTeams = countedList('api/teams/search', 'teams', team)
 export const teamsOf = (userId: number | undefined, signal: AbortSignal) => request(`${userPath(userId)}/teams`, array(team), { signal })
-export const getTeam = (id: string, signal: AbortSignal) => request(`api/teams/${encodeURIComponent(id)}`, team, { signal })
+export const getTeam = (id: string, signal?: AbortSignal) => request(`api/teams/${encodeURIComponent(id)}`, team, { signal })
 export const createTeam = (draft: TeamDraft) => write('POST', 'api/teams', draft, object({ teamId: number }))
 export const changeTeam = (id: number, draft: TeamDraft): WriteResult => sendWrite('PUT', `api/teams/${id}`, draft)
 export const deleteTeam = (id: number): WriteResult => sendWrite('DELETE', `api/teams/${id}`)
@@ -111,7 +111,7 @@ export type Token = Decoded<typeof token>
 const accountPath = (id: number | string): string => `api/serviceaccounts/${encodeURIComponent(id)}`
 
 export const listAccounts = countedList('api/serviceaccounts/search', 'serviceAccounts', account)
-export const getAccount = (id: string, signal: AbortSignal) => request(accountPath(id), account, { signal })
+export const getAccount = (id: string, signal?: AbortSignal) => request(accountPath(id), account, { signal })
 export const createAccount = (draft: { name: string; role: string }) => write('POST', 'api/serviceaccounts', draft, createdDecoder)
 export const changeAccount = (id: number, change: Partial<ServiceAccount>): WriteResult => sendWrite('PATCH', accountPath(id), change)
 export const deleteAccount = (id: number): WriteResult => sendWrite('DELETE', accountPath(id))

@@ -39,7 +39,7 @@ export const explainAccess = (resource: SecuredResource, userId: number, signal:
 export const audiencePath = (resource: SecuredResource): string => `${pathOf(resource)}/audience`
 export const audienceOf = (resource: SecuredResource, signal: AbortSignal) => request(audiencePath(resource), Api.Audience, { signal })
 
-export const getViewerAccess = (signal: AbortSignal) => request('api/org/access', Api.OrganisationAccess, { signal })
+export const getViewerAccess = (signal?: AbortSignal) => request('api/org/access', Api.OrganisationAccess, { signal })
 export const setViewerAccess = (access: Api.OrganisationAccess) => sendWrite('PUT', 'api/org/access', access)
 
 /** Returns the combined usages of several resources, each identified by its path below `api/`. */

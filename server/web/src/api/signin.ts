@@ -30,7 +30,7 @@ export const getConnectivity = (provider: string, signal: AbortSignal) =>
 
 /** The server returns this in place of a secret, and keeps the secret if it gets this back. */
 export const MASKED_SECRET = '*********'
-export const getSsoSettings = (provider: string, signal: AbortSignal) =>
+export const getSsoSettings = (provider: string, signal?: AbortSignal) =>
   request(settingsPath(provider), object({ settings: record(unknown) }), { signal })
 export const saveSsoSettings = (provider: string, settings: SsoSettings) => sendWrite('PUT', settingsPath(provider), { settings })
 export const deleteSsoSettings = (provider: string) => sendWrite('DELETE', settingsPath(provider))

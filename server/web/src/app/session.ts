@@ -15,7 +15,7 @@ const settingsDecoder = object({
   clusterName: optional(string),
   liveEnabled: withDefault(boolean, false),
   rendererAvailable: withDefault(boolean, false),
-  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), jsonData: withDefault(record(unknown), {}) })), {}),
+  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), formerNames: optional(array(string)), jsonData: withDefault(record(unknown), {}) })), {}),
   datasourceTypes: summariesDecoder,
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),

@@ -32,10 +32,11 @@ export function refOf(written: Json | undefined): SourceRef {
   const [uid, type] = [textAt(written) || textAt(written, 'uid'), textAt(written, 'type')]
   if (uid === '-100' || uid === EXPRESSION.uid || type === EXPRESSION.type) return EXPRESSION
   const all = knownSources()
+  const renamed = Object.values(settings.value?.datasources ?? {}).find((one) => one.formerNames?.includes(uid))
   const found =
     uid === '' || uid === 'default'
       ? all.find((one) => !type || one.type === type)
-      : (all.find((one) => one.uid === uid) ?? all.find((one) => one.name === uid))
+      : (all.find((one) => one.uid === uid) ?? all.find((one) => one.name === uid) ?? renamed)
   return { type: found?.type ?? type, uid: found?.uid ?? uid }
 }
 

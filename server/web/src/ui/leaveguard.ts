@@ -1,6 +1,10 @@
 import { useLayoutEffect, useMemo } from 'preact/hooks'
 import { leaveGuards } from '../app/router'
-import { confirmDiscard } from './saving'
+import { ask } from './ask'
+import { t } from './i18n'
+
+export const confirmDiscard = (): Promise<boolean> =>
+  ask({ title: t('alerting.discardTitle'), effect: t('alerting.discardEffect'), act: t('alerting.discard'), danger: true })
 
 addEventListener('beforeunload', (event) => {
   if (leaveGuards.size > 0) event.preventDefault()

@@ -8,6 +8,7 @@ import { Dialog } from './dialog'
 import { errorSentence } from './errors'
 import { Glyph } from './glyph'
 import { t } from './i18n'
+import { confirmDiscard, useLeaveGuard } from './leaveguard'
 import { toast } from './toast'
 
 export const validationFailure = (message: string): Result<never> => fail({ kind: 'refused', status: 0, message })
@@ -56,8 +57,7 @@ export async function reportResult<T>(request: Promise<Result<T>>, done: string,
 
 export const confirmDelete = (name: string, effect: string): Promise<boolean> =>
   ask({ title: t('alerting.deleteTitle', name), effect, act: t('alerting.delete'), danger: true })
-export const confirmDiscard = (): Promise<boolean> =>
-  ask({ title: t('alerting.discardTitle'), effect: t('alerting.discardEffect'), act: t('alerting.discard'), danger: true })
+export { confirmDiscard }
 
 type Props<T> = {
   title: string
@@ -83,18 +83,23 @@ export function FormDialog<T>({
 }: Props<T>): JSX.Element {
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
-  const isTouched = useRef(false)
+  const [isTouched, setTouched] = useState(false)
+  const release = useLeaveGuard(isTouched)
+  const close = (): void => {
+    release()
+    onClose()
+  }
   const { busy, error, send } = useSending()
   const submit = (event: Event): void => {
     event.preventDefault()
     if (!focusInvalidField(form.current))
       send(save(), (value) => {
-        onClose()
+        close()
         onSaved?.(value)
       })
   }
   const leave = async (): Promise<void> => {
-    if (!isTouched.current || (await confirmDiscard())) onClose()
+    if (!isTouched || (await confirmDiscard())) close()
   }
 
   useEscape(form, leave)
@@ -107,21 +112,13 @@ export function FormDialog<T>({
       buttons={
         <>
           <FormError error={error} />
-          <Button label={t('dialog.cancel')} onClick={onClose} />
+          <Button label={t('dialog.cancel')} onClick={close} />
           {beside}
           <Button kind="primary" type="submit" form={id} busy={busy} label={submitLabel} />
         </>
       }
     >
-      <form
-        id={id}
-        ref={form}
-        class="stack"
-        onSubmit={submit}
-        onInput={() => {
-          isTouched.current = true
-        }}
-      >
+      <form id={id} ref={form} class="stack" onSubmit={submit} onInput={() => setTouched(true)}>
         {children}
       </form>
     </Dialog>

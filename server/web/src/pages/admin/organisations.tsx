@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { mapResult } from '../../api/lists'
 import {
   createOrganisation,
   deleteOrganisation,
@@ -75,6 +76,8 @@ function NameCard({ organisation, onSaved }: { organisation: Organisation; onSav
   return (
     <FormCard
       title={t('datasources.organization')}
+      value={name}
+      shared={{ load: async () => mapResult(await getOrganisation(organisation.id), (stored) => stored.name), onValue: setName }}
       submitLabel={t('browse.renameAct')}
       save={() => renameOrganisation(organisation.id, name.trim())}
       onSaved={onSaved}

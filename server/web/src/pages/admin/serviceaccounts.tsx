@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { mapResult } from '../../api/lists'
 import { changeAccount, createAccount, deleteAccount, getAccount, listAccounts, type ServiceAccount } from '../../api/people'
 import { usagesOf } from '../../api/permissions'
 import { ok, type Result } from '../../api/result'
@@ -84,8 +85,16 @@ const remove = ({ id, orgId, name, tokens }: ServiceAccount): Promise<void> =>
     onDone: () => navigate('org/serviceaccounts'),
   })
 
+const editableOf = ({ name, role, isDisabled }: ServiceAccount) => ({ name, role, isDisabled })
+
 function AccountDetails({ account, onChanged }: { account: ServiceAccount; onChanged: () => void }): JSX.Element {
-  const [{ name, role, isDisabled }, bind] = useRecord(account)
+  const [draft, bind, setDraft] = useRecord(editableOf(account))
+  const { name, role, isDisabled } = draft
+  const onValue = (merged: typeof draft): void => {
+    setDraft(merged)
+    onChanged()
+  }
+  const load = async () => mapResult(await getAccount(String(account.id)), editableOf)
   // A user who manages an account with a higher role than their own may not send that role.
   const save = (): Promise<Result<null>> => changeAccount(account.id, { name, isDisabled, ...(role === account.role ? {} : { role }) })
   return (
@@ -95,7 +104,7 @@ function AccountDetails({ account, onChanged }: { account: ServiceAccount; onCha
       </EntryHeader>
       <Tokens accountId={account.id} onChanged={onChanged} />
       <div class="record-columns">
-        <FormCard title={t('admin.account')} save={save} onSaved={onChanged}>
+        <FormCard title={t('admin.account')} value={draft} shared={{ load, onValue }} save={save} onSaved={onChanged}>
           <NameField {...bind('name')} />
           <RoleField {...bind('role')} />
           <Check label={t('admin.accountDisabled')} checked={isDisabled} onChecked={bind('isDisabled').onValue} />

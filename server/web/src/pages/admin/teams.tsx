@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { mapResult } from '../../api/lists'
 import type { PageLoader } from '../../api/lists'
 import { changeTeam, createTeam, deleteTeam, getTeam, listTeams, teamMembersOf, type Team, type TeamMember } from '../../api/people'
 import { usagesOf, type SecuredResource } from '../../api/permissions'
@@ -104,10 +105,11 @@ export function TeamPage({ params }: SubpageParams): JSX.Element {
 }
 
 function TeamSettings({ team, onSaved }: { team: Team; onSaved: () => void }): JSX.Element {
-  const [draft, bind] = useRecord({ name: team.name, email: team.email })
+  const [draft, bind, onValue] = useRecord({ name: team.name, email: team.email })
+  const load = async () => mapResult(await getTeam(String(team.id)), ({ name, email }) => ({ name, email }))
   return (
     <div class="stack">
-      <FormCard title={t('admin.team')} save={() => changeTeam(team.id, draft)} onSaved={onSaved}>
+      <FormCard title={t('admin.team')} value={draft} shared={{ load, onValue }} save={() => changeTeam(team.id, draft)} onSaved={onSaved}>
         <TeamFields bind={bind} />
       </FormCard>
       <PreferencesCard owner={`teams/${team.id}`} title={t('admin.defaults')} />

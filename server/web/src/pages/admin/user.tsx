@@ -133,6 +133,7 @@ function NewPassword({ id, onSaved }: { id: number; onSaved: () => void }): JSX.
   return (
     <FormCard
       title={t('account.password')}
+      value={password}
       submitLabel={t('password.change')}
       done={t('password.changed')}
       save={() => setPassword(id, password)}

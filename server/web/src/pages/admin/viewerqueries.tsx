@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { mapResult } from '../../api/lists'
 import { getViewerAccess, setViewerAccess } from '../../api/permissions'
 import { SelectField } from '../../ui/field'
 import { FormCard } from '../../ui/formcard'
@@ -7,14 +8,12 @@ import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { useData } from '../../ui/usedata'
 
+const loadChoice = async (signal?: AbortSignal) =>
+  mapResult(await getViewerAccess(signal), (access): string => (access.viewersMayQuery ? 'all' : access.tokensMayQuery ? 'tokens' : 'none'))
+
 /** Chooses which viewers of this organisation may send their own queries. */
 export function ViewerQueriesCard(): JSX.Element {
-  const stored = useData('access', getViewerAccess)
-  return (
-    <Loaded data={stored}>
-      {(access) => <ViewerQueriesForm stored={access.viewersMayQuery ? 'all' : access.tokensMayQuery ? 'tokens' : 'none'} />}
-    </Loaded>
-  )
+  return <Loaded data={useData('access', loadChoice)}>{(stored) => <ViewerQueriesForm stored={stored} />}</Loaded>
 }
 
 function ViewerQueriesForm({ stored }: { stored: string }): JSX.Element {
@@ -27,6 +26,8 @@ function ViewerQueriesForm({ stored }: { stored: string }): JSX.Element {
   return (
     <FormCard
       title={t('admin.access')}
+      value={chosen}
+      shared={{ load: loadChoice, onValue: setChosen }}
       submitLabel={t('admin.changeAccess')}
       save={() => setViewerAccess({ viewersMayQuery: chosen === 'all', tokensMayQuery: chosen !== 'none' })}
     >

@@ -47,7 +47,7 @@ function PlaylistForm({ stored }: { stored: Playlist }): JSX.Element {
       ? validationFailure(t('collections.noItems'))
       : savePlaylist({ ...draft, items: items.map(({ type, value }) => ({ type, value })) })
   return (
-    <FormCard title={stored.name || t('collections.newPlaylist')} save={save} onSaved={() => navigate('playlists')}>
+    <FormCard title={stored.name || t('collections.newPlaylist')} value={[draft, items]} save={save} onSaved={() => navigate('playlists')}>
       <NameField {...bind('name')} />
       <TextField
         {...bind('interval')}

@@ -66,14 +66,15 @@ export function PreferencesCard(props: CardProps): JSX.Element {
 }
 
 function StoredPreferences({ owner, title, kept }: CardProps & { kept: Preferences }): JSX.Element {
-  const [draft, bind] = useRecord(kept)
+  const [draft, bind, onValue] = useRecord(kept)
+  const shared = owner === 'user' ? undefined : { load: () => request(`api/${owner}/preferences`, preferencesDecoder), onValue }
   const home = draft.homeDashboardUID
   const hits = useData(home, (signal) => (home ? search({ dashboardUIDs: [home] }, signal) : Promise.resolve(ok([]))))
   const unset = { value: '', text: t('datasources.default') }
   const zoneOptions = useMemo(() => [unset, { value: 'browser', text: t('preferences.zoneBrowser') }, { value: 'utc', text: 'UTC' }, ...zones().map((name) => ({ value: name, text: name }))], [])
   const themes = [unset, ...THEME_CHOICES.map((choice) => ({ value: choice, text: themeName(choice) }))]
   return (
-    <FormCard title={title} done={t('preferences.saved')} save={() => changePreferences(draft, owner)} onSaved={() => void loadSession()}>
+    <FormCard title={title} value={draft} shared={shared} done={t('preferences.saved')} save={() => changePreferences(draft, owner)} onSaved={() => void loadSession()}>
       <SelectField {...bind('theme')} label={t('preferences.theme')} options={themes} help={t('preferences.themeHelp')} />
       <Picker label={t('preferences.zone')} options={zoneOptions} value={{ value: draft.timezone, text: optionText(zoneOptions, draft.timezone) }} onValue={({ value }) => bind('timezone').onValue(value)} />
       <SelectField {...bind('weekStart')} label={t('preferences.week')} options={WEEK_STARTS} />

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { mapResult } from '../../api/lists'
 import { changeProfile, confirmAddress, getUser, type Person, type Profile } from '../../api/people'
 import { navigate, place } from '../../app/router'
 import { loadSession } from '../../app/session'
@@ -20,12 +21,16 @@ export const PersonFields = ({ bind }: { bind: Bind<Person> }): JSX.Element => (
   </>
 )
 
+const personOf = ({ login, name, email }: Person): Person => ({ login, name, email })
+
 /** Without `userId`, edits the signed-in user. */
 export function ProfileForm({ userId, person, onSaved }: { userId?: number; person: Profile; onSaved: () => void }): JSX.Element {
-  const [draft, bind] = useRecord<Person>(person)
+  const [draft, bind, onValue] = useRecord(personOf(person))
   return (
     <FormCard
       title={t('account.profile')}
+      value={draft}
+      shared={{ load: async () => mapResult(await getUser(userId?.toString()), personOf), onValue }}
       submitLabel={t('account.changeProfile')}
       save={() => changeProfile(userId, draft)}
       onSaved={onSaved}

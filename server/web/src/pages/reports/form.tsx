@@ -62,7 +62,7 @@ function ReportForm({ stored }: { stored: ReportDraft }): JSX.Element {
   const save = (): Promise<Result<null>> | Result<null> =>
     shown?.dashboard.uid ? saveReport({ ...draft, schedule: scheduleToSave(draft.schedule) }) : nothingSelected(t('reports.dashboard'))
   return (
-    <FormCard title={stored.id ? stored.name : t('reports.new')} save={save} onSaved={() => navigate('reports')}>
+    <FormCard title={stored.id ? stored.name : t('reports.new')} value={draft} save={save} onSaved={() => navigate('reports')}>
       <NameField {...bind('name')} />
       <SelectField
         label={t('reports.orientation')}

@@ -70,6 +70,8 @@ function LinkForm({ link, options, ...dialog }: CloseProps & Partial<Opened> & {
   const [draft, bind] = useRecord(options ?? { isEnabled: true, timeSelectionEnabled: false, annotationsEnabled: false })
   const [dashboard, setDashboard] = useState<Option>()
   const create = () => (dashboard ? createPublicLink(dashboard.value, draft) : nothingSelected(t('collections.dashboard')))
+  // The other switches may have been changed by someone else.
+  const changed = Object.fromEntries(Object.entries(draft).filter(([name, isOn]) => isOn !== options?.[name as keyof PublicOptions]))
   const check = (name: keyof PublicOptions, label: string): JSX.Element => (
     <Check label={label} checked={draft[name]} onChecked={bind(name).onValue} />
   )
@@ -78,7 +80,7 @@ function LinkForm({ link, options, ...dialog }: CloseProps & Partial<Opened> & {
       {...dialog}
       narrow
       title={link?.title ?? t('collections.publish')}
-      save={link ? () => changePublicLink(link, draft) : create}
+      save={link ? () => changePublicLink(link, changed) : create}
     >
       <p>{t('collections.publicAbout')}</p>
       {!link && (

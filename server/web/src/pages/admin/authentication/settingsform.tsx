@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { mapResult } from '../../../api/lists'
 import { getSsoSettings, saveSsoSettings, type SignInMethod, type SsoSettings } from '../../../api/signin'
 import { Card } from '../../../ui/card'
 import { FormCard } from '../../../ui/formcard'
@@ -52,8 +53,9 @@ function EditableSettings(props: Props): JSX.Element {
 function SettingsForm({ method: { provider, callbackUrl }, stored, onSaved }: Props & { stored: SsoSettings }): JSX.Element {
   const [draft, setDraft] = useState(stored)
   const fields = { value: draft, onValue: setDraft }
+  const shared = { load: async () => mapResult(await getSsoSettings(provider), ({ settings }) => settings), onValue: setDraft }
   return (
-    <FormCard title={t('auth.settings')} save={() => saveSsoSettings(provider, draft)} onSaved={onSaved}>
+    <FormCard title={t('auth.settings')} value={draft} shared={shared} save={() => saveSsoSettings(provider, draft)} onSaved={onSaved}>
       <SettingFields {...fields} labels={{ enabled: msg('auth.enabled') }} />
       {callbackUrl && <CallbackUrl url={callbackUrl} />}
       <SettingFields {...fields} labels={LABELS} />

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Result } from '../../../api/result'
 import { getSignInTest, startSignInTest, type SignInTest } from '../../../api/signin'
 import { Banner } from '../../../ui/banner'
+import { leaveGuards } from '../../../app/router'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
@@ -16,6 +17,7 @@ import { Report } from './report'
 const POLL_MS = 1000
 
 function start(provider: string, input: string): Promise<Result<SignInTest>> | Result<SignInTest> {
+  if (leaveGuards.size > 0) return validationFailure(t('auth.testUnsaved'))
   if (provider === 'ldap') return startSignInTest(provider, { login: input })
   if (provider === 'jwt') return startSignInTest(provider, { token: input })
   if (provider !== 'proxy') return startSignInTest(provider, {})
