@@ -1,4 +1,5 @@
 """Dashboards that refer to missing data sources, and what is reported about existing ones."""
+import base64
 import json
 
 import pytest
@@ -96,3 +97,88 @@ def test_the_log_names_who_sent_stored_secrets_to_another_host(node, api):
     line = next(line for line in node.text().splitlines() if "data source URL changed" in line)
     assert all(word in line for word in ('"admin"', '"moved"', "127.0.0.1:9", "127.0.0.2:9", "basicAuthPassword"))
     assert "not-for-logs" not in node.process.text()
+
+
+def rename(api, uid, name):
+    api("PUT", f"/api/datasources/uid/{uid}", json=api("GET", f"/api/datasources/uid/{uid}").json() | {"name": name}).raise_for_status()
+
+
+def save(api, reference, uid="d", **variable):
+    variables = [{"type": "datasource", "name": "source", "query": "prometheus", **variable}] if variable else []
+    dashboard = {"uid": uid, "title": uid, "panels": [PANEL | {"datasource": reference}], "templating": {"list": variables}}
+    api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).raise_for_status()
+
+
+@pytest.mark.parametrize("reference, variable", [
+    ("Demo", {}), ("$source", {"regex": "/^Demo/"}), ("$source", {"current": {"value": "Demo"}}),
+    ("$source", {"regex": "/^De/", "current": {"value": "demo"}})])
+def test_references_follow_a_renamed_source(api, reference, variable):
+    with fake_prometheus(value=111) as default, fake_prometheus(value=222) as demo:
+        add(api, "default-one", default, name="Default", isDefault=True)
+        add(api, "demo", demo, name="Demo")
+        save(api, reference, **variable)
+        for name in "Second", "Third":
+            assert api("GET", "/api/datasources/uid/demo/usage", params={"newName": name}).json()["dashboards"] == []
+            rename(api, "demo", name)
+            missing, panel = view(api)
+            assert missing is None and '"222"' in json.dumps(panel)
+    assert api("GET", "/api/datasources/uid/demo/usage").json()["dashboards"] == [{"uid": "d", "title": "d"}]
+
+
+def test_a_name_belongs_to_the_source_that_had_it_last(api):
+    with fake_prometheus(value=111) as old, fake_prometheus(value=222) as new:
+        add(api, "old", old, name="Shared")
+        add(api, "new", new)
+        save(api, "Shared")
+        rename(api, "old", "Retired")
+        assert api("GET", "/api/content/export").json()["dashboards"][0]["dashboard"]["panels"][0]["datasource"] == "Retired"
+        assert len(api("GET", "/api/datasources/uid/new/usage", params={"newName": "Shared"}).json()["dashboards"]) == 1
+        rename(api, "new", "Shared")
+        assert '"222"' in json.dumps(view(api)[1])
+        api("DELETE", "/api/datasources/uid/new")
+        assert view(api)[1]["state"] == "error"
+
+
+def test_usage_counts_patterns_and_the_trash(api):
+    add(api, "a-default", isDefault=True)
+    for uid in "shop-eu", "shop-us":
+        add(api, uid)
+    for uid in "d", "binned":
+        save(api, "$source", uid, regex="/^shop/")
+    api("DELETE", "/api/dashboards/uid/binned").raise_for_status()
+
+    for params in {}, {"newName": "retired"}:
+        usage = api("GET", "/api/datasources/uid/shop-us/usage", params=params).json()
+        assert usage["dashboards"] == [{"uid": "d", "title": "d"}]
+        assert "binned" in next(each["titles"] for each in usage["uses"] if each["kind"] == "trash")
+
+
+@pytest.mark.parametrize("misplaced", [{"basicAuthPassword": "new-word"}, {"password": "new-word"},
+                                       {"secureJsonFields": {"httpHeaderValue1": "new-word"}}])
+def test_a_secret_outside_secure_json_data_is_refused(api, misplaced):
+    add(api, "s", secureJsonData={"basicAuthPassword": "word"})
+    stored = api("GET", "/api/datasources/uid/s").json()
+
+    refused = api("PUT", "/api/datasources/uid/s", json=stored | misplaced)
+
+    assert refused.status_code == 400 and "secureJsonData" in refused.text and "new-word" not in refused.text
+    assert api("PUT", "/api/datasources/uid/s", json=stored | {"password": "", "basicAuthPassword": ""}).ok
+
+
+def test_unsaved_settings_are_tested_without_stored_secrets_at_a_new_address(api):
+    at_own, at_other = [], []
+    with fake_prometheus(received=at_own) as own, fake_prometheus(received=at_other) as other:
+        source = add(api, "s", own, basicAuth=True, basicAuthUser="u", secureJsonData={"basicAuthPassword": "stored"})
+        stored = api("GET", "/api/datasources/uid/s").json()
+
+        def test(**changes):
+            return api("POST", "/api/datasources/uid/s/test", json=source | {"secureJsonData": {}} | changes).json()["status"]
+
+        def passwords(received):
+            return {base64.b64decode(each["Authorization"].split()[1]).decode()[2:] for each in received}
+
+        assert (test(), test(secureJsonData={"basicAuthPassword": "typed"}), test(url="http://127.0.0.1:9")) == ("OK", "OK", "ERROR")
+        assert passwords(at_own) == {"stored", "typed"}
+        test(url=other), test(url=other, secureJsonData={"basicAuthPassword": "[REDACTED]"}), test(jsonData={"replicas": [other]})
+        assert passwords(at_other) == {""}
+    assert api("GET", "/api/datasources/uid/s").json() == stored

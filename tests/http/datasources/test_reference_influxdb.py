@@ -135,6 +135,15 @@ def test_a_viewer_can_enter_values_but_not_identifiers(node, source):
         assert '"done"' in shown(built(tag), WEB), tag
 
 
+def test_a_misspelt_database_fails_the_test_but_an_empty_one_passes(source, server):
+    server.load("empty", [])
+    stored = source.api("GET", source.path).json()
+    misspelt, empty = (source.api("POST", source.path + "/test", json=stored | {"jsonData": {"dbName": name}}).json()
+                       for name in ("metrcs", "empty"))
+    assert misspelt["status"] == "ERROR" and "database not found: metrcs" in misspelt["message"]
+    assert empty["status"] == "OK"
+
+
 def test_the_password_is_not_in_the_url(source, server):
     assert source.health() == "datasource is working. 4 measurements found"
     assert source.api("GET", f"/api/datasources/proxy/uid/{source.uid}/query", params={"q": "SHOW DATABASES"}).ok

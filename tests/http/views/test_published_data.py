@@ -166,19 +166,19 @@ def shows_data(view):
     return view["state"] == "done"
 
 
-@pytest.mark.parametrize("change", ["delete", "rename"])
-def test_nothing_stands_in_for_a_data_source_that_has_existed(empty_site, change):
+@pytest.mark.parametrize("reference", ["p1", "production"])
+def test_nothing_stands_in_for_a_data_source_that_has_existed(empty_site, reference):
     site = empty_site
     site.source("staging", isDefault=True)
     site.source("production", uid="p1")
-    path = site.save(panel_of("table", ORDERS, "p1" if change == "delete" else "production"))
+    path = site.save(panel_of("table", ORDERS, reference))
     link = site.publish(path)
     assert shows_data(site.visitors_view(link))
 
-    if change == "delete":
-        site.call("DELETE", "/api/datasources/uid/p1")
-    else:
-        site.call("PUT", "/api/datasources/uid/p1", {"uid": "p1", "name": "renamed", "type": TESTDATA, "access": "proxy"})
+    site.call("PUT", "/api/datasources/uid/p1", {"uid": "p1", "name": "renamed", "type": TESTDATA, "access": "proxy"})
+    assert shows_data(site.visitors_view(link))
+
+    site.call("DELETE", "/api/datasources/uid/p1")
 
     assert not shows_data(site.visitors_view(link)) and not shows_data(site.owners_view(path))
 
@@ -206,6 +206,15 @@ def test_a_variable_whose_data_source_was_deleted_earlier_is_not_published_with_
     site.call("DELETE", "/api/datasources/uid/production")
 
     assert not shows_data(site.visitors_view(site.publish(path))) and not shows_data(site.visitors_view(site.snapshot(path)))
+
+
+def test_a_patch_with_the_whole_link_turns_off_the_switches_that_it_omits(site):
+    links = site.save(panel_of("table", ORDERS)) + "/public-dashboards"
+    link = site.call("POST", links, {"isEnabled": True})
+    path = f"{links}/{link['uid']}"
+
+    assert site.call("PATCH", path, {"annotationsEnabled": True})["isEnabled"]
+    assert not site.call("PATCH", path, {"uid": link["uid"], "accessToken": link["accessToken"], "share": "public"})["isEnabled"]
 
 
 def test_visitors_get_a_substitute_only_once_an_editor_has_chosen_it(empty_site):
