@@ -380,6 +380,14 @@ qtTrId("collections.saveFor", n);
 qtTrId("collections.model");
 //% "No dashboard uses it."
 qtTrId("collections.unused");
+//% "%n deleted dashboards use it. Restoring one of them also restores the panel."
+//~ one %n deleted dashboard uses it. Restoring that dashboard also restores the panel.
+//~ other %n deleted dashboards use it. Restoring one of them also restores the panel.
+qtTrId("collections.usedInTrash", n);
+//% "%1, and %2 in Recently deleted"
+qtTrId("collections.andDeleted");
+//% "Value of %1 in the preview"
+qtTrId("collections.previewValue");
 //% "Used by"
 qtTrId("collections.usedBy");
 //% "%n dashboards"
@@ -466,6 +474,10 @@ qtTrId("trash.links");
 qtTrId("trash.pausedLinks");
 //% "Alert rules that are restored: %1"
 qtTrId("trash.rules");
+//% "Restored with a new UID and address, because the former UID is in use: %1"
+qtTrId("trash.newUids");
+//% "Its former place"
+qtTrId("trash.formerPlace");
 //% "Restored “%1”"
 qtTrId("trash.restored");
 //% "Delete permanently"

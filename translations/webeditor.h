@@ -218,8 +218,6 @@ qtTrId("edit.search");
 qtTrId("edit.shownOf");
 //% "No library panels found. Create one from a panel’s menu."
 qtTrId("edit.libraryNone");
-//% "Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it."
-qtTrId("edit.libraryClash");
 //% "Unsaved draft from %1."
 qtTrId("edit.otherDraft");
 //% "The draft is from another browser tab, which may have been closed."
@@ -330,7 +328,7 @@ qtTrId("edit.required");
 qtTrId("edit.title");
 //% "Changes to library panels stay in the draft of this dashboard."
 qtTrId("edit.copyLibrary");
-//% "The dashboard was saved, but the library panel “%1” was not. %2"
+//% "The dashboard was not saved, because the library panel “%1” could not be. %2"
 qtTrId("edit.libraryUnsaved");
 //% "Use the saved version"
 qtTrId("edit.takeSaved");
@@ -698,6 +696,8 @@ qtTrId("edit.restoreNumber");
 qtTrId("edit.restoreOverDraft");
 //% "It is saved immediately as a new version. The other versions are kept."
 qtTrId("edit.restoreEffect");
+//% "This also reverts version %1, which %2 saved while you were editing."
+qtTrId("edit.revertsVersion");
 //% "Restore"
 qtTrId("edit.restore");
 //% "Compare versions"

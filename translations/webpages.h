@@ -502,8 +502,12 @@ qtTrId("import.sourceLacks", n);
 qtTrId("import.encoding");
 //% "Choose a value for %1 first."
 qtTrId("import.inputMissing");
-//% "Overwrite the existing dashboard"
+//% "Overwrite the existing dashboard “%1”"
 qtTrId("import.overwrite");
+//% "The import creates a copy with a new UID."
+qtTrId("import.asCopy");
+//% "“%1” in %2 has the same UID as this file."
+qtTrId("import.sameUid");
 //% "Import"
 qtTrId("import.run");
 //% "Imported %1"

@@ -213,3 +213,116 @@ def test_a_restored_dashboard_cannot_be_deleted_through_the_trash(admin, uid):
     restore(admin, uid)
     admin("DELETE", path, None, 404)
     admin("GET", f"/api/dashboards/uid/{uid}")
+
+
+def library_panel(call, uid, folder_uid=""):
+    model = {"type": "text", "options": {"content": "Revenue"}}
+    call("POST", "/api/library-elements", {"uid": uid, "name": uid, "kind": 1, "folderUid": folder_uid, "model": model})
+    return [{"id": 1, "libraryPanel": {"uid": uid}}]
+
+
+def uses(call, folder_uid):
+    return {use["kind"]: use["titles"] for use in call("GET", f"/api/folders/{folder_uid}/usage")["uses"]}
+
+
+@pytest.mark.parametrize("bring_back", [restore, post_from_trash])
+def test_a_deleted_library_panel_returns_with_its_dashboard_into_its_own_folder(admin, viewer, uid, bring_back):
+    path = f"/api/library-elements/{uid}"
+    folder(admin, f"f-{uid}", [])
+    save(admin, uid, panels=library_panel(admin, uid, f"f-{uid}"))
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    before = admin("GET", path)["result"]
+    assert (before["meta"]["connectedDashboards"], before["meta"]["deletedDashboards"]) == (0, 1)
+    admin("DELETE", path)
+    admin("POST", "/api/library-elements", {"name": uid, "kind": 1, "folderUid": f"f-{uid}", "model": {}})
+
+    bring_back(admin, uid)
+    after = admin("GET", path)["result"]
+    assert (after["model"], after["folderUid"], after["meta"]["connectedDashboards"]) == (before["model"], f"f-{uid}", 1)
+    viewer("GET", path, status=404)
+
+
+def test_a_library_panel_is_not_kept_for_an_earlier_version_or_a_permanently_deleted_dashboard(admin, uid):
+    panels = library_panel(admin, uid)
+    save(admin, f"earlier-{uid}", panels=panels)
+    save(admin, f"earlier-{uid}")
+    save(admin, uid, panels=panels)
+    for each in (uid, f"earlier-{uid}"):
+        admin("DELETE", f"/api/dashboards/uid/{each}")
+    assert admin("GET", f"/api/library-elements/{uid}")["result"]["meta"]["deletedDashboards"] == 1
+    admin("DELETE", f"/api/library-elements/{uid}")
+    admin("DELETE", in_trash(admin, f"earlier-{uid}")[0])
+    admin("DELETE", in_trash(admin, uid)[0])
+
+    save(admin, uid, panels=panels)
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    [warning] = restore(admin, uid)["warnings"]
+    assert f"lacks the library panel {uid}" in warning
+
+
+def test_deleting_a_folder_names_the_library_panels_of_deleted_dashboards(admin, uid):
+    folder(admin, f"f-{uid}")
+    save(admin, uid, panels=library_panel(admin, uid, f"f-{uid}"))
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    assert uses(admin, f"f-{uid}") == {"libraryPanelsOfDeleted": [uid]}
+    admin("DELETE", f"/api/folders/f-{uid}")
+    assert "restore the panel's folder" in restore(admin, uid)["warnings"][0]
+
+
+def test_a_folder_is_deleted_and_restored_with_a_library_panel_that_only_its_own_dashboards_use(admin, uid):
+    folder(admin, uid)
+    folder(admin, f"in-{uid}", parentUid=uid)
+    save(admin, f"d-{uid}", uid, panels=library_panel(admin, uid, f"in-{uid}"))
+    assert uses(admin, uid) == {"libraryPanels": [uid]}
+    admin("DELETE", f"/api/folders/{uid}")
+    assert restore(admin, uid)["warnings"] == []
+    assert admin("GET", f"/api/library-elements/{uid}")["result"]["meta"]["connectedDashboards"] == 1
+
+
+def test_a_dashboard_whose_uid_is_in_use_stays_listed_and_is_restored_beside_its_successor(admin, uid):
+    save(admin, uid)
+    save(admin, uid, tags=["changed"], panels=[panel(1, f"Old {uid}")])
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    admin("POST", "/api/dashboards/import", {"dashboard": {"uid": uid, "title": f"New {uid}"}})
+    [item] = admin("GET", in_trash(admin, uid)[0])["items"]
+    assert item["isUidInUse"]
+
+    restored = restore(admin, uid, title=f"Old {uid}")
+    assert restored["uid"] != uid and "new uid" in restored["warnings"][0]
+    board = admin("GET", f"/api/dashboards/uid/{restored['uid']}")["dashboard"]
+    assert (board["uid"], board["title"], board["tags"], board["version"]) == (restored["uid"], f"Old {uid}", ["changed"], 3)
+    assert len(admin("GET", f"/api/dashboards/uid/{restored['uid']}/versions")) == 3
+    assert [hit["title"] for hit in admin("GET", "/api/search", query=uid)] == [f"New {uid}", f"Old {uid}"]
+    assert [len(admin("GET", "/api/alerting/rules", dashboardUid=each)["rules"]) for each in (uid, restored["uid"])] == [0, 1]
+
+
+@pytest.mark.parametrize("reuses_uid", [False, True])
+def test_a_folder_is_restored_under_another_name_or_in_another_place(admin, uid, reuses_uid):
+    folder(admin, uid)
+    save(admin, f"d-{uid}", uid)
+    admin("POST", RULES, threshold_rule(uid, folderUID=uid, isPaused=True), 201)
+    admin("DELETE", f"/api/folders/{uid}", forceDeleteRules="true")
+    folder(admin, uid if reuses_uid else f"new-{uid}", title=f"Folder {uid}")
+    assert f'the name "Folder {uid}" is in use' in restore(admin, uid, 409)["message"]
+    assert "title" in str(restore(admin, uid, 400, title="x" * 256))
+
+    restored = restore(admin, uid, title=f"Earlier {uid}")
+    meta = admin("GET", f"/api/dashboards/uid/d-{uid}")["meta"]
+    assert (meta["folderUid"], meta["folderTitle"]) == (restored["uid"], f"Earlier {uid}")
+    assert admin("GET", f"{RULES}/{uid}")["folderUID"] == restored["uid"]
+    assert (restored["uid"] != uid) == reuses_uid
+
+
+def test_an_import_replaces_nothing_unasked_and_names_only_what_the_caller_may_see(admin, editor, uid):
+    folder(admin, uid, [])
+    save(admin, f"d-{uid}", uid, title="Payroll")
+    export = {"dashboard": {"uid": f"d-{uid}", "title": f"Second {uid}", "version": 1}}
+    assert '"Payroll" has the same uid' in admin("POST", "/api/dashboards/import", export, 412)["message"]
+    assert "Payroll" not in str(editor("POST", "/api/dashboards/import", export, 412))
+
+
+def test_restoring_a_version_does_not_replace_one_that_the_caller_has_not_seen(admin, uid):
+    for _ in range(3):
+        save(admin, uid)
+    admin("POST", f"/api/dashboards/uid/{uid}/restore", {"version": 1, "replacesVersion": 2}, 412)
+    assert admin("POST", f"/api/dashboards/uid/{uid}/restore", {"version": 1, "replacesVersion": 3})["version"] == 4

@@ -29,17 +29,20 @@ const libraryPanel = object({
   folderUid: string,
   version: number,
   model: record(unknown),
-  meta: object({ folderName: string, connectedDashboards: number }),
+  meta: object({ folderName: string, connectedDashboards: number, deletedDashboards: optional(number) }),
 })
 const connection = object({ connectionUid: string, title: withDefault(string, '') })
 export type LibraryPanel = Decoded<typeof libraryPanel>
 const libraryPath = (uid: string): string => `api/library-elements/${encodeURIComponent(uid)}`
 
+const libraryPage = object({ result: object({ totalCount: number, elements: array(libraryPanel) }) })
+
 export const listLibraryPanels: PageLoader<LibraryPanel> = async ({ query, page }, signal) => {
   const path = withQuery('api/library-elements', { kind: PANEL_KIND, searchString: query, page, perPage: PAGE_SIZE })
-  const response = await request(path, object({ result: object({ totalCount: number, elements: array(libraryPanel) }) }), { signal })
-  return mapResult(response, ({ result }) => ({ rows: result.elements, total: result.totalCount }))
+  return mapResult(await request(path, libraryPage, { signal }), ({ result }) => ({ rows: result.elements, total: result.totalCount }))
 }
+export const libraryPanelsIn = (folderFilterUIDs: string[]) =>
+  request(withQuery('api/library-elements', { folderFilterUIDs, perPage: 5000 }), libraryPage)
 export const getLibraryPanel = async (uid: string, signal: AbortSignal) =>
   mapResult(await request(libraryPath(uid), object({ result: libraryPanel }), { signal }), ({ result }) => result)
 export const connectionsOf = async (uid: string) =>

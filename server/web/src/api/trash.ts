@@ -1,6 +1,6 @@
 // Deleted folders and dashboards.
 import { request } from './client'
-import { array, number, object, optional, string, type Decoded } from './decode'
+import { array, boolean, number, object, optional, string, type Decoded } from './decode'
 import { mapResult, PAGE_SIZE, write, type PageLoader } from './lists'
 import type { Result } from './result'
 import { search } from './search'
@@ -15,6 +15,7 @@ const item = object({
   deletedBy: string,
   publicLink: optional(string),
   alertRules: array(string),
+  isUidInUse: optional(boolean),
 })
 export type TrashItem = Decoded<typeof item> & {
   /** Absent if the item was at the top level or its folder no longer exists. */ folderTitle?: string | undefined
@@ -42,7 +43,7 @@ export const listTrash: PageLoader<TrashItem> = async ({ query, page }, signal) 
 export const previewRestore = async (one: TrashItem): Promise<Result<TrashItem[]>> =>
   mapResult(await request(pathOf(one), itemList, { patient: false }), ({ items }) => items)
 
-export const restoreItem = (one: TrashItem): Promise<Result<{ warnings: string[] }>> =>
-  write('POST', `${pathOf(one)}/restore`, {}, object({ warnings: array(string) }))
+export const restoreItem = (one: TrashItem, as: { title: string; folderUid?: string }): Promise<Result<{ warnings: string[] }>> =>
+  write('POST', `${pathOf(one)}/restore`, as, object({ warnings: array(string) }))
 
 export const deletePermanently = (one: TrashItem): Promise<Result<unknown>> => write('DELETE', pathOf(one), undefined, object({}))

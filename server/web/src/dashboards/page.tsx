@@ -67,7 +67,7 @@ function useLive(model: DashboardModel) {
     if (!orgId || version === undefined || !(hasNews || streams)) return undefined
     const onNews = (news: News) => {
       model.news.value = news.action === 'deleted' ? news : null
-      if (news.action === 'saved') session.reopen(false)
+      if (news.action !== 'deleted') session.reopen(false)
     }
     const parts = Promise.all([import('../live/socket'), import('../live/dashboardnews'), streams ? import('../live/streams') : undefined])
     const following = parts.then(([{ keepSocket }, { newsListener }, pushed]) => keepSocket(orgId, [

@@ -33,6 +33,8 @@ export class Editing {
   readonly redos = signal<UndoStep[]>([])
   /** Incremented by each change that requires the panels to be queried again. */
   readonly revision = signal(0)
+  /** Incremented when a newer version may have been stored. */
+  readonly remoteChanges = signal(0)
   readonly dialog = signal<JSX.Element | null>(null)
   /** By layout path: the open tab or the last active row. */
   readonly chosen = signal<Record<string, number>>({})

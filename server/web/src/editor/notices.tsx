@@ -13,13 +13,14 @@ import type { Drafts } from './drafts'
 import { useEditing } from './editing'
 
 function useRemoteChange(onEditors: (names: string[]) => void): News | undefined {
-  const { uid, stored, dialog } = useEditing()
+  const { uid, stored, dialog, remoteChanges } = useEditing()
   const [received, setReceived] = useState<{ change: News; after: number }>()
   const [orgId, after] = [settings.value?.liveEnabled && organisationId.value, stored.value.version]
-  useEffect(
-    () => (orgId ? keepSocket(orgId, [newsListener(orgId, uid, after, (change) => setReceived({ change, after }), onEditors)]) : undefined),
-    [orgId, after],
-  )
+  const onNews = (change: News): void => {
+    remoteChanges.value += 1
+    if (change.action !== 'library-panel-saved') setReceived({ change, after })
+  }
+  useEffect(() => (orgId ? keepSocket(orgId, [newsListener(orgId, uid, after, onNews, onEditors)]) : undefined), [orgId, after])
   // The WebSocket can report the user's own save before the save response arrives.
   return received?.after === after && !dialog.value ? received.change : undefined
 }

@@ -111,8 +111,8 @@ export async function managingTool(uid: string, signal: AbortSignal): Promise<Re
   return ok(annotation('managerAllowsEdits') === 'true' || annotation('managerSuspended') === 'true' ? '' : annotation('managedBy'))
 }
 
-export const listVersions = (uid: string, limit: number, signal: AbortSignal): Promise<Result<Version[]>> =>
-  request(withQuery(`${pathOf(uid)}/versions`, { limit }), array(versionDecoder), { signal })
+export const listVersions = (uid: string, limit: number, signal?: AbortSignal): Promise<Result<Version[]>> =>
+  request(withQuery(`${pathOf(uid)}/versions`, { limit }), array(versionDecoder), signal && { signal })
 
 export async function loadVersion(uid: string, version: number, asV2: boolean, signal: AbortSignal): Promise<Result<JsonObject>> {
   const response = await request(
@@ -123,8 +123,8 @@ export async function loadVersion(uid: string, version: number, asV2: boolean, s
   return response.ok ? normalisePanels(unwrapDashboard(response.value.data)) : response
 }
 
-export const restoreVersion = (uid: string, version: number): Promise<Result<null>> =>
-  request(`${pathOf(uid)}/restore`, ignored, { method: 'POST', body: { version } })
+export const restoreVersion = (uid: string, version: number, replacesVersion: number): Promise<Result<null>> =>
+  request(`${pathOf(uid)}/restore`, ignored, { method: 'POST', body: { version, replacesVersion } })
 
 export function isCurrentPanel(panel: JsonObject, schemaVersion = STABLE_SCHEMA_VERSION): boolean {
   const type = textAt(panel, 'type')

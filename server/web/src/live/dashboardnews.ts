@@ -2,7 +2,8 @@
 import { number, object, optional, record, string, unknown, withDefault } from '../api/decode'
 import type { Listener } from './socket'
 
-export type News = { action: 'saved' | 'deleted'; by: string }
+export type News = { action: (typeof ACTIONS)[number]; by: string }
+const ACTIONS = ['saved', 'deleted', 'library-panel-saved'] as const
 
 /** The sockets that this tab has had: other nodes may learn late that one has ended. */
 const ownClients = new Set<string>()
@@ -43,7 +44,8 @@ export function newsListener(orgId: number, uid: string, version: number, onNews
     if (!pub || push?.channel.startsWith(`${orgId}/stream/`)) return undefined
     position.offset = pub.offset || position.offset
     const news = newsDecoder(pub.data, '')
-    if (news.ok && (news.value.action === 'saved' || news.value.action === 'deleted')) onNews({ action: news.value.action, by: news.value.user.name || news.value.user.login })
+    const action = news.ok && ACTIONS.find((one) => one === news.value.action)
+    if (news.ok && action) onNews({ action, by: news.value.user.name || news.value.user.login })
     return undefined
   }
 

@@ -7,6 +7,7 @@ import { childrenOf, gridsIn, isGrid, mapLayouts, nameOf, numberAt, savedBox, wi
 import { mergeJson, type ConflictResolver } from './merge'
 import { sectionPathTitle } from './names'
 import { withReferencesRenumbered } from './references'
+import { followVariables } from './variablechanges'
 
 /** A classic panel duplicates its position in `gridPos`. Only the layout's position is merged. */
 export const withoutGridPos = (draft: DashboardDraft): DashboardDraft => ({
@@ -66,8 +67,9 @@ function repairLayout(draft: DashboardDraft, sides: DashboardDraft[]): Dashboard
 
 export function rebaseDashboard(base: JsonObject, mine: JsonObject, theirs: JsonObject, decide: ConflictResolver): JsonObject {
   const stored = toDraft(theirs)
-  const [old, their] = [withoutGridPos(toDraft(base)), withoutGridPos(stored)]
-  const my = renumberNewPanels(old, withoutGridPos(toDraft(mine)), their)
+  const sides = { old: withoutGridPos(toDraft(base)), mine: withoutGridPos(toDraft(mine)), theirs: withoutGridPos(stored) }
+  const { old, mine: followed, theirs: their } = followVariables(followVariables(sides, 'theirs', decide), 'mine', decide)
+  const my = renumberNewPanels(old, followed, their)
   const both = mergeJson(old, my, their, (conflict) => {
     // Vertical positions change as a side effect of other moves, so they are not reported as conflicts.
     if (conflict.path[0] === 'layout' && conflict.path.at(-1) === 'y') return conflict.mine

@@ -2,11 +2,6 @@
 import { request, withQuery } from '../../api/client'
 import { array, number, object, string, withDefault, type Decoded } from '../../api/decode'
 import { ok, type Result } from '../../api/result'
-import { t } from '../../ui/i18n'
-import { validationFailure } from '../../ui/saving'
-import { mergeJson } from '../document/merge'
-import { pathText } from '../document/names'
-import type { LibraryEdit } from '../editing'
 import type { JsonObject } from '../json'
 import { jsonObject } from '../stored'
 
@@ -42,12 +37,5 @@ export const createLibraryPanel = (name: string, folderUid: string, panel: JsonO
 export const findLibraryPanels = (searchString: string, signal: AbortSignal): Promise<Result<Decoded<typeof pageDecoder>>> =>
   request(withQuery(PATH, { searchString, kind: PANEL_KIND, perPage: 20 }), pageDecoder, { signal })
 
-/** Merges concurrent changes by other users. Fails if they changed the same field. */
-export async function saveLibraryPanel(uid: string, edit: LibraryEdit): Promise<Result<LibraryPanel>> {
-  const now = await loadLibraryPanel(uid)
-  if (!now.ok) return now
-  const clashes: string[] = []
-  const model = mergeJson(edit.before, edit.model, now.value.model, ({ path }) => void clashes.push(pathText(path)))
-  if (clashes.length > 0) return validationFailure(t('edit.libraryClash', edit.name, clashes.join(', ')))
-  return element(`${PATH}/${encodeURIComponent(uid)}`, { method: 'PATCH', body: { kind: PANEL_KIND, version: now.value.version, model } })
-}
+export const saveLibraryPanel = ({ uid, version, model }: LibraryPanel): Promise<Result<LibraryPanel>> =>
+  element(`${PATH}/${encodeURIComponent(uid)}`, { method: 'PATCH', body: { kind: PANEL_KIND, version, model } })

@@ -18,19 +18,20 @@ import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { isV2 } from '../document/dashboarddraft'
 import { changesBetween, differences, type Change } from '../document/changes'
-import type { Conflict } from '../document/merge'
+import { mergeJson, type Conflict, type ConflictResolver } from '../document/merge'
 import { rebaseDashboard } from '../document/rebase'
 import { useEditing, type Editing } from '../editing'
 import { FolderField } from '../folderfield'
-import { isDeepEqual, type JsonObject } from '../json'
-import { saveLibraryPanel } from '../library/elements'
+import { isDeepEqual, objectAt, type JsonObject } from '../json'
+import { loadLibraryPanel, saveLibraryPanel, type LibraryPanel } from '../library/elements'
 import { toCommonSchema, loadStored, withApiVersion, type Stored } from '../stored'
 import { ChangeList } from './changelist'
 import { Conflicts, keyOf, type Sides } from './conflicts'
 import { CopyDialog, downloadDraft } from './copydialog'
 import { withViewAsDefault } from './defaults'
 
-type Comparison = { newest: Stored; base: JsonObject; mine: JsonObject; theirs: JsonObject }
+type Comparison = { newest: Stored; base: JsonObject; mine: JsonObject; theirs: JsonObject; storedPanels: LibraryPanel[] }
+type Outcome = { json: JsonObject; panels: LibraryPanel[]; conflicts: Conflict[]; changes: Change[] }
 
 async function compare(editing: Editing, signal: AbortSignal): Promise<Result<Comparison>> {
   const newest = await loadStored(editing.uid, signal)
@@ -38,54 +39,61 @@ async function compare(editing: Editing, signal: AbortSignal): Promise<Result<Co
   const all = await toCommonSchema([editing.stored.peek().json, editing.work.peek().json, newest.value.json])
   if (!all.ok) return all
   const [base = {}, mine = {}, theirs = {}] = all.value
-  return ok({ newest: newest.value, base, mine, theirs })
+  const storedPanels: LibraryPanel[] = []
+  for (const [uid, { name }] of Object.entries(editing.work.peek().library)) {
+    const panel = await loadLibraryPanel(uid)
+    if (!panel.ok) return validationFailure(t('edit.libraryUnsaved', name, errorSentence(panel.error)))
+    storedPanels.push(panel.value)
+  }
+  return ok({ newest: newest.value, base, mine, theirs, storedPanels })
 }
 
 /** Computes the dashboard that a save would write, and its changes. */
 function outcomeOf(
   editing: Editing,
-  { base, mine, theirs }: Comparison,
+  { base, mine, theirs, storedPanels }: Comparison,
   sides: Sides,
   finish: (json: JsonObject) => JsonObject,
-): { json: JsonObject; conflicts: Conflict[]; changes: Change[] } {
+): Outcome {
   const { json, library } = editing.work.peek()
   const conflicts: Conflict[] = []
-  const both = isDeepEqual(base, theirs)
-    ? undefined
-    : rebaseDashboard(base, mine, theirs, (conflict) => {
-        conflicts.push(conflict)
-        return conflict[sides[keyOf(conflict)] ?? 'mine']
-      })
+  const decide: ConflictResolver = (conflict) => {
+    conflicts.push(conflict)
+    return conflict[sides[keyOf(conflict)] ?? 'mine']
+  }
+  const both = isDeepEqual(base, theirs) ? undefined : rebaseDashboard(base, mine, theirs, decide)
+  const panels = storedPanels.flatMap((panel) => {
+    const model = objectAt(mergeJson(library[panel.uid]?.before, library[panel.uid]?.model, panel.model, decide, [panel.name]))
+    return library[panel.uid] && !isDeepEqual(model, panel.model) ? [{ ...panel, model }] : []
+  })
   const ofLibrary = Object.values(library).map((edit): Change => ({
     noun: msg('edit.libraryPanel'),
     title: edit.name,
     verb: 'changed',
     differences: differences(edit.before, edit.model),
   }))
-  return { json: finish(both ?? json), conflicts, changes: [...changesBetween(theirs, finish(both ?? mine)), ...ofLibrary] }
+  return { json: finish(both ?? json), panels, conflicts, changes: [...changesBetween(theirs, finish(both ?? mine)), ...ofLibrary] }
 }
 
 async function write(
   editing: Editing,
   newest: Stored,
-  json: JsonObject,
+  { json, panels }: Outcome,
   options: { folderUid: string; message: string },
 ): Promise<Result<number>> {
+  // First, so that a refusal adds no dashboard version.
+  for (const panel of panels) {
+    const response = await saveLibraryPanel(panel)
+    if (!response.ok) return validationFailure(t('edit.libraryUnsaved', panel.name, errorSentence(response.error)))
+  }
   const saved = await saveDashboard({ ...withApiVersion(json), id: newest.id, uid: editing.uid, version: newest.version }, options)
   if (!saved.ok) return saved
   const { version } = saved.value
-  const library = { ...editing.work.peek().library }
-  const failures: string[] = []
-  for (const [uid, edit] of Object.entries(library)) {
-    const response = await saveLibraryPanel(uid, edit)
-    if (response.ok) delete library[uid]
-    else failures.push(t('edit.libraryUnsaved', edit.name, errorSentence(response.error)))
-  }
   const isMerged = !isDeepEqual(editing.stored.peek().json, newest.json)
-  editing.adopt(t('edit.takeSaved'), { ...newest, json, version, folderUid: options.folderUid, isUpgraded: false }, { json, library })
+  editing.adopt(t('edit.takeSaved'), { ...newest, json, version, folderUid: options.folderUid, isUpgraded: false })
   // Earlier undo steps lack the other user's changes, so undoing one would revert those too.
   if (isMerged) editing.undos.value = []
-  return failures.length > 0 ? validationFailure(failures.join(' ')) : ok(version)
+  return ok(version)
 }
 
 function SaveAlternatives(): JSX.Element {
@@ -128,16 +136,17 @@ function SaveForm({ compared, again }: { compared: Comparison; again: () => void
   const [folder, setFolder] = useState<string>()
   const [sides, setSides] = useState<Sides>({})
   const [keepsView, setKeepsView] = useState(false)
-  const { json, conflicts, changes } = useMemo(
+  const outcome = useMemo(
     () => outcomeOf(editing, compared, sides, (draft) => (keepsView ? withViewAsDefault(draft, model) : draft)),
     [compared, sides, keepsView],
   )
+  const { json, conflicts, changes } = outcome
   const [isMerged, folderUid] = [!isDeepEqual(base, theirs), folder ?? newest.folderUid]
   const save = async (): Promise<Result<number>> => {
-    const response = await write(editing, newest, json, { folderUid, message })
+    const response = await write(editing, newest, outcome, { folderUid, message })
     if (response.ok || response.error.kind === 'unreachable') return response
     again()
-    if (response.error.kind === 'conflict') setSides({})
+    if (response.error.kind === 'conflict' || outcome.panels.length > 0) setSides({})
     return response
   }
   const { range, variables } = model.url.value

@@ -33,8 +33,13 @@ const PAGE = 50
 async function restore(editing: Editing, version: number): Promise<void> {
   const title = t('edit.restoreNumber', version)
   const effect = editing.isChanged.peek() ? t('edit.restoreOverDraft') : t('edit.restoreEffect')
-  if (!(await ask({ title, effect, act: t('edit.restore') }))) return
-  const restored = await restoreVersion(editing.uid, version)
+  const versions = valueOrToast(await listVersions(editing.uid, PAGE))
+  const facts = (versions ?? [])
+    .filter((one) => one.version > editing.stored.peek().version)
+    .map((one) => t('edit.revertsVersion', one.version, one.createdBy || t('notice.somebody')))
+  if (!versions?.[0] || !(await ask({ title, effect, facts, act: t('edit.restore') }))) return
+  const restored = await restoreVersion(editing.uid, version, versions[0].version)
+  editing.remoteChanges.value += 1
   const stored = valueOrToast(restored.ok ? await loadStored(editing.uid) : restored)
   if (!stored) return
   editing.adopt(title, stored)
@@ -79,7 +84,7 @@ function Comparison({ versions, first }: { versions: Version[]; first: { from: n
 export function Versions({ locked }: { locked: string }): JSX.Element {
   const editing = useEditing()
   const [limit, setLimit] = useState(PAGE)
-  const { value: versions, error } = useData(`${editing.stored.value.version} ${limit}`, (signal) =>
+  const { value: versions, error } = useData(`${editing.stored.value.version} ${editing.remoteChanges.value} ${limit}`, (signal) =>
     listVersions(editing.uid, limit, signal),
   )
   if (!versions) return error ? <Failed error={error} /> : <Loading />

@@ -87,7 +87,7 @@ function DeleteFolder({ folder, onClose, onChanged }: { folder: TreeNode; onClos
   useEffect(() => {
     const run = async (): Promise<void> => {
       const question = { title: t('browse.deleteFolderTitle', folder.label), effect: t('browse.deleteEffectFolder'), act: t('browse.delete'), typed: folder.label }
-      const yes = await confirmWithUsages(question, affectedByDeletion([folder.id], []))
+      const yes = await confirmWithUsages(question, affectedByDeletion([folder.id], [], [folder]))
       onClose()
       if (!yes) return
       const answer = await deleteFolder(folder.id)

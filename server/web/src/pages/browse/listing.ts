@@ -6,7 +6,7 @@ import { search, type Hit, type SearchQuery } from '../../api/search'
 
 export type Filter = { query: string; tags: string[]; starred: boolean; descending: boolean; page: number; panels?: boolean }
 export type Row = { kind: 'folder' | 'dashboard'; uid: string; title: string; url: string; tags: string[]; isStarred: boolean; folderTitle: string | undefined
-  panels?: Hit['panels'] }
+  panels?: Hit['panels']; folderUid?: string | undefined }
 export type Listing = { folder: Folder | undefined; rows: Row[]; page: number; more: boolean; /** Found by a search, so from any folder. */ searched: boolean; /** A folder may be created here. */ canSave: boolean }
 
 export const LIMIT = 100
@@ -27,7 +27,7 @@ export const isSearch = (filter: Filter): boolean => filter.query !== '' || filt
 
 const toRow = (hit: Hit): Row => ({
   kind: hit.type === 'dash-folder' ? 'folder' : 'dashboard', uid: hit.uid, title: hit.title, url: hit.url, tags: hit.tags, isStarred: hit.isStarred, folderTitle: hit.folderTitle,
-  panels: hit.panels,
+  panels: hit.panels, folderUid: hit.folderUid,
 })
 
 /** Folders before dashboards, each by title. */

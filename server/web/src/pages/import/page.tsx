@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import type { MissingSource } from '../../api/panelview'
 import { chooseSources, findMissingSources, importDashboard, type ImportInput } from '../../api/dashboards'
 import { search } from '../../api/search'
-import type { ApiError } from '../../api/result'
+import { ok, type ApiError } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
@@ -83,7 +83,12 @@ function Target({ report }: { report: Report }): JSX.Element {
   const [busy, setBusy] = useState(false)
   const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
   const places = [{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]
-  const uid = report.dashboard['uid']
+  const uid = typeof report.dashboard['uid'] === 'string' ? report.dashboard['uid'] : ''
+  const holders = useData(uid, async (signal) => (uid ? search({ type: 'dash-db', dashboardUIDs: [uid] }, signal) : ok([])))
+  const holder = holders.value?.find((hit) => hit.uid === uid)
+  const [isUidTaken, setUidTaken] = useState(false) // also by a dashboard that the user cannot see
+  // Without a UID, the import creates a copy, or overwrites the dashboard with its title.
+  const keepsUid = holder ? overwrite : !overwrite && !isUidTaken
   const missing = report.inputs.find((input) => !values[input.name] && !input.isOptional && input.type !== 'datasource')
   const found = useData('missing-sources', (signal) => findMissingSources(report.dashboard, signal))
   const [chosen, setChosen] = useState<MissingSource[] | undefined>(undefined)
@@ -97,10 +102,12 @@ function Target({ report }: { report: Report }): JSX.Element {
     setError(undefined)
     const inputs = report.inputs.map((input): ImportInput =>
       ({ name: input.name, type: input.type, pluginId: input.pluginId, value: valueOf(input) }))
-    const answer = await importDashboard({ ...report.dashboard, id: null, title: title.trim() }, inputs, folder, overwrite)
+    const answer = await importDashboard({ ...report.dashboard, id: null, uid: keepsUid ? uid : '', title: title.trim() }, inputs, folder, overwrite)
     setBusy(false)
     if (!answer.ok) {
       setError(answer.error)
+      if (answer.error.messageId === 'dashboards.versionMismatch') setUidTaken(true)
+      holders.again()
       return
     }
     const kept = lacking.some((one) => one.uid) ? await chooseSources(answer.value.uid, lacking) : undefined
@@ -118,8 +125,9 @@ function Target({ report }: { report: Report }): JSX.Element {
           <SelectField label={t('table.folder')} value={folder} onValue={setFolder} options={places} />
           {report.inputs.map((input) => <InputField key={input.name} input={input} value={values[input.name] ?? ''} onValue={(value) => setValues({ ...values, [input.name]: value })} />)}
           <SourceChoice missing={lacking} onChange={setChosen} />
-          {(error?.kind === 'conflict' || overwrite) && <Check label={t('import.overwrite')} checked={overwrite} onChecked={setOverwrite} />}
-          {overwrite && typeof uid === 'string' && uid !== '' && <AccessGain moved={{ dashboards: [uid] }} folderUid={folder} />}
+          {(holder || isUidTaken) && !overwrite && <Banner state="info" word={t('import.asCopy')}>{holder && t('import.sameUid', holder.title, holder.folderTitle ?? t('browse.root'))}</Banner>}
+          {(holder || (error?.kind === 'conflict' && !isUidTaken) || overwrite) && <Check label={t('import.overwrite', holder?.title ?? title)} checked={overwrite} onChecked={setOverwrite} />}
+          {overwrite && holder && <AccessGain moved={{ dashboards: [uid] }} folderUid={folder} />}
           <div class="row"><Button type="submit" kind="primary" label={t('import.run')} busy={busy} disabledReason={missing ? t('import.inputMissing', missing.label) : undefined} /></div>
         </form>
       </Card>

@@ -6,6 +6,9 @@ import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { useData } from '../../ui/usedata'
 
+export const unusedText = ({ deletedDashboards: count }: LibraryPanel['meta']): string =>
+  count ? t('collections.usedInTrash', count) : t('collections.unused')
+
 /** The dashboards that use a library panel. */
 export function Connections({ panel: { uid, meta } }: { panel: LibraryPanel }): JSX.Element {
   const connections = useData(uid, () => connectionsOf(uid))
@@ -22,7 +25,7 @@ export function Connections({ panel: { uid, meta } }: { panel: LibraryPanel }): 
             {meta.connectedDashboards > seen.length && (
               <p class="item">{t('collections.hidden', meta.connectedDashboards - seen.length)}</p>
             )}
-            {meta.connectedDashboards + seen.length === 0 && <p class="item">{t('collections.unused')}</p>}
+            {meta.connectedDashboards + seen.length === 0 && <p class="item">{unusedText(meta)}</p>}
           </>
         )}
       </Loaded>

@@ -7,6 +7,7 @@ import { ok, type Result } from '../../api/result'
 import { navigate } from '../../app/router'
 import { may } from '../../app/session'
 import type { Option } from '../../ui/choiceprops'
+import { TextField } from '../../ui/field'
 import { FormCard, useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
@@ -29,9 +30,9 @@ const EMPTY: LibraryPanel = {
   folderUid: '',
   version: 0,
   model: { type: 'timeseries', targets: [{ refId: 'A' }] },
-  meta: { folderName: '', connectedDashboards: 0 },
+  meta: { folderName: '', connectedDashboards: 0, deletedDashboards: 0 },
 }
-const NO_DASHBOARD = { schemaVersion: 41 }
+const VARIABLE = /(?<=\$\{?|\[\[)[a-z]\w*/gi
 const VIEW = { from: 'now-6h', to: 'now', variables: {} }
 
 const usePanelEditor = later(async () => ({ default: (await import('../../editor/panel/paneleditor')).PanelEditor }))
@@ -57,6 +58,13 @@ function LibraryForm({ stored }: { stored: LibraryPanel }): JSX.Element {
   const [folder, setFolder] = useState<Option>(stored.folderUid ? { value: stored.folderUid, text: stored.meta.folderName } : root)
   const Editor = usePanelEditor(true)
   const panel = useMemo(() => ({ id: 1, ...draft.model, libraryPanel: undefined }) as JsonObject, [draft.model])
+  const [values, bindValue] = useRecord<Record<string, string>>({})
+  const variables = [...new Set(JSON.stringify(draft.model).match(VARIABLE))].map((name) => ({
+    name,
+    type: 'textbox',
+    query: values[name] ?? '',
+  }))
+  const dashboard = { schemaVersion: 41, templating: { list: variables.filter((one) => one.query) } }
   const used = stored.meta.connectedDashboards
   const save = (): Promise<Result<null>> =>
     saveLibraryPanel({ ...draft, folderUid: folder.value, model: { title: draft.name, ...draft.model } })
@@ -67,6 +75,7 @@ function LibraryForm({ stored }: { stored: LibraryPanel }): JSX.Element {
           title={t('collections.panel')}
           submitLabel={used > 0 ? t('collections.saveFor', used) : t('preferences.save')}
           save={save}
+          value={[draft, folder.value]}
           onSaved={() => navigate('library-panels')}
         >
           <NameField {...bind('name')} />
@@ -78,8 +87,13 @@ function LibraryForm({ stored }: { stored: LibraryPanel }): JSX.Element {
         </FormCard>
         {stored.uid && <Connections panel={stored} />}
       </div>
+      <div class="row wrap">
+        {variables.map(({ name, query }) => (
+          <TextField key={name} {...bindValue(name)} value={query} label={t('collections.previewValue', `$${name}`)} />
+        ))}
+      </div>
       <div class="library-editor">
-        {Editor ? <Editor panel={panel} dashboard={NO_DASHBOARD} view={VIEW} onChange={bind('model').onValue} /> : <Loading />}
+        {Editor ? <Editor panel={panel} dashboard={dashboard} view={VIEW} onChange={bind('model').onValue} /> : <Loading />}
       </div>
     </>
   )

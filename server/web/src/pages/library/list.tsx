@@ -10,8 +10,11 @@ import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
 import { actionsColumn, NameCell, RowAction } from '../admin/cells'
 import { confirmAndDelete } from '../admin/deletion'
-import { Connections } from './connections'
+import { Connections, unusedText } from './connections'
 import plus from 'icon:plus'
+
+const usageText = ({ connectedDashboards: live, deletedDashboards: deleted }: LibraryPanel['meta']): string =>
+  deleted ? t('collections.andDeleted', t('collections.dashboards', live), deleted) : t('collections.dashboards', live)
 
 export function LibraryList(): JSX.Element {
   const pages = usePages(listLibraryPanels)
@@ -21,7 +24,7 @@ export function LibraryList(): JSX.Element {
       ? setUsed(panel)
       : confirmAndDelete({
           name: panel.name,
-          effect: t('collections.unused'),
+          effect: unusedText(panel.meta),
           remove: () => deleteLibraryPanel(panel.uid),
           onDone: pages.again,
         })
@@ -33,7 +36,7 @@ export function LibraryList(): JSX.Element {
     },
     { id: 'type', title: t('datasources.kind'), hide: 'phone', cell: (one) => one.type },
     { id: 'folder', title: t('table.folder'), hide: 'phone', cell: (one) => (one.folderUid ? one.meta.folderName : t('browse.root')) },
-    { id: 'used', title: t('collections.usedBy'), number: true, cell: (one) => t('collections.dashboards', one.meta.connectedDashboards) },
+    { id: 'used', title: t('collections.usedBy'), number: true, cell: (one) => usageText(one.meta) },
     actionsColumn((one) => may('library.panels:delete') && <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
   ]
   const actions = may('library.panels:create') && (
