@@ -1,4 +1,5 @@
 // metrics-dashboard-server: parses the command line, wires, waits.
+#include "api/codec/describedjson.h"
 #include "base/failpoint.h"
 #include "commands/acceptserver.h"
 #include "commands/backupcommands.h"
@@ -8,6 +9,7 @@
 #include "commands/importalerts.h"
 #include "commands/importdatabase.h"
 #include "commands/migrations.h"
+#include "commands/planclient.h"
 #include "features/alerting/import/alertimportservice.h"
 #include "features/identity/sessions/createsignincode.h"
 #include "features/identity/users/resetpassword.h"
@@ -339,6 +341,14 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
     return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }
 
+int printPlan(const mdash::Command &command, const mdash::Result<mdash::ProvisioningPlan> &plan)
+{
+    if (!plan)
+        return reportFatal(plan.error());
+    print(command.printsJson ? QString::fromStdString(mdash::jsonOf(*plan)) : mdash::planText(*plan));
+    return static_cast<int>(mdash::planStatusOf(*plan));
+}
+
 int move(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto url = command.moveTo.reveal() == "-" ? readSecret(u"URL of the new database"_s) : command.moveTo;
@@ -432,6 +442,9 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         const auto keys = mdash::SettingKeys::parse(mdash::SettingKeys::embeddedDefaults());
         return keys ? print(keys->markdown()) : reportFatal(keys.error());
     }
+    if (command.kind == Kind::PlanProvisioning && !command.plan.url.isEmpty())
+        return printPlan(command,
+                         mdash::requestPlan(command.plan, command.login.isEmpty() ? u"admin"_s : command.login, readSecret(u"Password"_s)));
     const bool setsUpCluster = command.kind == Kind::ClusterInit || command.kind == Kind::ClusterJoin;
     mdash::SettingSources sources = command.sources;
     if (setsUpCluster && !sources.configFile.isEmpty() && !QFile::exists(sources.configFile)) // the command creates it
@@ -465,6 +478,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
     case Kind::ImportDatabase: return importDatabase(command, *options);
+    case Kind::PlanProvisioning: return printPlan(command, mdash::planProvisioning(*options, command.plan));
     case Kind::Backup: return backUp(command, *options);
     case Kind::ConfirmBackup: return confirmBackup(command, *options);
     case Kind::Restore: return restore(command, *options);

@@ -2,7 +2,8 @@
 find_package(OpenSSL 3 REQUIRED)
 mdash_add_library(mdash_commands
     SOURCES acceptserver.cpp backupcommands.cpp certificateauthority.cpp checkconfig.cpp clusterfiles.cpp clustersetup.cpp commandline.cpp
-            commandlock.cpp commandnode.cpp importalerts.cpp importdatabase.cpp migrations.cpp patronifiles.cpp
+            commandlock.cpp commandnode.cpp importalerts.cpp importdatabase.cpp migrations.cpp patronifiles.cpp planclient.cpp
+            plancopy.cpp planprovisioning.cpp planstate.cpp
     LINKS mdash_runtime
     PRIVATE_LINKS OpenSSL::Crypto)
 set(resources ${PROJECT_SOURCE_DIR}/resources)

@@ -3,6 +3,7 @@
 #include "base/try.h"
 
 #include <QCommandLineParser>
+#include <QDir>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -38,6 +39,8 @@ const std::vector<Verb> &verbs()
          u"import Prometheus rules, alertmanager.yml, templates and Grafana exports from files, directories or - (standard input)"_s},
         {u"import-database"_s, Kind::ImportDatabase,
          u"import users, data sources, dashboards and alerting from a Grafana database; a dry run unless --apply is given"_s},
+        {u"plan-provisioning"_s, Kind::PlanProvisioning,
+         u"show what the provisioning files in DIR would change; the exit status is 0 if nothing, 2 if something and 3 on mistakes"_s},
         {u"backup"_s, Kind::Backup,
          u"write a consistent copy of the database to FILE or - (standard output) while the nodes keep serving"_s},
         {u"restore"_s, Kind::Restore,
@@ -72,17 +75,19 @@ QString operandOf(const QString &verb)
         return u"SHA256"_s;
     if (verb == "admin accept-database-server"_L1)
         return u"HOST"_s;
+    if (verb == "plan-provisioning"_L1)
+        return u"DIR"_s;
     return verb == "backup"_L1 || verb == "restore"_L1 || verb == "cluster join"_L1 ? u"FILE"_s : QString();
 }
 
 bool takesJson(Command::Kind kind)
 {
-    return kind == Command::Kind::CheckConfig || kind == Command::Kind::ImportDatabase;
+    return kind == Command::Kind::CheckConfig || kind == Command::Kind::ImportDatabase || kind == Command::Kind::PlanProvisioning;
 }
 
 bool takesUser(Command::Kind kind)
 {
-    return kind == Command::Kind::ResetPassword || kind == Command::Kind::SignInCode;
+    return kind == Command::Kind::ResetPassword || kind == Command::Kind::SignInCode || kind == Command::Kind::PlanProvisioning;
 }
 
 /// Help for the command @p words, or for all if there is none of that name.
@@ -146,12 +151,16 @@ QString helpText(const QString &words)
                 "  --update               import-database: follow what has changed in Grafana since an earlier import\n"
                 "  --if-empty             import-database: do nothing if an import has already completed\n"
                 "  --apply                import-database: write the changes; default: dry run\n"_s;
+    if (!isOne || asked->kind == Command::Kind::PlanProvisioning)
+        text += u"  --url URL              plan-provisioning: let this node make the plan; reads the user's password from standard input\n"
+                "  --with DIR=PATH        plan-provisioning: read DIR in place of the node's PATH, such as a provider's; repeatable\n"_s;
     if (!isOne || takesJson(asked->kind))
-        text += u"  --json                 check-config, import-database: print the report as JSON\n"_s;
+        text += u"  --json                 check-config, import-database, plan-provisioning: print the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
-        text += u"  --user NAME, --login NAME\n"
-                "                         admin reset-password, sign-in-code: the user; default: the first server administrator,\n"
-                "                         whom sign-in-code creates if there is none\n"_s;
+        text +=
+            u"  --user NAME, --login NAME\n"
+            "                         admin reset-password, sign-in-code: the user; default: the first server administrator,\n"
+            "                         whom sign-in-code creates if there is none. plan-provisioning: a server administrator; default: admin\n"_s;
     return text + u"  --help                 show this help, or the help of a command\n"
                   "  --version              print the version\n\n"
                   "Environment variables override settings: MD_SERVER_HTTP_PORT=3001 or GF_SERVER_HTTP_PORT=3001.\n"_s;
@@ -181,7 +190,8 @@ Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin, bool h
         return fail(ErrorCode::InvalidInput, hasTarget ? u"--to is valid only with migrate-database"_s
                                                        : u"migrate-database: expected --to with the URL of the new database"_s);
     if (hasLogin && !takesUser(kind))
-        return fail(ErrorCode::InvalidInput, u"--login is valid only with admin reset-password and admin sign-in-code"_s);
+        return fail(ErrorCode::InvalidInput,
+                    u"--login is valid only with admin reset-password, admin sign-in-code and plan-provisioning"_s);
     return {};
 }
 
@@ -244,8 +254,9 @@ Result<void> readClusterOptions(Command &command, const QCommandLineParser &pars
 {
     for (const QCommandLineOption &option : clusterOptions) {
         const QString name = option.names().value(0);
-        const bool fits =
-            command.kind == Command::Kind::ClusterInit || (command.kind == Command::Kind::ClusterJoin && name == "replace"_L1);
+        const bool fits = command.kind == Command::Kind::ClusterInit ||
+                          (command.kind == Command::Kind::ClusterJoin && name == "replace"_L1) ||
+                          (command.kind == Command::Kind::PlanProvisioning && name == "url"_L1);
         if (!fits && parser.isSet(option))
             return fail(ErrorCode::InvalidInput, u"--%1 is valid only with cluster init"_s.arg(name));
     }
@@ -262,6 +273,26 @@ Result<void> readClusterOptions(Command &command, const QCommandLineParser &pars
     return {};
 }
 
+Result<void> readPlanOptions(Command &command, const QCommandLineParser &parser)
+{
+    const QStringList others = parser.values(u"with"_s);
+    if (command.kind != Command::Kind::PlanProvisioning)
+        return others.isEmpty() ? Result<void>() : fail(ErrorCode::InvalidInput, u"--with is valid only with plan-provisioning"_s);
+    command.plan = {{{QString(), command.operand}}, parser.value(u"url"_s)};
+    for (const QString &pair : others) {
+        if (!pair.section(u'=', 1).startsWith(u'/'))
+            return fail(ErrorCode::InvalidInput, u"--with: expected DIR=PATH with an absolute PATH, got \"%1\""_s.arg(pair));
+        command.plan.directories[QDir::cleanPath(pair.section(u'=', 1))] = pair.section(u'=', 0, 0);
+    }
+    for (auto &[onNode, local] : command.plan.directories) {
+        if (!QFileInfo(local).isDir())
+            return fail(ErrorCode::InvalidInput, u"plan-provisioning: expected a directory, got \"%1\""_s.arg(local));
+        local = QDir(local).absolutePath();
+    }
+    command.sources.overrides.append(u"cfg:dashboards.missing_file_grace_period=0s"_s); // the plan shows where a missing file leads
+    return {};
+}
+
 Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser)
 {
     command.isStrict = parser.isSet(u"strict"_s);
@@ -270,7 +301,7 @@ Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser
         return fail(ErrorCode::InvalidInput, u"--strict and --connect are valid only with check-config"_s);
     command.printsJson = parser.isSet(u"json"_s);
     if (command.printsJson && !takesJson(command.kind))
-        return fail(ErrorCode::InvalidInput, u"--json is valid only with import-database and check-config"_s);
+        return fail(ErrorCode::InvalidInput, u"--json is valid only with import-database, check-config and plan-provisioning"_s);
     return {};
 }
 
@@ -288,7 +319,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
     parser.addOptions({config, home, dryRun, acceptChanges, target, login, help, version});
     parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
-    parser.addOption(QCommandLineOption(u"read-files"_s));
+    parser.addOptions({QCommandLineOption(u"read-files"_s), {u"with"_s, {}, u"DIR=PATH"_s}});
     parser.addOptions(takeoverOptions + clusterOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
@@ -309,8 +340,9 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
             continue;
         if (!parser.isSet(help) && (words.size() != length + 1 || words.back().isEmpty()))
             return fail(ErrorCode::InvalidInput,
-                        u"%1: expected %2, got \"%3\""_s.arg(verb, length == 1 ? u"the path of one file or -"_s : u"one "_s + operand,
-                                                             words.mid(length).join(u' ')));
+                        u"%1: expected %2, got \"%3\""_s.arg(
+                            verb, length == 1 && operand == "FILE"_L1 ? u"the path of one file or -"_s : u"one "_s + operand,
+                            words.mid(length).join(u' ')));
         command.operand = std::exchange(words, words.first(length)).value(length);
     }
     if (parser.isSet(help)) {
@@ -328,6 +360,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         return tl::unexpected(read.error());
     TRY(readCheckOptions(command, parser));
     TRY(readClusterOptions(command, parser));
+    TRY(readPlanOptions(command, parser));
     command.sources.configFile = parser.value(config);
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;

@@ -2,6 +2,7 @@
 
 #include "base/error.h"
 #include "commands/clusterfiles.h"
+#include "commands/planprovisioning.h"
 #include "platform/config/settings.h"
 
 namespace mdash {
@@ -22,6 +23,7 @@ struct Command
         Move,
         ImportAlerts,
         ImportDatabase,
+        PlanProvisioning,
         Backup,
         ConfirmBackup,
         Restore,
@@ -40,7 +42,7 @@ struct Command
     bool isDryRun = false; // migrate, move, import-alerts and admin accept-database-server
     bool acceptsChanges = false; // migrate
     bool isStrict = false, connects = false; // check-config
-    bool printsJson = false; // check-config and import-database
+    bool printsJson = false; // check-config, import-database and plan-provisioning
     Secret moveTo; // an URL, or "-"
     QString operand; // the file of backup, restore and cluster join, or the checksum or host of an admin command
     QStringList files; // import-alerts, as the next five
@@ -48,7 +50,7 @@ struct Command
     QStringList replicas;
     bool readsFiles = false;
     qint64 orgId = 1;
-    QString login; // admin reset-password and sign-in-code; empty: the first server administrator
+    QString login; // admin reset-password, sign-in-code and plan-provisioning; empty: the first server administrator
     struct
     {
         QString from, keyFile;
@@ -56,6 +58,7 @@ struct Command
         bool startsShadow = false, isOnlyOnce = false, silencesExisting = false, updates = false;
     } takeover; // import-database
     ClusterSetupRequest cluster; // cluster init and join
+    PlanArguments plan;
     QString helpText;
 };
 

@@ -79,7 +79,7 @@ UnreadItems itemsReportedTo(ConfigNotices &notices)
     };
     const auto add = addAs(ConfigNotice::Level::LostFunction);
     const auto addError = addAs(ConfigNotice::Level::Error);
-    return UnreadItems({.publish = add, .report = add, .reportFile = addError, .reportSilentReceiver = addError});
+    return UnreadItems({.publish = add, .report = add, .reportFile = addError, .reportHarm = addError});
 }
 
 void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings, std::optional<Database *> database)
@@ -95,8 +95,7 @@ void addAlertingFileNotices(ConfigNotices &notices, const Settings &settings, st
                               : ConfigNotice{ConfigNotice::Level::Note, u"by the files alone (--connect also reads the database)"_s, text});
     }
     const QString notifiers = root + u'/' + NotifierFiles::directory;
-    NotifierFiles::check(readProvisioningFiles(notifiers, NotifierFiles::sections(), settings.environment(), unread, unread.rules()),
-                         unread);
+    NotifierFiles::check(readProvisioningFiles(notifiers, NotifierFiles::sections(), settings.environment(), unread), unread);
     for (const QString &warning : unusedFileWarnings(root, settings.environment(), {u"alerting"_s, NotifierFiles::directory})) {
         const bool isDocumentation = warning.contains(".md is not read"_L1) || warning.contains("/README is not read"_L1);
         notices.push_back({isDocumentation ? ConfigNotice::Level::Note : ConfigNotice::Level::LostFunction, {}, warning});

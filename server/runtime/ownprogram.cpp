@@ -61,19 +61,19 @@ void closeDescriptorsOnExec()
 
 } // namespace
 
-Result<QByteArray> checkInstalledProgram(const QStringList &options)
+Result<QByteArray> runInstalledProgram(const QStringList &command, Millis timeout, int highestStatus)
 {
-    constexpr int timeoutMs = 60'000, longestMessage = 2'000;
+    constexpr int longestMessage = 2'000;
     OriginalStart start = originalStart();
     start.arguments.removeOne(u"serve"_s);
     QProcess check;
     check.setProcessEnvironment(start.environment);
     check.setStandardInputFile(QProcess::nullDevice());
     closeDescriptorsOnExec();
-    check.start(start.path, QStringList{u"check-config"_s, u"--connect"_s} + options + start.arguments);
-    if (!check.waitForFinished(timeoutMs) || check.exitStatus() != QProcess::NormalExit)
+    check.start(start.path, command + start.arguments);
+    if (!check.waitForFinished(static_cast<int>(timeout.count())) || check.exitStatus() != QProcess::NormalExit)
         return fail(ErrorCode::InvalidInput, u"%1: %2"_s.arg(check.program(), check.errorString()));
-    if (check.exitCode() == 0 && check.bytesAvailable() > 0) // an empty file also exits with 0
+    if (check.exitCode() != 1 && check.exitCode() <= highestStatus && check.bytesAvailable() > 0) // an empty file also exits with 0
         return check.readAllStandardOutput();
     const QString message = QString::fromUtf8(check.readAllStandardError()).remove("metrics-dashboard-server: "_L1).trimmed();
     return fail(ErrorCode::InvalidInput,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "base/error.h"
 
 #include <QStringList>
@@ -10,8 +11,9 @@ namespace mdash {
 // exporting its path as MDASH_LAUNCHER, the number of arguments that it put first as MDASH_LAUNCHER_ARGUMENTS, and the former value of each
 // variable NAME that it changed as MDASH_ORIGINAL_NAME (empty if it was unset).
 
-/// The output of `check-config --connect` with @p options, and with this process's own. Blocks for up to a minute.
-[[nodiscard]] Result<QByteArray> checkInstalledProgram(const QStringList &options);
+/// The output of @p command with this process's own options. Blocks for up to @p timeout. Exit statuses up to @p highestStatus are results,
+/// except for 1.
+[[nodiscard]] Result<QByteArray> runInstalledProgram(const QStringList &command, Millis timeout, int highestStatus = 0);
 /// Replaces this process with the program, keeping its id. Returns only if that fails.
 [[nodiscard]] Error executeInstalledProgram();
 /// Whether this process came from executeInstalledProgram().

@@ -35,7 +35,7 @@ bool hasPublicCertificate(const ServerOptions &server)
 
 Result<StartDescription> describeInstalledStart()
 {
-    const QByteArray text = TRY(checkInstalledProgram({u"--json"_s}));
+    const QByteArray text = TRY(runInstalledProgram({u"check-config"_s, u"--connect"_s, u"--json"_s}, std::chrono::minutes(1)));
     // A wrapper script may print lines of its own first.
     return readResponse<StartDescription>(text.trimmed().split('\n').back().toStdString());
 }

@@ -26,6 +26,7 @@
 #include "runtime/nodeaddress.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
+#include "runtime/ownprogram.h"
 #include "runtime/restarthost.h"
 #include "runtime/sharedsecretkey.h"
 #include "runtime/successionexchange.h"
@@ -457,6 +458,9 @@ void ServerRuntime::Private::prepareMaintenance(ServerRuntime &runtime, const QS
         });
     };
     features->parts().get<MaintenanceNode>().setHost({publicUrl, options.dataPath, [this] { cluster->wake(); }, process});
+    features->parts().get<ProvisioningNode>().plans.setHost(options.dataPath, [](const QStringList &command) {
+        return runInstalledProgram(command, PlanRunner::timeout, static_cast<int>(PlanStatus::Mistakes));
+    });
 }
 
 void ServerRuntime::Private::prepareOutageMode(OutageHost host)

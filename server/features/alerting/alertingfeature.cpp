@@ -15,7 +15,8 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
-      ruleFiles(worker.database, rulesStore, rules, groups, deps.get<ProvisioningWorker>().folders), notificationFiles(notifications),
+      ruleFiles(worker.database, rulesStore, rules, groups, configs, deps.get<ProvisioningWorker>().folders),
+      notificationFiles(worker.database, notifications, configs, ruleFiles, deps.get<ProvisioningWorker>().fingerprints),
       m_notifications(notifications, worker.node.mailer.isOn()),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))

@@ -2,6 +2,9 @@
 
 #include "base/try.h"
 #include "platform/cluster/nodemembership.h"
+#include "platform/storage/schemastore.h"
+
+#include <QCryptographicHash>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -29,9 +32,22 @@ Result<QStringList> nodesBeforePreviousRelease(Database &database, const QString
     return names;
 }
 
-QByteArray provisioningHashSuffix(bool mayHaveNamedTrees)
+Result<bool> previousReleaseMayRun(Database &database)
 {
-    return mayHaveNamedTrees ? " current with trees" : " current";
+    return SchemaStore(database).state().map([](const SchemaState &state) { return state.contracted <= previousSchemaRelease; });
+}
+
+FormerFilesHash FormerFilesHash::of(const QStringList &labels, const std::function<QByteArray(qsizetype)> &contentOf)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    bool mayHaveNamedTrees = false;
+    for (qsizetype i = 0; i < labels.size(); ++i) {
+        const QByteArray content = contentOf(i);
+        hash.addData(labels[i].toUtf8() + '\0' + QByteArray::number(content.size()) + '\0');
+        hash.addData(content);
+        mayHaveNamedTrees |= labels[i].startsWith("alerting/"_L1) && content.contains("policyTrees");
+    }
+    return {QString::fromLatin1(hash.result().toHex()), mayHaveNamedTrees ? " current with trees" : " current"};
 }
 
 void writeSwitchesOfIntegration(JsonWriter &integration, bool usesAlertmanagerIncidentKey)

@@ -12,8 +12,18 @@ void reportFeatureLevel(JsonWriter &heartbeat);
 /// The live nodes of 0.3.0 and 0.4.0, which have the same schema release as 0.5.0 but cannot run beside this release.
 [[nodiscard]] Result<QStringList> nodesBeforePreviousRelease(Database &database, const QString &exceptId);
 
-/// What 0.5.0 appends to the fingerprint of the provisioning files. With another hash, the releases would apply the files in turns.
-[[nodiscard]] QByteArray provisioningHashSuffix(bool mayHaveNamedTrees);
+/// True until the upgrade can no longer be rolled back.
+[[nodiscard]] Result<bool> previousReleaseMayRun(Database &database);
+
+/// How 0.5.0 hashes the provisioning files. With another hash, the releases would apply the files in turns.
+struct FormerFilesHash
+{
+    QString hash;
+    QByteArray suffix; // of the fingerprint, in provisioning_state
+
+    /// @p contentOf gives the file with the label at that index, with its references expanded if it is not a dashboard.
+    [[nodiscard]] static FormerFilesHash of(const QStringList &labels, const std::function<QByteArray(qsizetype)> &contentOf);
+};
 
 /// Adds the hidden switches that make 0.5.0 treat a stored integration as this release does. While 0.5.0 can write, notificationmigration.h
 /// also converts each document as it is read.

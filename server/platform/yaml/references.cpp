@@ -8,13 +8,31 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<QString> withReferences(const QString &text, const QMap<QString, QString> &environment, ReferringText kind)
+namespace {
+
+QRegularExpressionMatchIterator matchReferences(const QString &text)
 {
     static const QRegularExpression reference(u"\\$\\$|\\$__[a-z]+\\{[^}]*\\}|\\$\\{[^}]*\\}|\\$[A-Za-z_][A-Za-z0-9_]*"_s);
+    return reference.globalMatch(text);
+}
+
+} // namespace
+
+QStringList referencesIn(const QString &text)
+{
+    QStringList references;
+    for (const QRegularExpressionMatch &match : matchReferences(text))
+        references.append(match.captured());
+    references.removeDuplicates();
+    return references;
+}
+
+Result<QString> withReferences(const QString &text, const QMap<QString, QString> &environment, ReferringText kind, QStringList *unset)
+{
     QString result;
     qsizetype copied = 0;
     bool isInAction = false;
-    for (auto matches = reference.globalMatch(text); matches.hasNext();) {
+    for (auto matches = matchReferences(text); matches.hasNext();) {
         const auto match = matches.next();
         const QStringView before = QStringView(text).mid(copied, match.capturedStart() - copied);
         result += before;
@@ -25,12 +43,14 @@ Result<QString> withReferences(const QString &text, const QMap<QString, QString>
         if (found == "$$"_L1) {
             result += u'$';
         } else if (found.contains(u'{')) {
-            const auto value = expandReferences(found, environment);
+            const auto value = expandReferences(found, environment, unset);
             if (!value)
                 return value;
             result += *value;
         } else {
             result += environment.value(found.mid(1), isInAction ? found : QString());
+            if (unset && !isInAction && !environment.contains(found.mid(1)))
+                unset->append(found.mid(1));
         }
     }
     return result.append(QStringView(text).mid(copied));

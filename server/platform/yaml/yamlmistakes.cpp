@@ -125,12 +125,11 @@ void requireIntendedYamlTag(std::string_view text, std::size_t position, const s
         throw YamlSyntaxError(line, yamlQuotesMissing('!'));
 }
 
-bool hasYamlCommentForValue(std::string_view text, std::size_t position)
+bool hasYamlCommentForValue(std::string_view text, std::size_t position, bool isSecret)
 {
     const std::string_view rest = text.substr(std::min(position, text.size()), 200), written = trimmed(rest.substr(0, rest.find('\n')));
-    const std::size_t word = written.find_last_of(" \t") + 1;
-    return word + 1 < written.size() && written[word] == '#' && written.find('#') == word &&
-           trimmed(written.substr(0, word)).ends_with(':');
+    const std::size_t word = written.find('#'), end = std::min(written.size(), written.find_first_of(" \t", word));
+    return word != written.npos && word + 1 < end && (isSecret || end == written.size()) && trimmed(written.substr(0, word)).ends_with(':');
 }
 
 void requireDistinctYamlKeys(const YamlNode &mapping)

@@ -20,8 +20,9 @@ void requireSeparateYamlItem(std::string_view text, std::size_t position, const 
 /// For a scalar with @p tag. Throws YamlSyntaxError if that is rather the beginning of a value without quotes.
 void requireIntendedYamlTag(std::string_view text, std::size_t position, const std::string &tag, int line);
 [[nodiscard]] UserText yamlQuotesMissing(char first);
-/// Whether the key at @p position is followed only by one word that begins with `#`, such as a colour or a channel.
-[[nodiscard]] bool hasYamlCommentForValue(std::string_view text, std::size_t position);
+/// Whether the key at @p position is followed only by one word that begins with `#`, such as a colour or a channel. A secret may
+/// have more words.
+[[nodiscard]] bool hasYamlCommentForValue(std::string_view text, std::size_t position, bool isSecret);
 /// Throws YamlSyntaxError if @p mapping has a key twice, with different values.
 void requireDistinctYamlKeys(const YamlNode &mapping);
 

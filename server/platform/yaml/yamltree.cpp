@@ -131,7 +131,7 @@ private:
         if (anchor != YAML::NullAnchor && isValueOfSecret())
             m_unusedEmptyAnchors[anchor] = m_firstLine + mark.line;
         if (m_blockKeyAt >= 0 && m_open.back()->children.size() % 2 == 1 &&
-            hasYamlCommentForValue(m_text, static_cast<std::size_t>(m_blockKeyAt))) {
+            hasYamlCommentForValue(m_text, static_cast<std::size_t>(m_blockKeyAt), isValueOfSecret())) {
             const YamlNode &key = *m_open.back()->children.back();
             if (isValueOfSecret()) // the empty value would replace a working secret
                 throw YamlSyntaxError(key.line, yamlQuotesMissing('#'));
@@ -179,7 +179,7 @@ private:
 
     [[nodiscard]] bool isValueOfSecret() const
     {
-        static const QRegularExpression secret(QStringLiteral("password|secret|token|key|credentials"),
+        static const QRegularExpression secret(QStringLiteral("password|secret|token|key|credentials|httpHeaderValue"),
                                                QRegularExpression::CaseInsensitiveOption);
         const YamlNode &open = *m_open.back();
         return open.kind == YamlNode::Kind::Mapping && open.children.size() % 2 == 1 &&

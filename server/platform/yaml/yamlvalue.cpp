@@ -371,6 +371,15 @@ Result<QString> YamlValue::templateText() const
     return withReferences(written, m_document->environment, ReferringText::Template);
 }
 
+QStringList YamlValue::unsetVariables(bool isTemplate) const
+{
+    QStringList unset;
+    const ReferringText kind = isTemplate ? ReferringText::Template : ReferringText::Plain;
+    if (m_document->dollars == Document::Dollars::Expanded && m_node->text.contains('$'))
+        static_cast<void>(withReferences(fromUtf8(m_node->text), m_document->environment, kind, &unset)); // text() reports a failure
+    return unset;
+}
+
 Result<bool> YamlValue::boolean(bool fallback) const
 {
     if (!exists())

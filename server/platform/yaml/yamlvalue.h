@@ -80,6 +80,8 @@ public:
     [[nodiscard]] Result<QString> text(const QString &fallback = {}) const;
     /// Like text(), but keeps a template's own variables, such as `$labels`.
     [[nodiscard]] Result<QString> templateText() const;
+    /// The variables that text(), or else templateText(), replaces by nothing because they are not set.
+    [[nodiscard]] QStringList unsetVariables(bool isTemplate) const;
     [[nodiscard]] Result<bool> boolean(bool fallback) const;
     [[nodiscard]] Result<qint64> integer(qint64 fallback) const;
     /// Returns compact JSON of at most @p largest bytes. Numbers, true, false and null keep their type. Quoted scalars are strings.

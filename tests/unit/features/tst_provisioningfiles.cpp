@@ -25,7 +25,7 @@ class tst_provisioningfiles : public QObject
         write(folder, u"boards/one.json"_s, "{}");
         write(folder, u"boards/below/two.json"_s, "{\"a\":1}");
     }
-    static QString hashOf(const QTemporaryDir &folder) { return hashOfFiles(folder.path(), {}); }
+    static QString hashOf(const QTemporaryDir &folder) { return hashOfFiles(scanFiles(folder.path(), {})); }
     /// What is reported goes into @p reports.
     static UnreadItems unreadInto(QStringList &reports)
     {
@@ -65,7 +65,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         write(folder, u"secret"_s, "one");
         write(folder, u"datasources/a.yaml"_s, "datasources:\n  - {name: x, type: t, url: $URL, user: \"$__file{" + folder.filePath(u"secret"_s).toUtf8() + "}\"}\n");
-        const auto hashWith = [&](const QString &url) { return hashOfFiles(folder.path(), {{u"URL"_s, url}}); };
+        const auto hashWith = [&](const QString &url) { return hashOfFiles(scanFiles(folder.path(), {{u"URL"_s, url}})); };
         const QString before = hashWith(u"http://a"_s);
         QVERIFY(hashWith(u"http://b"_s) != before);
         write(folder, u"secret"_s, "two");
@@ -85,9 +85,9 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         fill(folder);
         const QString before = hashOf(folder);
-        QCOMPARE(hashOfFiles(folder.path(), {}, {u"alerting"_s}), before); // as nodes that do not know them
+        QCOMPARE(hashOfFiles(scanFiles(folder.path(), {}, {u"alerting"_s})), before); // as nodes that do not know them
         write(folder, u"alerting/rules.yaml"_s, "groups: [{name: $NAME}]\n");
-        QVERIFY(hashOfFiles(folder.path(), {}, {u"alerting"_s}) != before);
+        QVERIFY(hashOfFiles(scanFiles(folder.path(), {}, {u"alerting"_s})) != before);
 
         QStringList reports;
         UnreadItems unread = unreadInto(reports);

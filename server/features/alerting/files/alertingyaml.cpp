@@ -1,5 +1,6 @@
 #include "features/alerting/files/alertingyaml.h"
 
+#include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/try.h"
 #include "base/utf8.h"
@@ -124,7 +125,7 @@ Result<std::string> yamlRuleJson(const YamlValue &rule)
 Result<std::string> yamlPolicyJson(const YamlValue &route)
 {
     const auto whole = TRY(yamlObjectWith(route.textual(), {})); // bounds the depth
-    route.accept(yamlPolicyKeys);
+    route.accept(policyKeys);
     TRY(checkYamlRouteWaits(route));
     YamlFields fields(route);
     std::string routes;

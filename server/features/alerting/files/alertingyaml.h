@@ -11,9 +11,6 @@ namespace mdash {
 /// Field names with their JSON values.
 using RawMembers = std::vector<std::pair<std::string, std::string>>;
 
-inline constexpr std::string_view yamlPolicyKeys =
-    "receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
-    " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId";
 inline constexpr std::string_view yamlInhibitionKeys =
     "name equal source_matchers source_match source_match_re target_matchers target_match target_match_re";
 

@@ -3,7 +3,10 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/files/alertingyaml.h"
-#include "features/operations/provisioning/provisionedkind.h"
+#include "features/alerting/routing/alertchange.h"
+#include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/rules/rulesettings.h"
+#include "features/operations/provisioning/filemistakes.h"
 #include "features/operations/provisioning/yamlfields.h"
 
 #include <set>
@@ -15,6 +18,11 @@ namespace {
 
 using RuleName = std::pair<OrgId, QString>; // by uid
 
+QString subjectOfRule(const QString &uid)
+{
+    return u"rule "_s + uid;
+}
+
 } // namespace
 
 /// A group merged from all files.
@@ -23,6 +31,8 @@ struct AlertRuleFiles::Group
     OrgId orgId;
     QString path, folder, folderUid;
     AlertRuleGroup group;
+    EntryOrigin origin{};
+    QHash<QString, EntryOrigin> ruleOrigins{}; // by uid
 
     [[nodiscard]] FolderName folderName() const { return {{u"path"_s, folder}, folderUid, true}; }
 };
@@ -51,6 +61,12 @@ public:
         }
         for (const QString &section : sections())
             m_unread.warnAboutKeys(file.path, file.content[qPrintable(section)]);
+    }
+
+    /// Files often delete a rule and provide it again. Such a rule is kept.
+    [[nodiscard]] bool deletes(const RuleName &name) const
+    {
+        return deleted.contains(name) && !provided.contains(name) && !m_unread.mayInclude(name.second) && !hasUnreadGroup;
     }
 
     std::vector<Group> groups;
@@ -82,21 +98,27 @@ private:
 
     void readRules(Group group, const YamlValue &yaml)
     {
-        for (const YamlValue &each : m_unread.list(group.path, yaml["rules"])) {
+        const std::vector<YamlValue> listed = m_unread.list(group.path, yaml["rules"]);
+        group.origin = EntryOrigin::of(group.path, yaml, 0);
+        for (const YamlValue &each : listed) {
             auto rule = m_unread.take(readRule(group, each), group.path, each, "uid");
-            if (rule && provided.emplace(group.orgId, rule->uid).second)
+            if (rule && provided.emplace(group.orgId, rule->uid).second) {
+                group.ruleOrigins.insert(rule->uid, EntryOrigin::of(group.path, each));
                 group.group.rules.push_back(*std::move(rule));
-            else if (rule)
+            } else if (rule) {
                 m_rules.report(withLabel(group.path, userText("provisioning.duplicateRuleUid",
                                                               u"%1 was not applied: an earlier rule already has the uid %2"_s, each.field(),
                                                               rule->uid)));
+            }
         }
         const auto identity = [](const Group &one) { return std::tie(one.orgId, one.folder, one.folderUid, one.group.name); };
         const auto same = std::ranges::find_if(groups, [&](const Group &other) { return identity(other) == identity(group); });
-        if (same == groups.end())
+        if (same == groups.end()) {
             groups.push_back(std::move(group));
-        else
-            std::ranges::move(group.group.rules, std::back_inserter(same->group.rules));
+            return;
+        }
+        std::ranges::move(group.group.rules, std::back_inserter(same->group.rules));
+        same->ruleOrigins.insert(group.ruleOrigins);
     }
 
     AlertGroupsService *m_service; // null without a database
@@ -128,36 +150,94 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, U
     TRY(adoptFolders(wanted.groups));
     m_folders.beginPass();
     bool isComplete = true;
-    const auto note = [&](const UserText &what, const Result<void> &done) {
+    const auto note = [&](const UserText &what, const Result<void> &done, const EntryOrigin &origin = {}) {
         if (!done)
-            rules.report(userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, done.error().detail));
+            rules.report(origin.notApplied(what, done.error()));
         isComplete = isComplete && done;
     };
     for (const auto &[orgId, uid] : wanted.deleted) {
-        // Files often delete a rule and provide it again. Such a rule is kept.
-        if (!wanted.provided.contains({orgId, uid}) && !unread.mayInclude(uid) && !wanted.hasUnreadGroup)
+        if (wanted.deletes({orgId, uid}))
             note(uid, m_rules.remove(provisioner(orgId), uid, ChangedBy::File));
     }
     for (const Group &group : wanted.groups) {
         if (!rules.continuesOnError())
             return false;
-        note(withLabel(group.path, userText("provisioning.ruleGroup", u"rule group %1"_s, group.group.name)), applyGroup(group));
+        note(userText("provisioning.ruleGroup", u"rule group %1"_s, group.group.name), applyGroup(group, rules), group.origin);
     }
     if (rules.mayDelete && unread.isEmpty())
-        note(userText("provisioning.ruleCleanup", u"the cleanup of rules that are no longer in any file"_s), releaseOthers(wanted.groups));
+        note(userText("provisioning.ruleCleanup", u"the cleanup of rules that are no longer in any file"_s),
+             releaseOthers(wanted.groups, rules));
     return isComplete;
 }
 
-Result<void> AlertRuleFiles::adopt(const std::function<std::vector<ProvisioningFile>()> &read)
+Result<void> AlertRuleFiles::adopt(const std::vector<ProvisioningFile> &files)
 {
     const bool hasRules = TRY(hasProvisioned());
     if (!hasRules)
         return {};
     UnreadItems unread;
     Reader wanted(nullptr, unread, unread.rules());
-    for (const ProvisioningFile &file : read())
+    for (const ProvisioningFile &file : files)
         wanted.read(file);
     return adoptFolders(wanted.groups);
+}
+
+QSet<QString> AlertRuleFiles::subjectsOf(const YamlValue &document) const
+{
+    QSet<QString> subjects;
+    const auto addRules = [&](const YamlValue &list) {
+        for (const YamlValue &rule : list.elements())
+            subjects.insert(subjectOfRule(rule["uid"].text().value_or(QString())));
+    };
+    addRules(document["deleteRules"]);
+    for (const YamlValue &group : document["groups"].elements()) {
+        const auto textOf = [&](const char *key) { return group[key].text().value_or(QString()); };
+        subjects.insert(u"group %1/%2/%3"_s.arg(textOf("folderUid"), textOf("folder"), textOf("name")));
+        addRules(group["rules"]);
+    }
+    return subjects;
+}
+
+Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<ProvisioningFile> &files, const UnreadItems &others,
+                                             const NotificationDocument &document)
+{
+    UnreadItems unread;
+    Reader reader(nullptr, unread, unread.rules());
+    for (const ProvisioningFile &file : files)
+        reader.read(file);
+    const auto routesOf = [](const AlertRule &rule) {
+        RawMembers members;
+        for (const char *name : {"notification_settings", "notification_routes"}) {
+            const std::string_view json = rawMember(rule.otherSettings, name);
+            members.emplace_back(name, json.empty() ? "null" : json);
+        }
+        return members;
+    };
+    QHash<QString, RawMembers> wanted; // by uid
+    for (const Group &group : reader.groups) {
+        for (const AlertRule &rule : group.group.rules) {
+            const bool isTrusted = group.origin.doubt.isEmpty() && group.ruleOrigins[rule.uid].doubt.isEmpty();
+            if (group.orgId == orgId && isTrusted && chosenTreeOf(rule).isEmpty() && brokenReferenceOf(rule, document).isEmpty())
+                wanted.insert(rule.uid, routesOf(rule));
+        }
+    }
+    auto stored = TRY(m_store.findEach(orgId, wanted.keys()));
+    std::erase_if(stored, [&](const AlertRule &rule) { return routesOf(rule) == wanted[rule.uid] || !chosenTreeOf(rule).isEmpty(); });
+    QStringList deleted;
+    for (const RuleName &name : reader.deleted) {
+        if (name.first == orgId && reader.deletes(name) && !others.mayMention(name.second))
+            deleted.append(name.second);
+    }
+    if (stored.empty() && deleted.isEmpty())
+        return {};
+    const qint64 change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
+    for (AlertRule &rule : stored) {
+        rule.otherSettings = withMembersOfObject(rule.otherSettings, wanted[rule.uid]);
+        TRY(m_store.update(rule, change, {}));
+    }
+    for (const QString &uid : std::as_const(deleted))
+        TRY(m_store.remove(orgId, uid));
+    return {};
 }
 
 /// Remembers the folders of provisioned rules for which none is recorded.
@@ -210,20 +290,49 @@ Result<QString> AlertRuleFiles::folderOf(const Group &group)
     return m_folders.obtain(group.orgId, {titles.isEmpty() ? place.missing : titles, group.folderUid});
 }
 
-Result<void> AlertRuleFiles::applyGroup(const Group &group)
+/// Fails if @p wanted would change @p stored by mistake.
+Result<void> AlertRuleFiles::checkChange(const Group &group, const AlertRule &wanted, const AlertRule &stored)
 {
+    if (wanted.otherSettings != stored.otherSettings) {
+        const NotificationDocument document = TRY(m_configs.document(group.orgId));
+        if (const UserText problem = brokenReferenceOf(wanted, document); !problem.isEmpty())
+            return fail(ErrorCode::InvalidInput, withLabel(u"notification_settings"_s, problem));
+    }
+    const auto trusted = group.ruleOrigins[wanted.uid].requireNoDoubt();
+    if (trusted)
+        return trusted;
+    AlertRule inPlace = wanted;
+    std::tie(inPlace.folderUid, inPlace.groupIndex, inPlace.interval, inPlace.provenance) =
+        std::tie(stored.folderUid, stored.groupIndex, stored.interval, stored.provenance);
+    return isSameDefinition(inPlace, stored) ? Result<void>() : trusted;
+}
+
+Result<void> AlertRuleFiles::applyGroup(const Group &group, const ProvisioningRules &rules)
+{
+    const auto stored = TRY(storedRulesOf(group));
+    if (!stored.empty())
+        TRY(group.origin.requireNoDoubt());
     const QString folderUid = TRY(folderOf(group));
     TRY(m_folders.remember(group.orgId, group.folderName(), folderUid));
-    const auto stored = TRY(storedRulesOf(group));
     for (const AlertRule &rule : stored)
         TRY(m_folders.prepareMove(group.orgId, rule.folderUid, folderUid));
     AlertRuleGroup wanted = group.group;
     wanted.folderUid = folderUid;
+    for (const AlertRule &present : stored) {
+        AlertRule &rule = *std::ranges::find(wanted.rules, present.uid, &AlertRule::uid);
+        const auto checked = checkChange(group, rule, present);
+        if (checked)
+            continue;
+        if (checked.error().code != ErrorCode::InvalidInput)
+            return checked;
+        rules.report(group.ruleOrigins[rule.uid].notApplied(rule.uid, checked.error()));
+        rule = present;
+    }
     return m_groups.replace(provisioner(group.orgId), std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create)
         .map([](const AlertGroupChange &) {});
 }
 
-Result<void> AlertRuleFiles::releaseOthers(const std::vector<Group> &groups)
+Result<void> AlertRuleFiles::releaseOthers(const std::vector<Group> &groups, const ProvisioningRules &rules)
 {
     std::set<RuleName> provided;
     for (const Group &group : groups) {
@@ -232,7 +341,7 @@ Result<void> AlertRuleFiles::releaseOthers(const std::vector<Group> &groups)
     }
     const auto marked = TRY(m_store.fromFiles());
     for (const auto &[orgId, uid] : marked) {
-        if (provided.contains({orgId, uid}))
+        if (provided.contains({orgId, uid}) || rules.isElsewhere(subjectOfRule(uid)))
             continue;
         TRY(m_database.transact([&, org = orgId, name = uid](Transaction &transaction) {
             return m_store.nextChange(transaction, org).and_then([&](qint64 change) { return m_store.release(org, name, change); });

@@ -12,8 +12,8 @@ class AlertRuleFiles final : public ProvisionedKind
 {
 public:
     AlertRuleFiles(Database &database, AlertRulesStore &store, AlertRulesService &rules, AlertGroupsService &groups,
-                   ProvisionedFolders &folders)
-        : m_database(database), m_store(store), m_rules(rules), m_groups(groups), m_folders(folders)
+                   NotificationConfigStore &configs, ProvisionedFolders &folders)
+        : m_database(database), m_store(store), m_rules(rules), m_groups(groups), m_configs(configs), m_folders(folders)
     {}
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
@@ -23,7 +23,13 @@ public:
     static std::map<OrgId, std::vector<AlertRule>> check(const std::vector<ProvisioningFile> &files, UnreadItems &unread);
     [[nodiscard]] Result<bool> hasProvisioned() override;
     Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
-    Result<void> adopt(const std::function<std::vector<ProvisioningFile>()> &read) override;
+    Result<void> adopt(const std::vector<ProvisioningFile> &files) override;
+    /// The groups and the rules that it names.
+    [[nodiscard]] QSet<QString> subjectsOf(const YamlValue &document) const override;
+    /// Call in the transaction that stores @p document. Gives the stored rules the contact points and mute timings that @p files name for
+    /// them, and removes those that the files delete. @p others are the unread items of the same files.
+    Result<void> applyReferences(OrgId orgId, const std::vector<ProvisioningFile> &files, const UnreadItems &others,
+                                 const NotificationDocument &document);
 
 private:
     struct Group;
@@ -32,13 +38,15 @@ private:
     Result<std::vector<AlertRule>> storedRulesOf(const Group &group);
     Result<void> adoptFolder(const Group &group);
     Result<QString> folderOf(const Group &group);
-    Result<void> applyGroup(const Group &group);
-    Result<void> releaseOthers(const std::vector<Group> &groups);
+    Result<void> applyGroup(const Group &group, const ProvisioningRules &rules);
+    Result<void> checkChange(const Group &group, const AlertRule &wanted, const AlertRule &stored);
+    Result<void> releaseOthers(const std::vector<Group> &groups, const ProvisioningRules &rules);
 
     Database &m_database;
     AlertRulesStore &m_store;
     AlertRulesService &m_rules;
     AlertGroupsService &m_groups;
+    NotificationConfigStore &m_configs;
     ProvisionedFolders &m_folders;
 };
 

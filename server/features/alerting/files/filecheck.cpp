@@ -11,8 +11,7 @@ namespace mdash {
 Result<UserTextList> checkAlertingFiles(const QString &folder, const QMap<QString, QString> &environment, UnreadItems &unread,
                                         Database *database)
 {
-    const auto files =
-        readProvisioningFiles(folder, NotificationFiles::sections() + AlertRuleFiles::sections(), environment, unread, unread.rules());
+    const auto files = readProvisioningFiles(folder, notificationSections() + AlertRuleFiles::sections(), environment, unread);
     std::map<OrgId, NotificationDocument> documents;
     if (database) {
         documents = TRY(NotificationConfigStore::allDocuments(*database));

@@ -15,7 +15,7 @@ namespace {
 /// Reads the settings of @p route that are not already in @p policy.
 void readRestOfRoute(const ImportReader &reader, const YamlValue &route, NotificationPolicy &policy, TreeDialect dialect)
 {
-    reader.skipOthers(route, fromUtf8(yamlPolicyKeys));
+    reader.skipOthers(route, fromUtf8(policyKeys));
     for (const UserText &warning : matcherWarnings(policy.matchers))
         reader.record(route, warning);
     if (dialect == TreeDialect::Alertmanager && route["group_by"].isList() && policy.groupBy.empty())

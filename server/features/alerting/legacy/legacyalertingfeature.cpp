@@ -13,7 +13,7 @@ struct LegacyAlertingWorker::Components
 {
     Components(WorkerBase &worker, Dependencies deps, AlertingWorker &alerting)
         : rules(worker.database), channelsStore(worker.database), channels(channelsStore, alerting.notifications, rules),
-          notifierFiles(worker.database, channels, alerting.notifications),
+          notifierFiles(worker.database, channels, alerting.notifications, deps.get<ProvisioningWorker>().fingerprints),
           alerts(worker.database, alerting.states, alerting.rules, alerting.folders, deps.get<ContentNode>().catalogue,
                  deps.get<QuotasWorker>().service),
           channelsRoutes(channels, deps.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),

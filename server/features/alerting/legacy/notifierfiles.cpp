@@ -2,8 +2,9 @@
 
 #include "base/commontexts.h"
 #include "base/try.h"
+#include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
-#include "features/alerting/files/notificationfiles.h"
+#include "features/alerting/files/filenotifications.h"
 #include "features/operations/provisioning/yamlfields.h"
 
 #include <map>
@@ -26,6 +27,7 @@ Result<NotifierEntry> readNotifierIdentity(const QString &path, const YamlValue 
 
 Result<NotifierEntry> readNotifier(const QString &path, const YamlValue &yaml)
 {
+    TRY(requireVariables(yaml));
     NotifierEntry entry = TRY(readNotifierIdentity(path, yaml));
     YamlFields fields(yaml);
     ChannelDraft draft{.name = fields.required("name"), .isDefault = fields.boolean("is_default")};
@@ -46,6 +48,7 @@ Result<NotifierEntry> readNotifier(const QString &path, const YamlValue &yaml)
     json.endObject().endObject();
     draft.integration = TRY(fields.finish(integration).and_then(readIntegrationText));
     entry.draft = std::move(draft);
+    entry.origin = EntryOrigin::of(path, yaml);
     return entry;
 }
 
@@ -60,8 +63,8 @@ std::vector<NotifierEntry> readNotifierEntries(const std::vector<ProvisioningFil
         }
         for (const YamlValue &yaml : unread.list(path, content["notifiers"])) {
             if (auto entry = unread.take(readNotifier(path, yaml), path, yaml, "uid")) {
-                const ChannelDraft &draft = *entries.emplace_back(*std::move(entry)).draft;
-                warnAboutFileIntegration(path, draft.name, draft.integration, yaml, unread.rules());
+                warnAboutFileIntegration(entry->origin, entry->draft->name, entry->draft->integration, yaml, unread.rules());
+                entries.push_back(*std::move(entry));
             }
         }
         for (const QString &section : NotifierFiles::sections())
@@ -87,12 +90,55 @@ Result<OrgId> NotifierFiles::organisationOf(const Entry &entry)
                                               entry.orgId.isSet() ? QString::number(entry.orgId.value) : entry.orgName));
 }
 
+Result<std::optional<AlertChannel>> NotifierFiles::storedChannel(OrgId orgId, const QString &uid)
+{
+    const auto channels = TRY(m_channels.list(orgId));
+    const auto stored = std::ranges::find(channels, uid, [](const AlertChannel &each) { return each.integration.uid; });
+    return stored == channels.end() ? std::nullopt : std::optional(*stored);
+}
+
+AppliedEntries::Entry NotifierFiles::printsOf(const ChannelDraft &wanted, const AlertChannel &stored) const
+{
+    const auto valuesOf = [](const auto &channel, const StoredIntegration &integration) {
+        QStringList values{channel.name, fromUtf8(integration.type), fromUtf8(integration.settings)};
+        values << QString::number(channel.isDefault) << QString::number(channel.reminder.count())
+               << QString::number(integration.sendResolved);
+        for (const auto &[name, encrypted] : integration.secrets)
+            values << QString::fromLatin1(encrypted.toBase64());
+        return values;
+    };
+    QStringList values = valuesOf(wanted, wanted.integration.integration);
+    for (const auto &[name, secret] : wanted.integration.secrets)
+        values << fromUtf8(name) << QString::fromUtf8(secret.reveal());
+    return {{}, m_entries.print(values), m_entries.print(valuesOf(stored, stored.integration))};
+}
+
+/// Does nothing if the entry is recorded already, so that an edit stays known.
+Result<void> NotifierFiles::record(OrgId orgId, const Entry &entry)
+{
+    const auto stored = TRY(storedChannel(orgId, entry.uid));
+    if (!stored || !entry.draft)
+        return m_entries.removeIf([&](const AppliedEntries::Key &key) { return key == std::pair(orgId, entry.uid); });
+    const AppliedEntries::Entry prints = printsOf(*entry.draft, *stored), *last = m_entries.find({orgId, entry.uid});
+    return last && last->wanted == prints.wanted ? Result<void>() : m_entries.put({orgId, entry.uid}, prints);
+}
+
+Result<void> NotifierFiles::adopt(const std::vector<ProvisioningFile> &files)
+{
+    UnreadItems unread;
+    TRY(m_entries.load());
+    for (const Entry &entry : readNotifierEntries(files, unread)) {
+        if (const auto orgId = organisationOf(entry); orgId && entry.draft)
+            TRY(record(*orgId, entry));
+    }
+    return {};
+}
+
 Result<void> NotifierFiles::applyEntry(OrgId orgId, const Entry &entry, const ProvisioningRules &rules)
 {
     const Principal caller = provisioner(orgId);
-    const auto channels = TRY(m_channels.list(orgId));
-    const auto stored = std::ranges::find(channels, entry.uid, [](const AlertChannel &each) { return each.integration.uid; });
-    if (stored == channels.end())
+    const auto stored = TRY(storedChannel(orgId, entry.uid));
+    if (!stored)
         return entry.draft ? m_channels.save(caller, *entry.draft, nullptr).map([](const AlertChannel &) {}) : Result<void>();
     if (!stored->integration.provenance.isEmpty()) { // Grafana's migration gives a channel's uid to the contact point that replaces it
         rules.publish(u"%1: %2 is skipped, because a provisioned contact point has that uid"_s.arg(entry.path, entry.uid));
@@ -101,6 +147,14 @@ Result<void> NotifierFiles::applyEntry(OrgId orgId, const Entry &entry, const Pr
     if (!entry.draft)
         return m_channels.remove(caller, *stored);
     const ChannelDraft &draft = *entry.draft;
+    if (const AppliedEntries::Entry *last = m_entries.find({orgId, entry.uid})) {
+        const AppliedEntries::Entry now = printsOf(draft, *stored);
+        if (now.stored != last->stored)
+            rules.noteEdit("contact-point", orgId, entry.uid);
+        if (now.wanted == last->wanted)
+            return {};
+    }
+    TRY(entry.origin.requireNoDoubt());
     if (std::tie(draft.name, draft.isDefault, draft.reminder) == std::tie(stored->name, stored->isDefault, stored->reminder))
         return m_notifications.replaceIntegration(caller, draft.name, draft.integration, ChangedBy::User); // writes only a change
     return m_channels.save(caller, draft, &*stored).map([](const AlertChannel &) {});
@@ -109,6 +163,7 @@ Result<void> NotifierFiles::applyEntry(OrgId orgId, const Entry &entry, const Pr
 Result<bool> NotifierFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
     const std::vector<Entry> entries = readNotifierEntries(files, unread);
+    TRY(m_entries.load());
     std::vector<Result<OrgId>> organisations;
     std::map<std::pair<OrgId, QString>, const Entry *> last; // of several entries for one channel, this one counts
     for (const Entry &entry : entries)
@@ -117,7 +172,7 @@ Result<bool> NotifierFiles::apply(const std::vector<ProvisioningFile> &files, Un
     for (std::size_t i = 0; const Entry &entry : entries) {
         const auto done = organisations[i++].and_then([&](OrgId orgId) {
             const bool counts = last.at({orgId, entry.uid}) == &entry && (entry.draft || !unread.mayInclude(entry.uid));
-            return counts ? applyEntry(orgId, entry, rules) : Result<void>();
+            return counts ? applyEntry(orgId, entry, rules).and_then([&] { return record(orgId, entry); }) : Result<void>();
         });
         if (!done)
             rules.report(

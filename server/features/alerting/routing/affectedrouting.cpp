@@ -4,17 +4,7 @@
 #include "base/try.h"
 #include "platform/storage/affectedobjects.h"
 
-#include <map>
-
 namespace mdash {
-namespace {
-
-struct RoutingObject
-{
-    QString name;
-    std::string json;
-};
-using RoutingObjects = std::map<std::pair<std::string, QString>, RoutingObject>; // by kind and key
 
 RoutingObjects routingObjectsIn(std::string_view text)
 {
@@ -35,8 +25,6 @@ RoutingObjects routingObjectsIn(std::string_view text)
     }
     return objects;
 }
-
-} // namespace
 
 Result<void> noteAffectedRouting(Database &database, std::string_view before, std::string_view after)
 {

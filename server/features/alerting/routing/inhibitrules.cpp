@@ -24,8 +24,9 @@ std::vector<StoredInhibitRule> storedInhibitRules(const NotificationDocument &do
     std::vector<StoredInhibitRule> rules;
     const auto others = JsonDocument::parse(document.otherSettings);
     for (const JsonValue &each : others ? others->root()["inhibit_rules"].elements() : std::vector<JsonValue>()) {
+        const QString provenance = each["provenance"].text();
         rules.push_back({each["name"].text(u"rule-"_s + QString::fromLatin1(sha256Hex(each.json()).first(12))),
-                         each["provenance"].string() == "api" ? u"api"_s : QString(),
+                         QStringList{u"api"_s, u"file"_s}.contains(provenance) ? provenance : QString(),
                          readInhibitRule(each, {}, ReadFrom::Storage).value_or(InhibitRule()), each.json()});
     }
     return rules;

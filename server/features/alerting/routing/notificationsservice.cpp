@@ -10,6 +10,8 @@
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/random.h"
 
+#include <QScopedValueRollback>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -186,6 +188,17 @@ IntegrationPermissions integrationPermissionsOf(const Principal &caller)
 
 Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also, OnCorruption onCorruption)
 {
+    if (m_open && !m_checksEachEdit)
+        return edit(*m_open);
+    if (m_open) {
+        NotificationDocument next = *m_open;
+        TRY(edit(next));
+        TRY(checkNotifications(next));
+        if (policyText(next.policies) != policyText(m_open->policies))
+            TRY(checkGroupIntervals(next.policies));
+        *m_open = std::move(next);
+        return {};
+    }
     const auto checkedEdit = [&](NotificationDocument &document) {
         const NotificationDocument before = document;
         return edit(document)
@@ -195,6 +208,23 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
             .map([&] { followEmptyContactPoint(document, usesContactPoint(before.policies, emptyContactPoint)); });
     };
     return m_store.change(caller.orgId, caller.login, checkedEdit, onCorruption);
+}
+
+/// Checking each edit takes the square of the time, so it is done only to find an invalid one.
+Result<void> NotificationsService::changeTogether(const Principal &caller, const Edit &work, const Edit &also, OnCorruption onCorruption)
+{
+    const auto edit = [&](NotificationDocument &document) -> Result<void> {
+        const NotificationDocument before = document;
+        const QScopedValueRollback open(m_open, &document);
+        m_checksEachEdit = false;
+        TRY(work(document));
+        if (checkNotifications(document) && checkGroupIntervals(document.policies))
+            return {};
+        document = before;
+        m_checksEachEdit = true;
+        return work(document);
+    };
+    return change(caller, edit, also, onCorruption);
 }
 
 Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
@@ -235,10 +265,15 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
                             userText("routing.contactPointUidNotFound", u"object not found: contact point with uid '%1' not found"_s, uid));
             TRY(checkProvenance(stored->provenance, changedBy, nameOfContactPoint(point->name)));
             const auto wanted = TRY(completed(draft, stored, integrationPermissionsOf(caller)));
-            if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName))
+            const auto mayRename = [&](const StoredIntegration &each) {
+                return checkProvenance(each.provenance, changedBy, {}).has_value();
+            };
+            const bool isRenamed = !document.contactPoint(pointName) && std::ranges::all_of(point->integrations, mayRename);
+            *stored = wanted;
+            if (point->name == pointName)
+                return {};
+            if (isRenamed || point->integrations.size() == 1) {
                 renameContactPoint(document, *point, pointName);
-            if (point->name == pointName) {
-                *stored = wanted;
                 return {};
             }
             extract(document, uid);
@@ -246,14 +281,6 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
             return {};
         },
         also);
-}
-
-Result<void> NotificationsService::putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft,
-                                                  ChangedBy changedBy)
-{
-    const auto done = replaceIntegration(caller, pointName, draft, changedBy);
-    const bool isNew = !done && done.error().code == ErrorCode::NotFound;
-    return isNew ? addIntegration(caller, pointName, draft, changedBy).map([](const QString &) {}) : done;
 }
 
 Result<void> NotificationsService::removeIntegration(const Principal &caller, const QString &uid, ChangedBy changedBy, const Edit &also)
@@ -401,6 +428,10 @@ Result<void> NotificationsService::release(const Principal &caller, const Provis
         for (auto &[name, provenance] : document.treeProvenances)
             free(provenance, provided.trees.contains(name));
         free(document.policiesProvenance, provided.hasPolicies);
+        for (const StoredInhibitRule &each : storedInhibitRules(document)) {
+            if (each.provenance == "file"_L1 && !provided.hasInhibitRules)
+                setInhibitRule(document, each.name, withMembersOfObject(each.json, {{"provenance", R"("")"}}));
+        }
         return {};
     });
 }

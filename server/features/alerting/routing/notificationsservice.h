@@ -17,6 +17,7 @@ struct ProvisionedNotifications
     QStringList integrations, muteTimings, templates;
     bool hasPolicies = false;
     QStringList trees{};
+    bool hasInhibitRules = false;
 };
 
 /// Whether a whole configuration lists the named trees. If not, the stored ones are kept.
@@ -33,6 +34,10 @@ public:
     /// Fails with Conflict if a rule uses a removed object.
     Result<void> change(const Principal &caller, const Edit &edit, const Edit &also = {}, OnCorruption onCorruption = OnCorruption::Fail);
 
+    /// One change() for all that @p work does through this service, which then edits the document that @p work gets. A call that fails
+    /// leaves that document as it was. @p work may run more than once.
+    Result<void> changeTogether(const Principal &caller, const Edit &work, const Edit &also, OnCorruption onCorruption);
+
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId) { return m_store.document(orgId); }
     /// The organisations that have saved a configuration.
     Result<void> unseal(OrgId orgId, NotificationDocument &earlier) { return m_store.unseal(orgId, earlier); }
@@ -41,11 +46,10 @@ public:
     /// Adds an integration to the named contact point, which is created if necessary. Returns the integration's UID.
     Result<QString> addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy changedBy,
                                    const Edit &also = {});
-    /// Replaces the integration with the draft's UID, and moves it if @p pointName is a different contact point. Fails with NotFound.
+    /// Replaces the integration with the draft's UID. An unused @p pointName renames its whole contact point, and that of another contact
+    /// point moves the integration there. References follow the last one that leaves. Fails with NotFound.
     Result<void> replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy changedBy,
                                     const Edit &also = {});
-    /// Adds or replaces an integration, depending on the draft's UID.
-    Result<void> putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft, ChangedBy changedBy);
     /// Also succeeds if there is no such integration. Removing the last one removes its contact point, and fails with Conflict if a policy
     /// uses that.
     Result<void> removeIntegration(const Principal &caller, const QString &uid, ChangedBy changedBy, const Edit &also = {});
@@ -80,6 +84,8 @@ private:
 
     NotificationConfigStore &m_store;
     const NotificationsObserver m_follow;
+    NotificationDocument *m_open = nullptr; // during changeTogether()
+    bool m_checksEachEdit = false; // of that document
 };
 
 } // namespace mdash

@@ -9,6 +9,8 @@
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/waits.h"
+#include "platform/config/spelling.h"
+#include "platform/yaml/yamlvalue.h"
 
 #include <algorithm>
 #include <tuple>
@@ -128,7 +130,25 @@ std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name
     return duration ? std::optional(*duration) : std::nullopt;
 }
 
-Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString &place, ReadFrom source)
+/// An unknown key is refused if it may have been meant to narrow the policy, or to hold its children.
+void refuseLostPolicyKeys(BodyReader &body, const JsonValue &route, bool isRoot, bool hasMatchers)
+{
+    static const QStringList known = fromUtf8(policyKeys).split(u' '), ignored{u"id"_s, u"name"_s};
+    for (const JsonMember &member : route.members()) {
+        const QString key = fromUtf8(member.key);
+        const bool isEmpty = member.value.isNull() || ((member.value.isArray() || member.value.isObject()) && member.value.size() == 0);
+        if (isEmpty || known.contains(key, Qt::CaseInsensitive) || ignored.contains(key))
+            continue;
+        const UnreadKey unread{.nearest = nearestName(key, known)};
+        if (!isRoot && !hasMatchers)
+            body.note(member.key, unread.withDetails(userText("provisioning.matchesEverything",
+                                                              u"this key has no effect, so the policy matches every alert"_s)));
+        else if ((!isRoot && key.contains("match"_L1, Qt::CaseInsensitive)) || (unread.nearest == "routes"_L1 && member.value.isArray()))
+            body.note(member.key, unread.text());
+    }
+}
+
+Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString &place, ReadFrom source, bool isRoot = true)
 {
     BodyReader body(route, place, BodyReader::Types::Converted);
     NotificationPolicy policy;
@@ -148,10 +168,13 @@ Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString 
     policy.matchers = std::move(reader.matchers);
     std::ranges::sort(policy.matchers, {}, [](const LabelMatcher &each) { return std::tie(each.label, each.op, each.value); });
     const auto children = body.elements("routes");
+    if (source == ReadFrom::Input)
+        refuseLostPolicyKeys(body, route, isRoot, !policy.matchers.empty());
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, userText("routing.invalidObject", u"invalid object specification: %1"_s, body.problem()));
     for (std::size_t i = 0; i < children.size(); ++i) {
-        auto child = TRY(readPolicyTree(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i), source));
+        auto child =
+            TRY(readPolicyTree(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i), source, false));
         policy.routes.push_back(std::move(child));
     }
     return policy;

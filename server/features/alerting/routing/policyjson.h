@@ -5,6 +5,9 @@
 
 namespace mdash {
 
+inline constexpr std::string_view policyKeys = "receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
+                                               " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId";
+
 /// Writes a policy tree in the API format. A non-empty @p provenance is written at its root.
 void writePolicy(JsonWriter &json, const NotificationPolicy &policy, const QString &provenance = {});
 /// @p place is the tree's path in its document, such as "routes[2]". Reads all matcher formats, although only object_matchers is written.

@@ -31,7 +31,12 @@ void renameFallbacks(NotificationDocument &document, const QString &previous, co
 
 void renameContactPoint(NotificationDocument &document, StoredContactPoint &point, const QString &name)
 {
+    StoredContactPoint *existing = document.contactPoint(name);
     const QString previous = std::exchange(point.name, name);
+    if (existing) {
+        std::ranges::move(point.integrations, std::back_inserter(existing->integrations));
+        document.contactPoints.erase(document.contactPoints.begin() + (&point - document.contactPoints.data()));
+    }
     editPolicies(document.policies,
                  [&](NotificationPolicy &policy) { policy.receiver = policy.receiver == previous ? name : policy.receiver; });
     renameFallbacks(document, previous, name);

@@ -137,6 +137,18 @@ struct NameSuccessors
 
 } // namespace
 
+UserText brokenReferenceOf(const AlertRule &rule, const NotificationDocument &document)
+{
+    const DefinedNames defined(document);
+    if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !defined.trees.contains(tree))
+        return withLabel(u"policy"_s, userText("routing.treeNotFound", u"there is no policy tree \"%1\""_s, tree));
+    for (const NotificationPolicy &route : routesNamedBy(rule)) {
+        if (const auto problem = validateOwnRoute(route, defined))
+            return *problem;
+    }
+    return {};
+}
+
 QStringList ownReceiversOf(const AlertRule &rule)
 {
     QStringList receivers;
@@ -165,24 +177,15 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
     if (std::ranges::all_of(rules, [](const AlertRule &rule) { return routesNamedBy(rule).empty() && chosenTreeOf(rule).isEmpty(); }))
         return {};
     const auto document = TRY(m_configs.document(orgId));
-    const DefinedNames defined(document);
     for (const AlertRule &rule : rules) {
-        const bool isFromFile = rule.provenance == provenanceOf(ChangedBy::File); // its group must not fail; a cluster warning names it
-        if (const QString tree = chosenTreeOf(rule); !tree.isEmpty() && !defined.trees.contains(tree) && !isFromFile)
-            return fail(ErrorCode::InvalidInput,
-                        userText("rules.invalidNotificationSettings", u"invalid alert rule: \"%1\": notification_settings.%2"_s, rule.title,
-                                 withLabel(u"policy"_s, userText("routing.treeNotFound", u"there is no policy tree \"%1\""_s, tree))));
-        for (const NotificationPolicy &route : routesNamedBy(rule)) {
-            const auto problem = validateOwnRoute(route, defined);
-            // A file must not prevent startup.
-            if (problem && isFromFile)
-                qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, *problem);
-            else if (problem)
-                return fail(ErrorCode::InvalidInput,
-                            userText("rules.invalidNotificationSettings", u"invalid alert rule: \"%1\": notification_settings.%2"_s,
-                                     rule.title, *problem));
+        const UserText problem = brokenReferenceOf(rule, document);
+        if (!problem.isEmpty() && rule.provenance != provenanceOf(ChangedBy::File))
+            return fail(ErrorCode::InvalidInput, userText("rules.invalidNotificationSettings",
+                                                          u"invalid alert rule: \"%1\": notification_settings.%2"_s, rule.title, problem));
+        if (!problem.isEmpty()) // its group must not fail; a cluster warning names it
+            qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, problem);
+        for (const NotificationPolicy &route : routesNamedBy(rule))
             TRY(checkGroupIntervals(route, u"alert rule \"%1\": notification_settings."_s.arg(rule.title)));
-        }
     }
     return {};
 }

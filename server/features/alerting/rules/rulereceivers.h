@@ -30,6 +30,9 @@ private:
     NotificationConfigStore &m_configs;
 };
 
+/// What is wrong if @p rule names a contact point, mute timing or policy tree that @p document lacks. Otherwise empty.
+[[nodiscard]] UserText brokenReferenceOf(const AlertRule &rule, const NotificationDocument &document);
+
 /// The names of the contact points that @p rule notifies directly, bypassing the policies.
 [[nodiscard]] QStringList ownReceiversOf(const AlertRule &rule);
 [[nodiscard]] QStringList ownMuteTimingsOf(const AlertRule &rule);

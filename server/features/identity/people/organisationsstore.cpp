@@ -74,6 +74,7 @@ const QStringList contentTables{
     u"query_history"_s,
     u"prunable_source"_s,
     u"provisioned_folder"_s,
+    u"provisioned_entry"_s,
     u"source_choice"_s,
     u"former_source"_s,
     u"cluster_handover"_s,

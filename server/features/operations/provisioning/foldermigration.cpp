@@ -2,7 +2,7 @@
 
 #include "base/try.h"
 #include "features/dashboards/folders/folderrules.h"
-#include "platform/storage/schemastore.h"
+#include "platform/cluster/previousrelease.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -10,8 +10,7 @@ namespace mdash {
 
 Result<bool> FlattenedFolders::mayMove()
 {
-    constexpr int firstMirroringRelease = 5;
-    return SchemaStore(m_database).state().map([](const SchemaState &state) { return state.contracted >= firstMirroringRelease; });
+    return previousReleaseMayRun(m_database).map(std::logical_not());
 }
 
 Result<void> FlattenedFolders::mirror(const std::vector<DashboardProvider> &providers, const std::function<void(const QString &)> &tell)

@@ -1,10 +1,29 @@
 #include "features/operations/provisioning/provisionedkind.h"
 
 #include "base/commontexts.h"
+#include "base/try.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/operations/provisioning/filefacts.h"
+#include "features/operations/provisioning/filemistakes.h"
+
+#include <QDir>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+bool ProvisioningRules::hasChangeIn(const QString &directory, QLatin1StringView otherSuffix) const
+{
+    const QString parent = QDir(directory).absolutePath();
+    const auto isInside = [&](const QString &path) { return !path.endsWith(otherSuffix) && QFileInfo(path).absolutePath() == parent; };
+    return !changedFiles || std::ranges::any_of(*changedFiles, isInside);
+}
+
+QSet<QString> ProvisionedKind::subjectsOf(const YamlValue &document) const
+{
+    const bool hasAny = std::ranges::any_of(keys(), [&](const QString &key) { return document[qPrintable(key)].exists(); });
+    return hasAny ? QSet{folder()} : QSet<QString>();
+}
 
 void UnreadItems::add(const Error &error, const QString &path, const YamlValue &item, const QString &name)
 {
@@ -13,7 +32,8 @@ void UnreadItems::add(const Error &error, const QString &path, const YamlValue &
     const QString which = name.isEmpty() ? item.field() : u"%1 \"%2\""_s.arg(item.field(), name);
     const QString reason =
         item.withLine(error.detail.startsWith(path + u": "_s) ? UserText(error.detail.mid(path.size() + 2)) : error.detail);
-    m_rules.report(withLabel(path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, which, reason)));
+    const auto &report = error.messageId == harmfulMistake && m_rules.reportHarm ? m_rules.reportHarm : m_rules.report;
+    report(withLabel(path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, which, reason)));
 }
 
 std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &value)
@@ -24,8 +44,14 @@ std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &v
     return std::move(elements).value_or(std::vector<YamlValue>());
 }
 
-void UnreadItems::addFile(const Error &error)
+bool UnreadItems::mayMention(const QString &word) const
 {
+    return std::ranges::any_of(m_fileTexts, [&](const QString &text) { return text.isEmpty() || text.contains(word); });
+}
+
+void UnreadItems::addFile(const Error &error, const QString &path)
+{
+    m_fileTexts.append(textOfYamlFile(path));
     m_names.insert(QString());
     m_rules.reportFile(error.detail);
 }
@@ -64,6 +90,14 @@ QStringList keysIn(const ProvisionedKinds &kinds, const QString &folder)
     for (const ProvisionedKind *kind : kinds)
         keys += kind->folder() == folder ? kind->keys() : QStringList();
     return keys;
+}
+
+Result<void> requireProvisionedOrganisation(Database &database, OrgId orgId)
+{
+    const auto found = TRY(OrganisationsStore(database).find(orgId));
+    return found ? Result<void>()
+                 : fail(ErrorCode::NotFound,
+                        withLabel(u"orgId"_s, userText("provisioning.orgNotFound", u"there is no organisation %1"_s, orgId.value)));
 }
 
 Principal provisioner(OrgId orgId)

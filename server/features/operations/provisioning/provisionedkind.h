@@ -10,6 +10,8 @@
 
 namespace mdash {
 
+class Database;
+
 struct ProvisioningRules
 {
     bool mayDelete = true; // objects that are no longer in any file
@@ -20,10 +22,20 @@ struct ProvisioningRules
     std::function<void(const QString &)> report = [](const QString &) {};
     /// The same for a whole file.
     std::function<void(const QString &)> reportFile = [](const QString &) {};
-    /// If set, it gets the integrations that cannot send, instead of the functions above.
-    std::function<void(const QString &)> reportSilentReceiver{};
+    /// If set, it gets the integrations that cannot send and each harmfulMistake, instead of the functions above.
+    std::function<void(const QString &)> reportHarm{};
     /// Takes the path of a directory that is missing or unreadable, and whose objects are therefore kept.
     std::function<void(const QString &)> reportDirectory = [](const QString &) {};
+    /// Takes the audit kind and the key of an object that a user has edited since its entry was applied.
+    std::function<void(const char *, OrgId, const QString &)> noteEdit = [](const char *, OrgId, const QString &) {};
+    /// If set, the files with these paths have changed or gone, and all others have been applied without a fault.
+    std::optional<QSet<QString>> changedFiles{};
+    /// Whether a file that is not passed to ProvisionedKind::apply() has this subject.
+    std::function<bool(const QString &)> isElsewhere = [](const QString &) { return false; };
+
+    [[nodiscard]] bool hasChanged(const QString &path) const { return !changedFiles || changedFiles->contains(path); }
+    /// For the files directly in @p directory, except those whose names end in @p otherSuffix.
+    [[nodiscard]] bool hasChangeIn(const QString &directory, QLatin1StringView otherSuffix = QLatin1StringView("/")) const;
 };
 
 /// The items of one kind that could not be read. They are reported and skipped. Objects that they provisioned earlier must not be deleted.
@@ -44,7 +56,7 @@ public:
     }
     /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
     [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
-    void addFile(const Error &error);
+    void addFile(const Error &error, const QString &path);
     /// For a file that is applied, although a part of it is skipped that may hold any item.
     void addRest(const QString &text);
     /// Warns about the keys of @p value that were not read, down to @p levels below it, and about doubtful values. Call after reading it.
@@ -54,11 +66,15 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
     /// Whether an item with that name or uid may be unread.
     [[nodiscard]] bool mayInclude(const QString &name) const { return m_names.contains(name) || m_names.contains(QString()); }
+    [[nodiscard]] bool names(const QString &name) const { return m_names.contains(name); }
+    /// Whether a file that could not be read at all may contain @p word.
+    [[nodiscard]] bool mayMention(const QString &word) const;
 
 private:
     void add(const Error &error, const QString &path, const YamlValue &item, const QString &name);
 
     ProvisioningRules m_rules;
+    QStringList m_fileTexts; // of those files
     QStringList m_places; // file and field of each
     QSet<QString> m_names; // an empty name stands for items whose names are unknown
 };
@@ -78,18 +94,24 @@ public:
     [[nodiscard]] virtual QString folder() const = 0;
     /// The top-level keys that this kind reads. A file is rejected if no kind reads any of its keys.
     [[nodiscard]] virtual QStringList keys() const = 0;
+    /// What @p document says something about. If a file changes, apply() gets it with all files that share a subject with it, directly or
+    /// through others. By default, the one subject is folder().
+    [[nodiscard]] virtual QSet<QString> subjectsOf(const YamlValue &document) const;
     /// Whether the database has objects that are marked as coming from its files.
     [[nodiscard]] virtual Result<bool> hasProvisioned() = 0;
-    /// Applies the combined content of all files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
+    /// Applies the combined content of the files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
     /// unread, which already lists the unreadable files. Returns false if something could not be saved. That is reported and retried.
     virtual Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) = 0;
-    /// Records the missing facts about the applied files, which @p read returns. Changes no object.
-    virtual Result<void> adopt(const std::function<std::vector<ProvisioningFile>()> & /*read*/) { return {}; }
+    /// Records the missing facts about the applied files. Changes no object.
+    virtual Result<void> adopt(const std::vector<ProvisioningFile> & /*files*/) { return {}; }
 };
 using ProvisionedKinds = std::vector<ProvisionedKind *>;
 
 /// Provisioning acts as an organisation administrator without a user account.
 [[nodiscard]] Principal provisioner(OrgId orgId);
+
+/// Fails with NotFound that names the field `orgId`.
+[[nodiscard]] Result<void> requireProvisionedOrganisation(Database &database, OrgId orgId);
 
 /// The distinct directories of @p kinds, sorted.
 [[nodiscard]] QStringList foldersOf(const ProvisionedKinds &kinds);

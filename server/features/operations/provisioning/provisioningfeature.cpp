@@ -108,21 +108,19 @@ void ProvisioningNode::report(JsonWriter &json) const
 }
 
 ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
-    : missingFiles(worker.database, deps.get<DashboardsWorker>().service, deps.get<TrashWorker>().service,
+    : fingerprints(deps.get<ProvisioningNode>().fingerprints),
+      missingFiles(worker.database, deps.get<DashboardsWorker>().service, deps.get<TrashWorker>().service,
                    worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
       folders(worker.database, deps.get<FoldersWorker>().service, deps.get<TrashWorker>().service, deps.get<PermissionsWorker>().service),
       places(worker.database, folders), flattened(worker.database, folders, deps.get<FoldersWorker>().service,
                                                   deps.get<DashboardsWorker>().service, deps.get<PermissionsWorker>().service),
-      service(worker.database, deps.get<DataSourcesWorker>().service, deps.get<CorrelationsWorker>().service,
-              deps.get<DashboardsWorker>().service, places, flattened, missingFiles, kinds,
-              worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
+      sources(worker.database, deps.get<DataSourcesWorker>().service, deps.get<CorrelationsWorker>().service, fingerprints),
+      service(worker.database, sources, deps.get<DashboardsWorker>().service, places, flattened, missingFiles, kinds,
+              deps.get<ProvisioningNode>().related, worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
       turn(
           worker.database, service, *worker.node.leases, worker.node.nodeId,
-          [&fingerprints = deps.get<ProvisioningNode>().fingerprints](const QString &hash) {
-              return fingerprints.print(provisioningFilesName(), hash);
-          },
-          deps.get<ProvisioningNode>().hash),
-      routes(turn, deps.get<ProvisioningNode>().expectsSidecars)
+          [this](const QString &hash) { return fingerprints.print(provisioningFilesName(), hash); }, deps.get<ProvisioningNode>().hash),
+      routes(turn, deps.get<ProvisioningNode>().plans, deps.get<ProvisioningNode>().expectsSidecars)
 {
     turn.isFilling = [&node = deps.get<ProvisioningNode>()] { return node.isFilling(); };
     turn.onApplied = [&database = worker.database, node = worker.node.name()] {

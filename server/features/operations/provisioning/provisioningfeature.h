@@ -30,6 +30,8 @@ public:
     [[nodiscard]] bool isFilling() const { return expectsSidecars && m_node.boot.now() < m_filledAt; }
 
     ProvisioningHash hash;
+    RelatedFiles related;
+    PlanRunner plans;
     const Fingerprints fingerprints;
     const bool expectsSidecars;
 
@@ -54,11 +56,13 @@ struct ProvisioningWorker final : WorkerPart
     /// Called by the feature that reads this kind, when its worker part is created.
     void add(ProvisionedKind &kind) { kinds.push_back(&kind); }
 
+    const Fingerprints &fingerprints;
     ProvisionedKinds kinds;
     MissingFiles missingFiles;
     ProvisionedFolders folders;
     DashboardPlaces places;
     FlattenedFolders flattened;
+    SourceFiles sources;
     ProvisioningService service;
     ProvisioningTurn turn;
     ProvisioningRoutes routes;

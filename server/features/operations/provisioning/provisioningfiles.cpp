@@ -1,14 +1,13 @@
 #include "features/operations/provisioning/provisioningfiles.h"
 
 #include "base/commontexts.h"
-#include "base/textfile.h"
+#include "base/try.h"
 #include "features/datasources/datasources/datasourcetypes.h"
+#include "features/operations/provisioning/filefacts.h"
 #include "features/operations/provisioning/yamlfields.h"
-#include "platform/yaml/references.h"
+#include "platform/crypto/digest.h"
 
-#include <QCryptographicHash>
-#include <QDirIterator>
-#include <QRegularExpression>
+#include <QDir>
 
 #include <filesystem>
 
@@ -17,16 +16,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Dashboards in YAML lie among providers and other manifests. By the text, so that one with a mistake is named, not deleted.
-Result<bool> isYamlDashboard(const QString &path)
-{
-    static const QRegularExpression dashboard(
-        uR"(^[^#\n]*apiVersion\W+dashboard\.grafana\.app/|^(panels|rows|elements|schemaVersion|dashboard):)"_s,
-        QRegularExpression::MultilineOption);
-    return readCommentedFile(path, 16).map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
-}
-
-Result<ProvisionedSource> readSource(const YamlValue &value)
+Result<ProvisionedSource> readSource(const YamlValue &value, const QString &path)
 {
     YamlFields fields(value);
     ProvisionedSource provisioned;
@@ -56,11 +46,13 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     source.isReadOnly = !fields.boolean("editable");
     for (const auto &[name, secret] : fields.mapping("secureJsonData"))
         provisioned.draft.secrets.insert(name, Secret(fields.take(secret.text(), QString()).toUtf8()));
-    return fields.finish(std::move(provisioned));
+    provisioned.origin = EntryOrigin::of(path, value);
+    return requireVariables(value).and_then([&] { return fields.finish(std::move(provisioned)); });
 }
 
-Result<DashboardProvider> readProvider(const YamlValue &value, const QString &file)
+Result<DashboardProvider> readProvider(const YamlValue &value, const QString &file, const StandIns &standIns)
 {
+    TRY(requireVariables(value, NeededVariables::All));
     YamlFields fields(value);
     DashboardProvider provider;
     constexpr qsizetype longestName = 190;
@@ -79,7 +71,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     const bool isOldFile = !value["options"]["path"].exists() && value["options"]["folder"].exists();
     const QString path = options.required(isOldFile ? "folder" : "path");
     provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
-    provider.path = QDir::cleanPath(QFileInfo(file).dir().absoluteFilePath(path));
+    provider.path = standIns.localPath(QDir::cleanPath(QFileInfo(standIns.withNodePaths(file)).dir().absoluteFilePath(path)));
     auto checked = options.finish(std::move(provider));
     return checked ? fields.finish(std::move(*checked)) : checked;
 }
@@ -119,7 +111,7 @@ std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString
     const auto good = documents.and_then([&](const std::vector<YamlValue> &all) { return checkKeys(all.front(), path, keys); });
     if (good)
         return documents->front();
-    unread.addFile(good.error());
+    unread.addFile(good.error(), path);
     return std::nullopt;
 }
 
@@ -134,32 +126,29 @@ DataSourcesFile readDataSources(const YamlValue &document, const QString &path, 
             file.deleted.push_back(*read);
     }
     for (const YamlValue &each : unread.list(path, document["datasources"])) {
-        if (auto read = unread.take(readSource(each), path, each, "name"))
+        if (auto read = unread.take(readSource(each, path), path, each, "name"))
             file.sources.push_back(*std::move(read));
     }
     unread.warnAboutKeys(path, document);
     return file;
 }
 
-QByteArray bytesOfFile(const QString &path)
+/// Hidden entries, such as the versions of a ConfigMap, and links to directories are left out.
+void addDashboardFiles(QStringList &paths, const QString &directory, const QString &prefix)
 {
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
-void addLabelled(QCryptographicHash &hash, const QString &label, const QByteArray &bytes)
-{
-    hash.addData(label.toUtf8() + '\0' + QByteArray::number(bytes.size()) + '\0');
-    hash.addData(bytes);
-}
-
-void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
-{
-    for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
-        for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
-            const std::string bytes = bytesOfFile(path).toStdString();
-            const QString text = QString::fromStdString(decodeCommentedText(bytes).value_or(bytes));
-            addLabelled(hash, kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(directory.toStdString(), error), end; !error && entry != end; entry.increment(error)) {
+        const QString name = QFile::decodeName(entry->path().filename().c_str());
+        const auto endsWith = [&](QLatin1StringView suffix) { return name.endsWith(suffix, Qt::CaseInsensitive); };
+        std::error_code unknownType;
+        if (name.startsWith(u'.'))
+            continue;
+        if (!entry->is_regular_file(unknownType)) {
+            if (entry->is_directory(unknownType) && !entry->is_symlink(unknownType))
+                addDashboardFiles(paths, directory + u'/' + name, prefix + name + u'/');
+        } else if (endsWith(".json"_L1) ||
+                   ((endsWith(".yaml"_L1) || endsWith(".yml"_L1)) && isYamlDashboard(directory + u'/' + name).value_or(true))) {
+            paths.append(prefix + name);
         }
     }
 }
@@ -171,6 +160,12 @@ bool isReadableDirectory(const QString &path)
     std::error_code error;
     const std::filesystem::directory_iterator listing((path + u"/."_s).toStdString(), error); // the dot needs the permission to search
     return !error;
+}
+
+UserText unreadableDirectoryText(const QString &path)
+{
+    return userText("provisioning.directoryUnreadable",
+                    u"the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one"_s, path);
 }
 
 QStringList yamlFilesIn(const QString &folder)
@@ -196,7 +191,8 @@ std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap
     return files;
 }
 
-std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
+std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread,
+                                                      const StandIns &standIns)
 {
     std::vector<DashboardProvider> providers;
     for (const QString &path : yamlFilesIn(root + u"/dashboards"_s)) {
@@ -204,7 +200,7 @@ std::vector<DashboardProvider> readDashboardProviders(const QString &root, const
             continue;
         const auto document = readDocumentWith({u"providers"_s}, path, environment, unread);
         for (const YamlValue &each : document ? unread.list(path, (*document)["providers"]) : std::vector<YamlValue>()) {
-            if (auto provider = unread.take(readProvider(each, path), path, each, "name"))
+            if (auto provider = unread.take(readProvider(each, path, standIns), path, each, "name"))
                 providers.push_back(*std::move(provider));
         }
         if (document)
@@ -216,65 +212,85 @@ std::vector<DashboardProvider> readDashboardProviders(const QString &root, const
 QStringList dashboardFilesOf(const DashboardProvider &provider)
 {
     QStringList paths;
-    QDirIterator it(provider.path, {u"*.json"_s, u"*.yaml"_s, u"*.yml"_s}, QDir::Files, QDirIterator::Subdirectories);
-    while (it.hasNext()) {
-        if (const QString path = it.next(); path.endsWith(".json"_L1, Qt::CaseInsensitive) || isYamlDashboard(path).value_or(true))
-            paths.append(QDir(provider.path).relativeFilePath(path));
-    }
+    addDashboardFiles(paths, provider.path, {});
     paths.sort();
     return paths;
 }
 
-std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
-                                                    const QMap<QString, QString> &environment, UnreadItems &unread,
-                                                    const ProvisioningRules &rules)
+std::vector<ProvisioningFile> readProvisioningFile(const QString &path, const QStringList &keys, const QMap<QString, QString> &environment,
+                                                   UnreadItems &unread)
 {
     std::vector<ProvisioningFile> files;
-    for (const QString &path : yamlFilesIn(folder)) {
-        const auto documents = YamlValue::parseDocuments(path, environment);
-        if (!documents) {
-            unread.addFile(documents.error());
-            continue;
-        }
-        for (const YamlValue &document : *documents) {
-            if (const auto good = checkKeys(document, path, keys); good)
-                files.push_back({path, document});
-            else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
-                rules.publish(userText("provisioning.fileSkipped", u"skipped a file: %1"_s, good.error().detail));
-            else
-                unread.addFile(good.error());
-        }
+    const auto documents = YamlValue::parseDocuments(path, environment);
+    if (!documents)
+        unread.addFile(documents.error(), path);
+    for (const YamlValue &document : documents.value_or(std::vector<YamlValue>())) {
+        if (const auto good = checkKeys(document, path, keys); good)
+            files.push_back({path, document});
+        else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
+            unread.rules().publish(userText("provisioning.fileSkipped", u"skipped a file: %1"_s, good.error().detail));
+        else
+            unread.addFile(good.error(), path);
     }
     for (const ProvisioningFile &file : files)
         unread.warnAboutKeys(file.path, file.content, 0); // each kind checks what is below its own keys
     return files;
 }
 
-bool mayHaveNamedTrees(const QString &root)
+std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                    const QMap<QString, QString> &environment, UnreadItems &unread)
 {
-    return std::ranges::any_of(yamlFilesIn(root + u"/alerting"_s), [](const QString &path) {
-        const std::string bytes = bytesOfFile(path).toStdString();
-        return decodeCommentedText(bytes).value_or(bytes).find("policyTrees") != std::string::npos;
-    });
+    std::vector<ProvisioningFile> files;
+    for (const QString &path : yamlFilesIn(folder))
+        std::ranges::move(readProvisioningFile(path, keys, environment, unread), std::back_inserter(files));
+    return files;
 }
 
-QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+std::vector<ScannedFile> scanYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
 {
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    addYamlFiles(hash, root, environment, otherFolders);
-    return QString::fromLatin1(hash.result().toHex());
+    std::vector<ScannedFile> files;
+    for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
+        for (const QString &path : yamlFilesIn(root + u'/' + kind))
+            files.push_back({kind + u'/' + QFileInfo(path).fileName(), path, digestOfYamlFile(path, environment), true});
+    }
+    return files;
 }
 
-QString hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+std::vector<ScannedFile> scanFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
 {
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    addYamlFiles(hash, root, environment, otherFolders);
+    std::vector<ScannedFile> files = scanYamlFiles(root, environment, otherFolders);
     UnreadItems unread;
     for (const DashboardProvider &provider : readDashboardProviders(root, environment, unread)) {
-        for (const QString &path : dashboardFilesOf(provider))
-            addLabelled(hash, provider.name + u'/' + path, bytesOfFile(QDir(provider.path).filePath(path)));
+        for (const QString &name : dashboardFilesOf(provider)) {
+            const QString path = provider.path + u'/' + name;
+            files.push_back({provider.name + u'/' + name, path, digestOfFile(path), false});
+        }
     }
-    return QString::fromLatin1(hash.result().toHex());
+    return files;
+}
+
+QString hashOfFiles(const std::vector<ScannedFile> &files)
+{
+    QByteArray all;
+    for (const ScannedFile &file : files)
+        all.append(file.label.toUtf8()).append('\0').append(file.digest);
+    return QString::fromLatin1(sha256Hex(all));
+}
+
+QString StandIns::localPath(const QString &path) const
+{
+    for (const auto &[onNode, local] : directories) {
+        if (path == onNode || path.startsWith(onNode + u'/'))
+            return local + path.mid(onNode.size());
+    }
+    return path;
+}
+
+QString StandIns::withNodePaths(QString text) const
+{
+    for (const auto &[onNode, local] : directories)
+        text.replace(local + u'/', onNode + u'/');
+    return text;
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/operations/provisioning/provisioningroutes.h"
 
+#include "api/codec/describedjson.h"
 #include "api/warnings.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,6 +35,21 @@ void ProvisioningRoutes::declare(Router &router)
                         .worded(userText("auditAction.appliedProvisioningFiles", u"{actor} applied the provisioning files"_s)),
                     1_KiB, answer});
     }
+    router.add({Method::Post, "/api/admin/provisioning/plan", Access::serverAdmin(), Effect::reads(), PlanRunner::maxRequestBytes,
+                handler(this, &ProvisioningRoutes::plan)},
+               OnCopy::Never);
+}
+
+Reply ProvisioningRoutes::plan(const Request &request, const Principal &)
+{
+    const auto started = request.json()
+                             .and_then([](const JsonDocument &body) { return readBody<PlanRequest>(body.root()); })
+                             .and_then(std::bind_front(&PlanRunner::start, &m_plans));
+    if (!started)
+        return Result<Response>(tl::unexpected(started.error()));
+    return whenFinished(*started, [](const Result<ProvisioningPlan> &made) {
+        return made.map([](const ProvisioningPlan &whole) { return Response::json(jsonOf(whole)); });
+    });
 }
 
 /// All kinds at once: their files are one set. Fails for a file that cannot be read, though the others are applied.

@@ -3,19 +3,18 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/dashboards/dashboards/dashboardtext.h"
+#include "features/operations/provisioning/filefacts.h"
 #include "features/operations/provisioning/unusedfiles.h"
 #include "panels/upgrade/dashboardfile.h"
 #include "platform/crypto/digest.h"
+#include "platform/yaml/references.h"
 
 #include <QDir>
 #include <QFile>
-#include <QLoggingCategory>
 
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
-
-Q_DECLARE_LOGGING_CATEGORY(lcProvisioning)
 
 namespace mdash {
 namespace {
@@ -23,43 +22,6 @@ namespace {
 QString notApplied(const QString &what, const Error &error)
 {
     return userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, error.detail);
-}
-
-/// The uid of a source whose file gives none. Dashboards made elsewhere name such sources by it, so it is the field's: P and
-/// the first 16 hexadecimal digits of the name's SHA-256.
-QString uidOfName(const QString &name)
-{
-    return u"P"_s + QString::fromLatin1(sha256Hex(name.toUtf8())).left(16).toUpper();
-}
-
-/// Files often delete a name and provide it again: then it stays, with its id.
-bool isProvided(const std::vector<DataSourcesFile> &files, const DeletedSource &gone)
-{
-    return std::ranges::any_of(files, [&](const DataSourcesFile &file) {
-        return std::ranges::any_of(file.sources, [&](const ProvisionedSource &each) {
-            return each.orgId == gone.orgId && each.draft.source.name == gone.name;
-        });
-    });
-}
-
-/// Of several defaults in one organisation the first is one; else each start would change them in turn.
-void keepOneDefault(std::vector<DataSourcesFile> &files, const std::function<void(const QString &)> &tell)
-{
-    QHash<qint64, QString> defaults;
-    for (DataSourcesFile &file : files) {
-        for (ProvisionedSource &each : file.sources) {
-            DataSource &source = each.draft.source;
-            if (!source.isDefault)
-                continue;
-            const QString first = defaults.value(each.orgId.value, source.name);
-            defaults.insert(each.orgId.value, first);
-            source.isDefault = first == source.name;
-            if (!source.isDefault)
-                tell(withLabel(file.path,
-                               userText("provisioning.defaultAlreadySet",
-                                        u"%1 was not set as the default data source: %2 is already the default"_s, source.name, first)));
-        }
-    }
 }
 
 /// For a @p directory that is not readable. One that is missing and has provisioned nothing is simply not in use.
@@ -99,23 +61,41 @@ struct ProvisioningService::File
     QString checksum;
 };
 
-ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, CorrelationsService &correlations,
-                                         DashboardsService &dashboards, DashboardPlaces &places, FlattenedFolders &flattened,
-                                         MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
-                                         QMap<QString, QString> environment)
-    : m_store(database), m_organisations(database), m_sources(sources), m_correlations(correlations), m_dashboards(dashboards),
-      m_dashboardsStore(database), m_places(places), m_flattened(flattened), m_secrets(database, sources), m_missingFiles(missingFiles),
-      m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
+ProvisioningService::ProvisioningService(Database &database, SourceFiles &sources, DashboardsService &dashboards, DashboardPlaces &places,
+                                         FlattenedFolders &flattened, MissingFiles &missingFiles, const ProvisionedKinds &others,
+                                         RelatedFiles &related, QString root, QMap<QString, QString> environment)
+    : m_database(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database), m_places(places),
+      m_flattened(flattened), m_missingFiles(missingFiles), m_others(others), m_related(related), m_root(std::move(root)),
+      m_environment(std::move(environment))
 {}
 
-QString ProvisioningService::filesHash() const
+void ProvisioningService::use(StandIns standIns)
 {
-    return hashOfFiles(m_root, m_environment, foldersOf(m_others));
+    m_standIns = std::move(standIns);
+    m_root = m_standIns.localPath(QDir(m_root).absolutePath());
+}
+
+std::vector<ScannedFile> ProvisioningService::scan() const
+{
+    return scanFiles(m_root, m_environment, foldersOf(m_others));
+}
+
+FormerFilesHash ProvisioningService::formerHashOf(const std::vector<ScannedFile> &files) const
+{
+    QStringList labels;
+    std::ranges::transform(files, std::back_inserter(labels), &ScannedFile::label);
+    return FormerFilesHash::of(labels, [&](qsizetype index) {
+        const ScannedFile &file = files.at(static_cast<std::size_t>(index));
+        if (!file.isYaml)
+            return bytesOfFile(file.path);
+        const QString text = textOfYamlFile(file.path);
+        return withReferences(text, m_environment).value_or(text).toUtf8();
+    });
 }
 
 QString ProvisioningService::yamlHash() const
 {
-    return hashOfYamlFiles(m_root, m_environment, foldersOf(m_others));
+    return hashOfFiles(scanYamlFiles(m_root, m_environment, foldersOf(m_others)));
 }
 
 qint64 ProvisioningService::updateSeconds() const
@@ -126,160 +106,61 @@ qint64 ProvisioningService::updateSeconds() const
                              : std::ranges::min_element(providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
 }
 
-Result<bool> ProvisioningService::applyOthers(const Rules &rules)
+Result<bool> ProvisioningService::apply(const Rules &rules)
 {
-    bool isComplete = true;
-    std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others)), rules.publish);
+    Rules ofDashboards = rules;
+    if (rules.hasChangeIn(m_root + u"/dashboards"_s, ".json"_L1))
+        ofDashboards.changedFiles.reset();
+    bool isComplete = TRY(applyDataSources(rules));
+    const bool hasDashboards = TRY(applyDashboards(ofDashboards));
+    if (!ofDashboards.changedFiles)
+        std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others), m_standIns), rules.publish);
     for (ProvisionedKind *kind : m_others) {
-        UnreadItems unread(rules);
-        const QString directory = m_root + u'/' + kind->folder();
-        const auto files = readProvisioningFiles(directory, keysIn(m_others, kind->folder()), m_environment, unread, rules);
-        const bool isUnread = files.empty() && !isReadableDirectory(directory);
-        const auto done = isUnread ? keepObjectsOf(directory, kind->hasProvisioned(), rules) : kind->apply(files, unread, rules);
-        if (!done)
-            return done;
-        isComplete = isComplete && *done;
+        const bool isApplied = TRY(applyKind(*kind, rules));
+        isComplete = isComplete && isApplied;
     }
-    return isComplete;
+    return isComplete && hasDashboards;
+}
+
+RelatedFiles::Selection ProvisioningService::filesOf(const ProvisionedKind &kind, UnreadItems &unread)
+{
+    const QStringList keys = keysIn(m_others, kind.folder());
+    return m_related.select(kind, yamlFilesIn(m_root + u'/' + kind.folder()), unread.rules(),
+                            [&](const QString &path) { return readProvisioningFile(path, keys, m_environment, unread); });
+}
+
+Result<bool> ProvisioningService::applyKind(ProvisionedKind &kind, Rules rules)
+{
+    const QString directory = m_root + u'/' + kind.folder();
+    if (!isReadableDirectory(directory))
+        return keepObjectsOf(directory, kind.hasProvisioned(), rules);
+    if (!rules.hasChangeIn(directory))
+        return true;
+    UnreadItems unread(rules);
+    const RelatedFiles::Selection selected = filesOf(kind, unread);
+    rules.isElsewhere = [&](const QString &subject) { return selected.elsewhere.contains(subject); };
+    return kind.apply(selected.files, unread, rules);
 }
 
 Result<void> ProvisioningService::catchUp(const Rules &rules)
 {
     UnreadItems unread;
-    for (const DataSourcesFile &file : readDataSourceFiles(m_root, m_environment, unread)) {
-        for (const ProvisionedSource &each : file.sources) {
-            const auto marked = m_sources.byName(each.orgId, each.draft.source.name).and_then([&](const DataSource &source) {
-                return m_secrets.mark(each.orgId, source.id, each.draft);
-            });
-            if (!marked && marked.error().code == ErrorCode::Unavailable)
-                return marked;
-        }
-    }
+    TRY(m_sources.adopt(readDataSourceFiles(m_root, m_environment, unread)));
     const auto providers = readDashboardProviders(m_root, m_environment, unread);
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
     for (ProvisionedKind *kind : m_others)
-        TRY(kind->adopt([&] {
-            return readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread);
-        }));
+        TRY(kind->adopt(filesOf(*kind, unread).files));
     return m_flattened.mirror(providers, rules.publish);
-}
-
-Result<void> ProvisioningService::checkOrganisation(OrgId orgId)
-{
-    const auto found = m_organisations.find(orgId);
-    if (!found)
-        return tl::unexpected(found.error());
-    return *found ? Result<void>()
-                  : fail(ErrorCode::NotFound,
-                         withLabel(u"orgId"_s, userText("provisioning.orgNotFound", u"there is no organisation %1"_s, orgId.value)));
 }
 
 Result<bool> ProvisioningService::applyDataSources(const Rules &rules)
 {
-    if (const QString directory = m_root + u"/datasources"_s; !isReadableDirectory(directory))
-        return keepObjectsOf(directory, m_store.hasProvisionedSources(), rules);
+    const QString directory = m_root + u"/datasources"_s;
+    if (!isReadableDirectory(directory))
+        return keepObjectsOf(directory, m_sources.hasProvisioned(), rules);
     UnreadItems unread(rules);
-    auto files = readDataSourceFiles(m_root, m_environment, unread);
-    keepOneDefault(files, rules.publish);
-    bool isComplete = true;
-    const auto note = [&](const QString &what, const Result<void> &done) {
-        if (!done)
-            rules.report(notApplied(what, done.error()));
-        isComplete = isComplete && done;
-    };
-    for (const DataSourcesFile &file : files) {
-        for (const DeletedSource &gone : file.deleted) {
-            if (isProvided(files, gone) || unread.mayInclude(gone.name))
-                continue;
-            if (const auto source = m_sources.byName(gone.orgId, gone.name))
-                note(gone.name, m_sources.remove(gone.orgId, *source, true));
-        }
-        for (const ProvisionedSource &source : file.sources)
-            note(file.path + u": "_s + source.draft.source.name, applySource(source, files));
-    }
-    for (const DataSourcesFile &file : files) { // now that their targets exist
-        for (const ProvisionedSource &each : file.sources) {
-            if (const auto source = m_sources.byName(each.orgId, each.draft.source.name))
-                note(file.path + u": "_s + source->name, m_correlations.provision(each.orgId, *source, each.correlations));
-        }
-    }
-    note(u"prune"_s, prune(files, rules.mayDelete && unread.isEmpty()));
-    return isComplete;
-}
-
-/// Removes what files with `prune: true` made and none provides any more, and remembers what such files provide now.
-Result<void> ProvisioningService::prune(const SourceFiles &files, bool mayDelete)
-{
-    const auto former = m_store.prunable();
-    if (!former)
-        return tl::unexpected(former.error());
-    std::vector<ProvisioningStore::Prunable> present;
-    for (const auto &each : *former) {
-        const auto source = m_sources.byId(each.orgId, each.id);
-        if (!source && source.error().code != ErrorCode::NotFound)
-            return tl::unexpected(source.error());
-        if (!source || isProvided(files, {each.orgId, source->name}))
-            continue;
-        if (!mayDelete)
-            present.push_back(each);
-        else if (auto done = m_sources.remove(each.orgId, *source, true); !done)
-            return done;
-        else
-            qCWarning(lcProvisioning) << "data source" << source->name << "was deleted, because no file provides it any more";
-    }
-    for (const DataSourcesFile &file : files) {
-        for (const ProvisionedSource &each : file.prunes ? file.sources : std::vector<ProvisionedSource>()) {
-            if (const auto source = m_sources.byName(each.orgId, each.draft.source.name))
-                present.push_back({source->id, each.orgId});
-        }
-    }
-    std::ranges::sort(present);
-    present.erase(std::ranges::unique(present).begin(), present.end());
-    return *former == present ? Result<void>() : m_store.setPrunable(present);
-}
-
-/// The source of that name; else the one of that uid, which has been renamed unless a file still provides it by its name.
-Result<std::optional<DataSource>> ProvisioningService::meantSource(const ProvisionedSource &wanted, const SourceFiles &files)
-{
-    const DataSource &source = wanted.draft.source;
-    auto found = m_sources.byName(wanted.orgId, source.name);
-    if (!found && found.error().code == ErrorCode::NotFound && !source.uid.isEmpty())
-        found = m_sources.byUid(wanted.orgId, source.uid).and_then([&](const DataSource &other) {
-            return isProvided(files, {wanted.orgId, other.name}) ? Result<DataSource>(fail(ErrorCode::NotFound, {})) : Result<DataSource>(other);
-        });
-    if (found)
-        return std::optional(*std::move(found));
-    return found.error().code == ErrorCode::NotFound ? Result<std::optional<DataSource>>(std::nullopt) : tl::unexpected(found.error());
-}
-
-Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, const SourceFiles &files)
-{
-    if (auto good = checkOrganisation(provisioned.orgId); !good)
-        return good;
-    DataSource &wanted = provisioned.draft.source;
-    const auto meant = meantSource(provisioned, files);
-    if (!meant)
-        return tl::unexpected(meant.error());
-    const std::optional<DataSource> &existing = *meant;
-    if (wanted.uid.isEmpty())
-        wanted.uid = existing ? existing->uid : uidOfName(wanted.name);
-    const auto markSecrets = [&](const DataSource &saved) { return m_secrets.mark(provisioned.orgId, saved.id, provisioned.draft); };
-    if (!existing)
-        return m_sources.create(provisioned.orgId, provisioned.draft).and_then(markSecrets);
-    DataSource same = *existing;
-    same.id = {};
-    same.version = wanted.version;
-    same.secretNames = wanted.secretNames;
-    const auto comparable = [](const DataSource &source) {
-        return std::tie(source.uid, source.name, source.type, source.access, source.url, source.user, source.database, source.basicAuth,
-                        source.basicAuthUser, source.withCredentials, source.isDefault, source.jsonData, source.isReadOnly);
-    };
-    DataSourceDraft change = provisioned.draft;
-    change.secrets = TRY(m_secrets.changes(provisioned.orgId, *existing, provisioned.draft));
-    if (change.secrets.isEmpty() && comparable(same) == comparable(wanted))
-        return markSecrets(*existing);
-    return m_sources.update(provisioned.orgId, *existing, change, true).and_then(markSecrets);
+    return rules.hasChangeIn(directory) ? m_sources.apply(readDataSourceFiles(m_root, m_environment, unread), unread) : true;
 }
 
 Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
@@ -287,7 +168,7 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     if (const QString directory = m_root + u"/dashboards"_s; !isReadableDirectory(directory))
         return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
-    const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    const auto providers = readDashboardProviders(m_root, m_environment, unread, m_standIns);
     m_places.beginPass(providers);
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
@@ -313,17 +194,19 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
 
 Result<bool> ProvisioningService::applyProvider(const DashboardProvider &provider, const Rules &rules)
 {
-    if (auto good = checkOrganisation(provider.orgId); !good)
-        return tl::unexpected(good.error());
+    TRY(requireProvisionedOrganisation(m_database, provider.orgId));
     if (!QDir(provider.path).exists())
         return fail(ErrorCode::NotFound,
                     withLabel(u"options.path"_s, userText("provisioning.folderNotFound", u"there is no folder %1"_s, provider.path)));
     if (!isReadableDirectory(provider.path))
         return keepObjectsOf(provider.path, true, rules);
-    const auto isComplete = applyFiles(provider, rules);
+    if (!rules.changedFiles)
+        TRY(ProvisioningStore(m_database).allowChanges(provider.orgId, provider.name, provider.allowsUiUpdates));
+    const QStringList named = dashboardFilesOf(provider);
+    const auto isComplete = applyFiles(provider, named, rules);
     if (!isComplete || !rules.mayDelete || !rules.continuesOnError())
         return isComplete;
-    return deleteUnnamed(provider, rules).map([&] { return *isComplete; });
+    return deleteUnnamed(provider, {named.begin(), named.end()}, rules).map([&] { return *isComplete; });
 }
 
 /// What came from a provider that no file has any more stays, for nothing says whether it may be deleted, and may be changed and
@@ -364,13 +247,18 @@ Result<ProvisioningService::File> ProvisioningService::readFile(const DashboardP
     return File{.path = path, .content = *std::move(dashboard), .checksum = checksumOfFile(provider, bytes)};
 }
 
-Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, const Rules &rules)
+Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, const QStringList &named, const Rules &rules)
 {
     auto known = m_dashboardsStore.provisionedBy(provider.orgId, provider.name);
     if (!known)
         return tl::unexpected(known.error());
     bool isComplete = true;
-    for (const QString &path : dashboardFilesOf(provider)) {
+    QSet<QString> applied;
+    for (const DashboardsStore::Provisioned &each : *known)
+        applied.insert(each.externalId);
+    for (const QString &path : named) {
+        if (applied.contains(path) && !rules.hasChanged(provider.path + u'/' + path))
+            continue;
         if (!rules.continuesOnError())
             return false;
         const auto done = readFile(provider, path).and_then([&](const File &file) { return applyFile(provider, file, *known); });
@@ -383,9 +271,8 @@ Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, 
 
 /// Deletes the dashboards whose files are gone, or leaves them to people: if the provider says so, or if its folder was empty when the
 /// node started, for then it was rather not mounted. Asks the database again, for a file that moved gave its dashboard another name.
-Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provider, const Rules &rules)
+Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provider, const QSet<QString> &named, const Rules &rules)
 {
-    const QStringList named = dashboardFilesOf(provider);
     const bool isDeleted = !provider.disablesDeletion && (rules.mayDeleteAll || !named.isEmpty());
     const auto known = m_dashboardsStore.provisionedBy(provider.orgId, provider.name);
     if (!known)

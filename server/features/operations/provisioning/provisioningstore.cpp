@@ -1,5 +1,6 @@
 #include "features/operations/provisioning/provisioningstore.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,6 +35,18 @@ Result<bool> ProvisioningStore::hasProvisionedSources()
         .selectOne(u"SELECT 1 FROM data_source WHERE read_only <> 0 OR id IN (SELECT data_source_id FROM prunable_source) LIMIT 1"_s, {},
                    [](const Row &) { return true; })
         .map([](std::optional<bool> row) { return row.has_value(); });
+}
+
+Result<void> ProvisioningStore::allowChanges(OrgId orgId, const QString &provider, bool allows)
+{
+    const auto others =
+        TRY(m_database.select(u"SELECT d.id, d.uid FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"
+                              " WHERE d.org_id = ? AND p.provider = ? AND p.allows_changes <> ?"_s,
+                              {orgId, provider, allows}, [](const Row &row) { return std::pair(row.integer(0), row.text(1)); }));
+    for (const auto &[id, uid] : others)
+        TRY(m_database.executePublishing({u"dashboard"_s, uid},
+                                         u"UPDATE dashboard_provisioning SET allows_changes = ? WHERE dashboard_id = ?"_s, {allows, id}));
+    return {};
 }
 
 Result<void> ProvisioningStore::setPrunable(const std::vector<Prunable> &sources)

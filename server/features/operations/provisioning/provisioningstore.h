@@ -32,6 +32,8 @@ public:
     Result<void> setPrunable(const std::vector<Prunable> &sources);
     /// Whether any data source is prunable or read-only. Other provisioned ones cannot be told from those of users.
     [[nodiscard]] Result<bool> hasProvisionedSources();
+    /// Sets whether users may save the dashboards of @p provider.
+    Result<void> allowChanges(OrgId orgId, const QString &provider, bool allows);
 
 private:
     Database &m_database;

@@ -57,20 +57,18 @@ Result<ProvisioningTurn::Votes> ProvisioningTurn::votes(const QString &print)
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
 {
-    m_hash.set(m_provisioning.filesHash());
+    if (m_hash.previousReleaseMayRun)
+        m_hash.previousReleaseMayRun = TRY(previousReleaseMayRun(m_database));
+    const std::vector<ScannedFile> files = m_provisioning.scan();
+    const std::function former = [&] { return m_provisioning.formerHashOf(files); };
+    m_hash.set(files, m_hash.previousReleaseMayRun ? former : nullptr);
     return resume(again);
-}
-
-/// Hashes the fingerprint instead of the files, because they may contain secrets.
-QString ProvisioningTurn::hashToKeep(const QString &print) const
-{
-    return QString::fromLatin1(sha256Hex(print.toUtf8() + provisioningHashSuffix(mayHaveNamedTrees(m_provisioning.root()))));
 }
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
 {
     const QString print = m_print(m_hash.value());
-    const QString kept = hashToKeep(print);
+    const QString kept = m_hash.toKeep(m_print);
     const auto applied = m_store.applied();
     const auto isDeletionDue = applied.and_then([&](const auto &) { return m_provisioning.isDeletionDue(); });
     if (!isDeletionDue)
@@ -83,6 +81,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const bool isDone = !again && (applied->hash == kept || isSettled);
     if (isDone && !isSettled)
         m_hash.setFaults({});
+    if (applied->hash == kept && applied->hasDeleted)
+        m_hash.settle(kept);
     if (isDone && applied->hasDeleted && !*isDeletionDue)
         return catchUp();
     const auto votes = this->votes(print);
@@ -96,7 +96,9 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const auto lease = m_leases.take(m_database, leaseName, leaseTime);
     if (!lease || !*lease)
         return lease.map([](const auto &) { return Outcome::Busy; });
-    auto outcome = apply({kept, mayDelete}, **lease);
+    auto outcome = m_store.applied().and_then([&](const ProvisioningStore::Applied &latest) { // another node may have been quicker
+        return apply({kept, mayDelete}, **lease, again && latest.hash == kept ? std::nullopt : m_hash.changedSince(latest.hash));
+    });
     const auto released = m_leases.release(m_database, **lease);
     return outcome && !released ? tl::unexpected(released.error()) : outcome;
 }
@@ -123,7 +125,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::catchUp()
 }
 
 /// What could not be saved is tried again; what could not be read waits for other files.
-Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStore::Applied &wanted, const Lease &lease)
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStore::Applied &wanted, const Lease &lease,
+                                                          std::optional<QSet<QString>> changedFiles)
 {
     const AuditScope audit(PendingEvent::Provisioning);
     ProvisioningHash::Faults faults;
@@ -141,8 +144,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
             faults.ofFile = text;
     };
     const auto reportDirectory = [&](const QString &path) {
-        report(userText("provisioning.directoryUnreadable",
-                        u"the directory %1 is missing or unreadable, so its objects are kept: restore it, or create an empty one"_s, path));
+        report(unreadableDirectoryText(path));
         faults.directories.append(path);
     };
     const ProvisioningService::Rules rules{.mayDelete = wanted.hasDeleted,
@@ -151,18 +153,10 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
                                            .publish = tell,
                                            .report = report,
                                            .reportFile = reportFile,
-                                           .reportDirectory = reportDirectory};
+                                           .reportDirectory = reportDirectory,
+                                           .changedFiles = std::move(changedFiles)};
     const bool mayMoveFlattened = TRY(m_provisioning.mayMoveFlattened());
-    const auto hasSources = m_provisioning.applyDataSources(rules);
-    if (!hasSources)
-        return tl::unexpected(hasSources.error());
-    const auto hasDashboards = m_provisioning.applyDashboards(rules);
-    if (!hasDashboards)
-        return tl::unexpected(hasDashboards.error());
-    const auto hasOthers = m_provisioning.applyOthers(rules);
-    if (!hasOthers)
-        return tl::unexpected(hasOthers.error());
-    const bool isSaved = *hasSources && *hasDashboards && *hasOthers;
+    const bool isSaved = TRY(m_provisioning.apply(rules));
     const QString hash = isSaved && faults.texts.isEmpty() ? wanted.hash : hashWithFaults(wanted.hash);
     faults.texts.removeDuplicates();
     faults.directories.removeDuplicates();
@@ -172,7 +166,10 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
         m_hash.caughtUp = ProvisioningHash::CaughtUp::Yes;
     if (!isSaved && !rules.continuesOnError())
         return Outcome::Applied;
-    return record({hash, wanted.hasDeleted}, lease, isSaved).map([] { return Outcome::Applied; });
+    TRY(record({hash, wanted.hasDeleted}, lease, isSaved));
+    if (wanted.hasDeleted)
+        m_hash.settle(hash);
+    return Outcome::Applied;
 }
 
 Result<void> ProvisioningTurn::record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited)

@@ -1,10 +1,9 @@
 #include "features/operations/provisioning/unusedfiles.h"
 
-#include "features/operations/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/filefacts.h"
 #include "platform/config/spelling.h"
 
 #include <QDir>
-#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -25,12 +24,12 @@ struct UsedPaths
 
     void addWithReferences(const QString &path)
     {
-        static const QRegularExpression reference(uR"(\$__file\{([^}]+)\})"_s);
+        constexpr auto prefix = "$__file{"_L1;
         add(path);
-        QFile file(path);
-        const QString text = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.read(4 << 20)) : QString();
-        for (const QRegularExpressionMatch &match : reference.globalMatch(text))
-            add(match.captured(1));
+        for (const QString &reference : referencesInFile(path)) {
+            if (reference.startsWith(prefix))
+                add(reference.sliced(prefix.size()).chopped(1));
+        }
     }
 
     QSet<QString> all;
@@ -64,7 +63,8 @@ QString whyUnused(const QFileInfo &entry, const QDir &root, const QStringList &f
 
 } // namespace
 
-QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders,
+                               const StandIns &standIns)
 {
     const QDir directory(root);
     const QStringList folders = QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders;
@@ -75,7 +75,7 @@ QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString>
             used.addWithReferences(path);
     }
     UnreadItems unreported;
-    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unreported)) {
+    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unreported, standIns)) {
         for (const QString &path : dashboardFilesOf(provider))
             used.add(QDir(provider.path).filePath(path));
     }

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "features/alerting/files/filenotifications.h"
+#include "features/alerting/routing/notificationsservice.h"
+#include "features/operations/provisioning/appliedentries.h"
+
+namespace mdash {
+
+/// Brings the document of one organisation to what its files say. An entry that fails leaves its object as it is. Use it once, within
+/// NotificationsService::changeTogether().
+struct NotificationsUpdate
+{
+    NotificationsService &service;
+    NotificationDocument &document;
+    const FileNotifications &wanted; // with encrypted secrets
+    const Principal caller;
+    const UnreadItems &unread;
+    const AppliedEntries &fromFiles; // the integrations that a file has ever had
+
+    UserTextList faults{};
+
+    void run();
+
+private:
+    /// Returns false and notes a fault if @p edit fails.
+    bool attempt(const EntryOrigin &origin, const UserText &what, const std::function<Result<void>(NotificationDocument &)> &edit);
+    bool note(const EntryOrigin &origin, const UserText &what, const Result<void> &done);
+    void putMuteTimingsAndTemplates();
+    void followRenames();
+    void putContactPoints();
+    bool isTakenOut(const StoredIntegration &integration, const QString &pointName);
+    void putInhibitRules();
+    Result<void> putPolicies();
+    void removeDeleted();
+    [[nodiscard]] ProvisionedNotifications provided() const;
+};
+
+} // namespace mdash
