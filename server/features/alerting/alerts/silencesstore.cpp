@@ -64,8 +64,8 @@ bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const Al
         acknowledged.hasWorsened = isWorseThanAcknowledged(acknowledged, instance);
         silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxDuration;
     } else {
-        const bool isGone = instance.state == AlertState::Pending || instance.reason == "Paused" || instance.reason == "Error" ||
-                            (instance.reason == "MissingSeries" && !isMissingNormal);
+        const bool isGone =
+            instance.state == AlertState::Pending || instance.reason == "Error" || (instance.reason == "MissingSeries" && !isMissingNormal);
         silence.endsAt = std::min(before, now + Millis(isGone ? acknowledged.idleMs : 0));
     }
     return silence.endsAt != before;

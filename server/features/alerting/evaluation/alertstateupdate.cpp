@@ -167,12 +167,15 @@ private:
     /// A firing alert whose rule was moved or renamed lasts until its successor fires or is seen to be false. Returns false for any other.
     bool followSuccessor(AlertInstance &one)
     {
-        if (!one.isFiring() || one.lastTick == m_tick || isOfSource(one) || (one.reason != "Updated" && !hasOutdatedLabels(m_rule, one)))
+        if (!one.isFiring() || one.lastTick == m_tick || isOfSource(one))
+            return false;
+        const bool isMoved = one.reason == "Updated" || hasOutdatedLabels(m_rule, one);
+        if (!isMoved && one.startsAt >= m_rule.rule.updatedAt) // otherwise an edit may have removed a label, or made it a template
             return false;
         if (!m_successors)
             m_successors.emplace(m_rule, m_update.instances, m_tick);
         const AlertInstance *successor = m_successors->of(one);
-        if (!successor)
+        if (!successor || (!isMoved && successor->since <= one.startsAt))
             return false;
         if (successor->isFiring())
             m_unknown.erase(one.labelsHash);
@@ -466,6 +469,8 @@ private:
         one.reason = reason;
         if (state == AlertState::Normal && wasNormal)
             return;
+        if (wasNormal && !texts) // the values are those of an earlier firing
+            one.value.clear();
         const bool hasOtherTexts = updateTexts(one, texts);
         if (setStateReason(one, shownReason(state, reason)) || hasOtherTexts)
             m_update.changed.insert(one.labelsHash);

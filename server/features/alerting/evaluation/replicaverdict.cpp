@@ -29,10 +29,10 @@ Truth truthOfServer(const AlertInstance &alert, const AlertWitness &witness, con
     return Truth::False;
 }
 
-/// An alert that began before its data source had replicas was seen by the first server.
+/// An alert that began before its data source had replicas was seen by the first server, unless a failure has raised it.
 std::vector<AlertWitness> knownWitnessesOf(const AlertInstance &alert, const ReplicaEvidence &evidence)
 {
-    const bool isOfFailure = alert.reason == "Error" || alert.reason == "NoData";
+    const bool isOfFailure = (alert.reason == "Error" && alert.value.empty()) || alert.reason == "NoData";
     if (!alert.witnesses.empty() || isOfFailure || alert.state == AlertState::Normal)
         return alert.witnesses;
     return {{std::to_underlying(evidence.servers.front().id)}};
@@ -43,12 +43,14 @@ std::vector<AlertWitness> knownWitnessesOf(const AlertInstance &alert, const Rep
 Truth joinVerdicts(const AlertInstance &alert, const ReplicaEvidence &evidence)
 {
     const std::vector<AlertWitness> witnesses = knownWitnessesOf(alert, evidence);
-    bool isUnknown = false, hasLostWitness = false, hasWitness = false;
+    bool isUnknown = false;
+    std::map<DataSourceId, bool> hasWitnessLeft; // for each data source that has a witness
     for (std::size_t i = 0; i < evidence.servers.size(); ++i) {
         const auto found = findWitness(witnesses, evidence.servers[i]);
         const bool isWitness = found != witnesses.end();
         const AlertWitness witness = isWitness ? *found : AlertWitness{.isTrue = false};
-        (evidence.servers[i].isDown ? hasLostWitness : hasWitness) |= isWitness;
+        if (isWitness)
+            hasWitnessLeft[evidence.servers[i].source] |= !evidence.servers[i].isDown;
         if (evidence.servers[i].isDown)
             continue;
         const Truth truth = truthOfServer(alert, witness, evidence, i);
@@ -56,7 +58,8 @@ Truth joinVerdicts(const AlertInstance &alert, const ReplicaEvidence &evidence)
             return Truth::True;
         isUnknown |= truth == Truth::Unknown && (alert.isFiring() || witness.isTrue);
     }
-    return isUnknown || (hasLostWitness && !hasWitness) ? Truth::Unknown : Truth::False;
+    const bool hasLostWitnesses = std::ranges::any_of(hasWitnessLeft, [](const auto &source) { return !source.second; });
+    return isUnknown || hasLostWitnesses ? Truth::Unknown : Truth::False;
 }
 
 bool lacksAllWitnesses(const AlertInstance &alert, const ReplicaEvidence &evidence)
@@ -68,15 +71,18 @@ bool lacksAllWitnesses(const AlertInstance &alert, const ReplicaEvidence &eviden
 
 bool updateWitnesses(AlertInstance &alert, const ReplicaEvidence &evidence)
 {
+    constexpr int maxContradictions = 3;
+    const bool isSeen = std::ranges::count(evidence.verdicts, AlertOutcome::Verdict::True) > 0;
     std::vector<AlertWitness> updated;
     for (std::size_t i = 0; i < evidence.servers.size(); ++i) {
         const auto found = findWitness(alert.witnesses, evidence.servers[i]);
         AlertWitness witness = found == alert.witnesses.end() ? AlertWitness{std::to_underlying(evidence.servers[i].id), false} : *found;
         if (evidence.servers[i].isKnown) {
             const Truth truth = truthOfServer(alert, witness, evidence, i);
-            witness = {witness.server, truth != Truth::False, truth == Truth::Unknown ? witness.missed + 1 : 0};
+            witness = {witness.server, truth != Truth::False, truth == Truth::Unknown ? witness.missed + 1 : 0,
+                       truth == Truth::False && isSeen ? witness.contradicted + 1 : 0};
         }
-        if (witness.isTrue || found != alert.witnesses.end())
+        if (witness.isTrue || (found != alert.witnesses.end() && witness.contradicted < maxContradictions))
             updated.push_back(witness);
     }
     if (updated.empty()) // a server that was removed must not be replaced by the first one

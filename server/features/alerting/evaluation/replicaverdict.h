@@ -7,7 +7,8 @@
 
 // What the replicas of a data source together say about one alert. Pure.
 //
-// 1. Each server gives the alert a value, from its own data alone. A witness is a server that has seen it true since it was last normal.
+// 1. Each server gives the alert a value, from its own data alone. A witness is a server that has seen it true since it was last normal,
+//    and has not since found it false three times in a row while another found it true.
 //
 //    | the server's result                                                    | value    |
 //    |------------------------------------------------------------------------|----------|
@@ -25,7 +26,7 @@
 //    | a server says true                                                     | true     |
 //    | the alert fires, and a server says unknown                             | unknown  |
 //    | it is pending, and a server that last saw it true says unknown         | unknown  |
-//    | it has witnesses among the data source's servers, and all are left out | unknown  |
+//    | it has witnesses among one data source's servers, and all are left out | unknown  |
 //    | otherwise                                                              | false    |
 //
 // Unknown keeps the state: it neither ends an alert or a pending period, nor starts a recovery period, nor lets a pending alert fire.

@@ -32,6 +32,7 @@ struct AlertWitness
     quint32 server = 0; // a ServerId
     bool isTrue = true; // in its last complete result
     int missed = 0; // complete results since then that lack the series; not stored
+    int contradicted = 0; // results in a row that were false while another server's was true; not stored
 };
 
 /// One label set of a rule and its state: a row of alert_instance. Times are by the database's clock.

@@ -27,7 +27,8 @@ bool mayOtherReplicaDoBetter(const std::optional<Error> &error)
 
 QueriedServer queriedServerOf(const DataSourceSettings &replica, ReplicaMonitor &monitor)
 {
-    const auto id = static_cast<ServerId>(sha256Hex(replica.uid + ' ' + replica.url).first(8).toUInt(nullptr, 16));
+    const std::string url = replica.url.substr(0, replica.url.find_last_not_of('/') + 1);
+    const auto id = static_cast<ServerId>(sha256Hex(replica.uid + ' ' + url).first(8).toUInt(nullptr, 16));
     return {id, replica.id, replica.replica, monitor.isDown(replica)};
 }
 

@@ -52,7 +52,9 @@ private Q_SLOTS:
         QTest::newRow("a server that is down is left out") << true << "TT DF" << "TF";
         QTest::newRow("unless it is the only witness") << true << "TF DF DA FF" << "TUUF";
         QTest::newRow("until another one has seen the alert") << true << "TF DT DF" << "TTF";
-        QTest::newRow("or it is removed") << true << "TF DF -F" << "TUF";
+        QTest::newRow("a witness that lags can end it") << true << "TT TF TF DF" << "TTTF";
+        QTest::newRow("but not one that has lost its data") << true << "TT TF TF TF DF" << "TTTTU";
+        QTest::newRow("an only witness that is removed ends it") << true << "TF DF -F" << "TUF";
         QTest::newRow("a missing series is false after two evaluations") << true << "TA AA AA" << "TUF";
     }
 
@@ -67,6 +69,25 @@ private Q_SLOTS:
         for (const QString &letters : evaluations.split(u' '))
             values += QLatin1Char("FUT"[std::to_underlying(joined.evaluate(letters.toStdString()))]);
         QCOMPARE(values, expected);
+    }
+
+    void anAlertOnTwoSources_waitsForTheOnlyWitnessOfEither()
+    {
+        using enum AlertOutcome::Verdict;
+        const AlertInstance alert{.state = AlertState::Alerting, .witnesses = {{1}, {3}}};
+        const std::vector<AlertOutcome::Server> servers{{{ServerId{1}, DataSourceId{1}, 0, true}, false},
+                                                        {{ServerId{2}, DataSourceId{1}}, true},
+                                                        {{ServerId{3}, DataSourceId{2}}, true}};
+        const std::vector verdicts{Absent, False, False};
+        QCOMPARE(joinVerdicts(alert, {servers, verdicts}), Truth::Unknown);
+    }
+
+    void anAlertThatAFailureKeeps_wasSeenByTheFirstServer_butNotOneThatItHasRaised()
+    {
+        JoinedAlert kept{{.state = AlertState::Alerting, .reason = "Error", .value = "[ var='A' labels={} value=1 ]"}};
+        JoinedAlert raised{{.state = AlertState::Alerting, .reason = "Error"}};
+        QCOMPARE(kept.evaluate("DF"), Truth::Unknown);
+        QCOMPARE(raised.evaluate("DF"), Truth::False);
     }
 
     void aLateResult_countsOnlyIfTheServerHasNoNewerOne()
