@@ -71,14 +71,22 @@ def test_files_and_directories_that_are_not_read_are_named(make_node):
         assert set(re.findall(r"provisioning/(\S+) is not read", output)) == {"alerting/rules", "datasources/a.yaml.j2", "alerts"}
 
 
-@pytest.mark.parametrize("right, wrong, warning", [("object_matchers", "objectMatchers", "matches every alert"),
-                                                   ("group_by: [alertname]", "name: payments", "only the default tree")])
-def test_a_policy_that_routes_otherwise_than_it_reads_loads_with_a_cluster_warning(make_node, right, wrong, warning):
+@pytest.mark.parametrize("right, wrong, receiver, warning", [
+    ("object_matchers", "objectMatchers", "grafana-default-email", "matches every alert"),
+    ("group_by: [alertname]", "name: payments", "hook", "only the default tree")])
+def test_a_policy_that_routes_otherwise_than_it_reads_raises_a_cluster_warning(make_node, right, wrong, receiver, warning):
     node = make_node()
     write(node, "alerting/a.yaml", EXAMPLES["alerting"].replace(right, wrong))
     api = node.start().api()
-    assert api("GET", "/api/v1/provisioning/policies").json()["receiver"] == "hook"
+    assert api("GET", "/api/v1/provisioning/policies").json()["receiver"] == receiver
     wait_until(lambda: warning in api("GET", "/api/cluster").text, 30, "the warning appears", 0.2)
+
+
+@pytest.mark.parametrize("right, wrong", [("object_matchers", "objectMatchers"), ("password: p", "password: $UNSET")])
+def test_the_strict_check_fails_on_lost_matchers_and_secrets(make_node, right, wrong):
+    node = make_node()
+    write(node, "alerting/a.yaml", EXAMPLES["alerting"].replace(right, wrong))
+    assert node.run("check-config", "--strict").returncode == 1
 
 
 def test_a_readme_is_no_lost_function(make_node):

@@ -308,6 +308,25 @@ private Q_SLOTS:
         }
     }
 
+    void anAlertThatHasLostALabel_waitsForItsSuccessor_alsoAfterAFailure()
+    {
+        m_rule.labels["owner"] = "storage";
+        at(10, {"a"});
+        const std::string earlier = instanceOf("host", "a")->labelsHash;
+        m_rule.labels.erase("owner");
+        m_rule.pendingFor = 1min;
+        m_rule.execErrState = ExecErrState::KeepLast;
+        m_rule.updatedAt = fromEpochMillis(15'000);
+        follow(advanceChanged(PreparedRule(m_rule), m_instances, foundError(fromEpochMillis(20'000))));
+        for (qint64 second = 30; second < 90; second += 10) {
+            at(second, {"a"});
+            QCOMPARE(m_instances.at(earlier).state, AlertState::Alerting);
+        }
+        at(90, {"a"});
+        QCOMPARE(m_instances.at(earlier).state, AlertState::Normal);
+        QCOMPARE(m_instances.at(earlier).reason, "Updated");
+    }
+
     void changedRule_neverEndsOrRestartsAnAlertWhoseConditionHolds()
     {
         for (quint32 seed = 1; seed <= 50; ++seed) {
