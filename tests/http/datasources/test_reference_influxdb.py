@@ -21,6 +21,7 @@ The steps of the plugin's browser half:
 import json
 
 import pytest
+import requests
 
 from sourceclient import BEGIN, SourceClient, custom_variable, ad_hoc_variable, lines_of
 from sourceservers.referencesources import InfluxDb
@@ -136,7 +137,7 @@ def test_a_viewer_can_enter_values_but_not_identifiers(node, source):
 
 
 def test_a_misspelt_database_fails_the_test_but_an_empty_one_passes(source, server):
-    server.load("empty", [])
+    requests.post(server.url + "/query", params={"q": "CREATE DATABASE empty"}, auth=server.account).raise_for_status()
     stored = source.api("GET", source.path).json()
     misspelt, empty = (source.api("POST", source.path + "/test", json=stored | {"jsonData": {"dbName": name}}).json()
                        for name in ("metrcs", "empty"))

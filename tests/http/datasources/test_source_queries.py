@@ -345,5 +345,7 @@ def test_administrators_see_the_connectivity_and_usage_of_a_source(graphite, ela
     own = [{"uid": graphite.uid, "title": graphite.uid}]
     assert api("GET", graphite.path + "/usage").json() == {
         "dashboards": own, "libraryPanels": own, "rules": [{"uid": "busy", "title": "busy"}], "more": False}
+    api("DELETE", "/api/v1/provisioning/alert-rules/busy").raise_for_status()
+    assert [(each["kind"], each["titles"]) for each in api("GET", graphite.path + "/usage").json()["uses"]] == [("trash", ["busy"])]
     beyond = api("GET", "/api/datasources", params={"query": graphite.uid.upper(), "limit": 1, "page": 2})
     assert (beyond.json(), beyond.headers["X-Total-Count"]) == ([], "1")
