@@ -144,6 +144,47 @@ def test_references_of_a_rule_must_exist_block_deletion_and_follow_renames(api):
     assert ok(api("GET", f"{RULES}/paging"))["notification_settings"] == {**settings, "receiver": "on call"}
 
 
+@pytest.mark.on_each_database
+def test_deleted_rules_follow_renames_and_can_be_restored_elsewhere(api):
+    point = contact_point(api, "leaving")
+    contact_point(api, "staying")
+    create(api, "trashed", notification_settings={"receiver": "leaving"})
+    ok(api("DELETE", f"{FORMS}/trashed"))
+    ok(api("PUT", f"{POINTS}/leaving", json={**point, "name": "left"}, headers={"X-Disable-Provenance": "true"}), 202)
+    assert [one["receivers"] for one in ok(api("GET", TRASH))["rules"] if one["uid"] == "trashed"] == [["left"]]
+    assert api("DELETE", f"{POINTS}/leaving").ok
+    assert '"left"' in ok(api("POST", f"{TRASH}/trashed/restore", json={}), 400)["message"]
+    restored = ok(api("POST", f"{TRASH}/trashed/restore", json={"title": "Back", "group": "new", "receiver": "staying"}))["rule"]
+    assert (restored["title"], restored["ruleGroup"], restored["notification_settings"]) == ("Back", "new", {"receiver": "staying"})
+
+
+@pytest.mark.parametrize("has_neighbour, seconds", [(False, 60), (True, 300)])
+def test_a_version_is_restored_with_its_place_but_changes_no_other_rule(api, has_neighbour, seconds):
+    def place(form):
+        return form["rule"]["folderUID"], form["rule"]["ruleGroup"], form["intervalSeconds"]
+
+    form = create(api, "moved", ruleGroup="first")
+    ok(api("PUT", f"{FORMS}/moved", json={"rule": {**form["rule"], "folderUID": "dev", "ruleGroup": "second"}, "intervalSeconds": 10}))
+    if has_neighbour:
+        ok(api("POST", FORMS, json={"rule": rule("neighbour", ruleGroup="first"), "intervalSeconds": 300}))
+    assert place(ok(api("POST", f"{FORMS}/moved/restore", json={"version": 1}))) == ("dev", "second", 10)
+    assert place(ok(api("POST", f"{FORMS}/moved/restore", json={"version": 1, "withPlace": True}))) == ("ops", "first", seconds)
+
+
+def test_a_mute_timing_is_renamed_and_changed_in_one_save(api):
+    contact_point(api, "muted")
+    ok(api("POST", f"{PROVISIONING}/mute-timings", json={"name": "old", "time_intervals": []},
+           headers={"X-Disable-Provenance": "true"}), 201)
+    create(api, "quiet", notification_settings={"receiver": "muted", "mute_time_intervals": ["old"]})
+    config = ok(api("GET", CONFIG))
+    [timing] = [one for one in config["alertmanager_config"]["mute_time_intervals"] if one["name"] == "old"]
+    timing.update(name="new", time_intervals=[{"weekdays": ["monday"]}])
+    ok(api("POST", CONFIG, json=config), 409)
+    timing.update(renamedFrom="old")
+    ok(api("POST", CONFIG, json=config), 202)
+    assert ok(api("GET", f"{RULES}/quiet"))["notification_settings"]["mute_time_intervals"] == ["new"]
+
+
 def test_the_configuration_has_versions(api):
     contact_point(api, "earlier")
     earlier = ok(api("GET", CONFIG))

@@ -230,9 +230,9 @@ def test_an_export_can_be_imported(node, org):
     assert all("sns integration" in text or "[aws_identity]" in text for text in texts)
     assert any("cannot send: sigv4.region" in text for text in texts)
     assert "not-to-be-shown" in exports(other)["contact-points"]
-    theirs, ours = ([text.partition("# Not exported: ") for text in exports(each).values()] for each in (other, org))
-    assert [sorted(text.split()) for text, _, _ in theirs] == [sorted(text.split()) for text, _, _ in ours]
-    assert [omitted.partition(".")[0] for _, _, omitted in ours] == ["", "the templates", "the inhibition rules", ""]
+    theirs, ours = ([sorted(text.split()) for text in exports(each).values()] for each in (other, org))
+    assert theirs == ours
+    assert "templates:" in exports(other)["contact-points"] and "inhibitionRules:" in exports(other)["policies"]
 
 
 def test_exports_for_terraform(org):

@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/inhibitionmerge.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -424,7 +425,7 @@ bool NotificationsMerge::joinTree(NotificationPolicy tree, const ImportLocation 
                                    u"the policy tree is provisioned, so routes can only be imported with \"separate\""_s));
         return false;
     }
-    if (branch != root.routes.end()) {
+    if (branch != root.routes.end() && std::ranges::count(tree.routes, policyText(*branch), policyText) == 0) {
         if (isMerge && !isOwned(*branch)) {
             m_all.skip(place, changedSinceImport);
             return false;
@@ -459,12 +460,14 @@ void NotificationsMerge::addTree(NotificationPolicy tree, const ImportLocation &
     if (m_all.routeJoin != RouteJoin::Separate && !isJoined)
         m_all.record(place,
                      userText("import.shadowRoutesSeparate", u"in shadow mode, routes always stay separate from the other policies"_s));
+    m_all.keepsOrigins = (isJoined || !isBeside) && !m_isShadowed && readsOriginLabel(tree, m_all.inhibitRules);
     const std::string before = policyText(m_document.policies);
     if (!(isJoined ? joinTree(tree, place) : isBeside ? putBranch(tree, place) : replaceRoot(tree, place)))
         return;
     m_all.report.policies = policiesInTree(tree);
     m_all.changesRoutes = policyText(m_document.policies) != before;
-    m_all.keepsOrigins = (isJoined || !isBeside) && !m_isShadowed && readsOriginLabel(tree, m_all.inhibitRules);
+    if (const auto branch = std::ranges::find(tree.routes, m_origin.name(), originOfBranch); branch != tree.routes.end())
+        m_origin.writes(importedObject(*branch));
 }
 
 void NotificationsMerge::addNamedTree(NotificationPolicy tree, const ImportLocation &place)
