@@ -1337,6 +1337,22 @@ qtTrId("alerting.unreadableMatcher");
 qtTrId("alerting.exportFile");
 //% "Provisioning file (%1)"
 qtTrId("alerting.exportAs");
+//% "All alerting, without secrets (YAML)"
+qtTrId("alerting.exportAll");
+//% "All alerting, with secrets (YAML)"
+qtTrId("alerting.exportAllWithSecrets");
+//% "Taken from the group."
+qtTrId("alerting.intervalOfGroup");
+//% "Deleted rules use it: %1."
+qtTrId("alerting.usedInTrash");
+//% "These call a template that will no longer exist: %1."
+qtTrId("alerting.templateCalledBy");
+//% "As it was"
+qtTrId("alerting.asItWas");
+//% "Also restore its folder, group and interval"
+qtTrId("alerting.restorePlace");
+//% "A group that has other rules keeps its interval. Restoring neither pauses nor resumes the rule."
+qtTrId("alerting.restoreKeeps");
 //% "OAuth2"
 qtTrId("alerting.oauthSettings");
 //% "Proxy and redirects"

@@ -158,7 +158,7 @@ describe('routing', () => {
       alertmanager_config: { ...theirs, route: { ...theirs.route, repeat_interval: '9h' } },
     })
     await press(page, 'Save policies')
-    await waitForText('Someone else changed this')
+    await waitForText(/Someone else changed this.*\+ repeat_interval: 9h/s)
     await press(page, 'Save policies')
     await page.getByText('Your policy changes are not saved.').waitFor({ state: 'detached' })
     assert.deepEqual((await routing()).route.routes, [

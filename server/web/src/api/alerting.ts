@@ -115,6 +115,8 @@ export const findFiring = (fingerprint: string, signal: AbortSignal) =>
   get(withQuery(`${apiOf()}/alerts`, { fingerprint, details: true }), array(activeDecoder), signal)
 export const saveSilence = (draft: SilenceDraft, alertmanager?: string): Promise<Result<{ silenceID: string }>> =>
   request(`${apiOf(alertmanager)}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
+export const getSilence = (id: string, alertmanager?: string): Promise<Result<Silence>> =>
+  request(`${apiOf(alertmanager)}/silence/${encodeURIComponent(id)}`, silenceDecoder)
 export const expireSilence = (id: string, alertmanager?: string): Promise<Result<null>> =>
   request(`${apiOf(alertmanager)}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 

@@ -54,7 +54,7 @@ const timeIntervalDecoder = editable(
   },
 )
 /** Time intervals are sent back unchanged, because the server rejects a configuration that alters a provisioned mute timing. */
-const muteTimingDecoder = editable({ name: string, time_intervals: listOf(unknown) }, { provenance: string })
+const muteTimingDecoder = editable({ name: string, time_intervals: listOf(unknown) }, { provenance: string, renamedFrom: string })
 const inhibitionDecoder = editable(
   {},
   {
@@ -105,6 +105,7 @@ const notifierDecoder = object({
   name: string,
   deliverable: withDefault(boolean, true),
   mayRepeat: flagOrFalse,
+  warnings: listOf(string),
   options: listOf(optionDecoder),
 })
 const deliveryDecoder = object({

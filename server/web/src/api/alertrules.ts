@@ -70,7 +70,8 @@ export type Step = Decoded<typeof stepDecoder>
 export type Rule = Decoded<typeof ruleDecoder>
 export type Grouping = Omit<NonNullable<Rule['notification_settings']>, 'receiver' | 'policy'>
 export type StoredRule = Decoded<typeof storedDecoder>
-export type RuleDraft = Pick<StoredRule, 'rule' | 'intervalSeconds' | 'version'> & { isIntervalChosen?: boolean }
+/** `ownInterval` is the interval that the rule had before it took that of another group. */
+export type RuleDraft = Pick<StoredRule, 'rule' | 'intervalSeconds' | 'version'> & { isIntervalChosen?: boolean; ownInterval?: number }
 export type RuleRow = Api.RuleListEntry
 export type RuleRows = Api.RuleListPage
 export type Revision = Decoded<typeof versionDecoder>
@@ -93,8 +94,16 @@ const deletedRulePath = (uid: string): string => `api/alerting/trash/${encodeURI
 export const findRules = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal) =>
   get(withQuery(RULES, filter), Api.RuleListPage, signal)
 export const getRule = (uid: string, signal?: AbortSignal) => get(pathOf(uid), storedDecoder, signal)
-export const saveRule = (uid: string | undefined, { rule, intervalSeconds, version }: RuleDraft) =>
-  request(uid ? pathOf(uid) : RULES, storedDecoder, { method: uid ? 'PUT' : 'POST', body: { rule, intervalSeconds, version } })
+/** Without an interval, a rule takes that of its group or keeps its own. Only a new rule in a new group has neither. */
+async function intervalToSend(uid: string | undefined, draft: RuleDraft): Promise<number | undefined> {
+  if (draft.isIntervalChosen) return draft.intervalSeconds
+  const group = uid ? undefined : await findRules({ folderUid: draft.rule.folderUID, group: draft.rule.ruleGroup, limit: 1 })
+  return group?.ok && group.value.total === 0 ? (draft.ownInterval ?? draft.intervalSeconds) : undefined
+}
+export async function saveRule(uid: string | undefined, draft: RuleDraft) {
+  const body = { rule: draft.rule, intervalSeconds: await intervalToSend(uid, draft), version: draft.version }
+  return request(uid ? pathOf(uid) : RULES, storedDecoder, { method: uid ? 'PUT' : 'POST', body })
+}
 /** Gives a new rule `newUid`, so that a second attempt after a lost response replaces the rule instead of creating another. */
 export async function createRule(newUid: string, draft: RuleDraft): ReturnType<typeof saveRule> {
   if (draft.rule.uid) return saveRule(undefined, draft)
@@ -106,7 +115,9 @@ export const deleteRule = (uid: string) => remove(pathOf(uid))
 export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerting/preview', { rule }, Api.RulePreview, signal)
 export const editRules = (edit: BulkEdit, signal?: AbortSignal) => post('api/alerting/bulk-edit', edit, listIn('changed', string), signal)
 export const listVersions = (uid: string, signal: AbortSignal) => get(`${pathOf(uid)}/versions`, listIn('versions', versionDecoder), signal)
-export const restoreVersion = (uid: string, version: number) => post(`${pathOf(uid)}/restore`, { version }, ignored)
+export const restoreVersion = (uid: string, choices: { version: number; withPlace: boolean; receiver: string | undefined }) =>
+  post(`${pathOf(uid)}/restore`, choices, ignored)
 export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/trash', listIn('rules', Api.RuleTrashEntry), signal)
-export const restoreRule = (uid: string, folderUid = '') => post(`${deletedRulePath(uid)}/restore`, folderUid ? { folderUid } : {}, ignored)
+export const restoreRule = (uid: string, choices: { title: string; folderUid: string; group: string; receiver: string | undefined }) =>
+  post(`${deletedRulePath(uid)}/restore`, choices, ignored)
 export const purgeRule = (uid: string) => remove(deletedRulePath(uid))

@@ -23,7 +23,7 @@ export function useDebouncedRequest<Input, T>(input: Input, load: (params: Input
   return { ...response, loading: response.loading || typed !== debounced }
 }
 
-const drafts = new Map<string, unknown>()
+export const drafts = new Map<string, unknown>()
 addEventListener('beforeunload', (event) => {
   if (drafts.size > 0) event.preventDefault()
 })

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { listFiring, saveSilence, type Matcher, type Silence } from '../../api/alerting'
+import { useRef, useState } from 'preact/hooks'
+import { getSilence, listFiring, saveSilence, type Matcher, type Silence } from '../../api/alerting'
 import { getRule } from '../../api/alertrules'
 import type { Result } from '../../api/result'
 import { timeZone, user } from '../../app/session'
@@ -12,6 +12,7 @@ import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { useLive } from '../../ui/uselive'
 import { useAlertmanager } from './alertmanagers'
+import { conflictBetween } from './conflict'
 import { ParsedField, SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
 import { FormDialog, validationFailure } from '../../ui/saving'
@@ -28,6 +29,11 @@ const UNCHANGED = 'unchanged'
 const OTHER = 'other'
 const EXAMPLES = 5
 
+const lengthChoices = () => [
+  ...DURATIONS.map((one) => ({ value: String(one), text: lengthText(one) })),
+  { value: OTHER, text: t('alerting.otherLength') },
+]
+
 type Props = { silence: Silence | undefined; matchers: Matcher[]; onClose: () => void; onSaved: () => void }
 
 /** Edits a silence's matchers, duration and comment. The input is kept if the server rejects it. */
@@ -41,6 +47,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
   // Keep the order of the matchers, or the server would replace the silence with a new one.
   const named = ofRule ? namedMatchers(matchers).toSpliced(start.indexOf(ofRule), 0, ofRule) : namedMatchers(matchers)
   const { begin, startsAt, startField } = useStart(silence)
+  const findConflict = useConflictCheck(silence, alertmanager)
   const end =
     silence && length === UNCHANGED
       ? Date.parse(silence.endsAt) + (startsAt === silence.startsAt ? 0 : begin - Date.parse(silence.startsAt))
@@ -48,7 +55,8 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
 
   const save = async (): Promise<Result<unknown>> => {
     const problem = problemOf(named, comment)
-    if (problem) return validationFailure(problem)
+    const failure = problem ? validationFailure(problem) : await findConflict()
+    if (failure) return failure
     const draft = {
       ...(silence ? { id: silence.id } : {}),
       matchers: named,
@@ -59,10 +67,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     }
     return saveSilence(draft, alertmanager)
   }
-  const lengths = [
-    ...DURATIONS.map((one) => ({ value: String(one), text: lengthText(one) })),
-    { value: OTHER, text: t('alerting.otherLength') },
-  ]
+  const lengths = lengthChoices()
   const matcherFields = <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />
   return (
     <FormDialog
@@ -91,6 +96,26 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
       {start.length > 0 && matcherFields}
     </FormDialog>
   )
+}
+
+const editedPartOf = ({ matchers, startsAt, endsAt, comment }: Silence) => ({
+  matchers: matchers.map(matcherText),
+  startsAt,
+  endsAt,
+  comment,
+})
+
+/** Each change by someone else is reported once, so saving again overwrites it. */
+function useConflictCheck(silence: Silence | undefined, alertmanager: string | undefined): () => Promise<Result<never> | undefined> {
+  const seen = useRef(silence)
+  return async () => {
+    const shown = seen.current
+    if (!shown) return undefined
+    const latest = await getSilence(shown.id, alertmanager)
+    if (!latest.ok) return latest
+    seen.current = latest.value
+    return conflictBetween(editedPartOf(shown), editedPartOf(latest.value))
+  }
 }
 
 /** The duration counts from `begin`. A silence that has started keeps its start. */

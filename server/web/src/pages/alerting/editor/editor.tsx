@@ -113,6 +113,7 @@ function Conflict({
   onOverwrite: (version: number) => void
 }): JSX.Element {
   const newer = useData(uid, (signal) => listVersions(uid, signal)).value?.filter((one) => one.version > since) ?? []
+  const folders = useFolders().choices
   const [newest] = newer
   if (!newest) return <FormError error={error} />
   return (
@@ -124,7 +125,7 @@ function Conflict({
       >
         {t('alerting.conflict')}
       </Banner>
-      <Changes of={newer.toReversed()} />
+      <Changes of={newer.toReversed()} folders={folders} />
     </div>
   )
 }

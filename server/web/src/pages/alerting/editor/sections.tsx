@@ -184,10 +184,11 @@ function GroupFields({ rule, change, showErrors, value: draft, onValue }: Sectio
       folderUid && group ? findRules({ folderUid, group, limit: 2 }, signal) : ok(null),
     ).value?.rules ?? []
   const other = members.find((one) => one.uid !== rule.uid)
+  const ownInterval = draft.ownInterval ?? draft.intervalSeconds
+  const implied = other?.intervalSeconds ?? ownInterval
   useEffect(() => {
-    if (other && !draft.isIntervalChosen && other.intervalSeconds !== draft.intervalSeconds)
-      onValue({ ...draft, intervalSeconds: other.intervalSeconds })
-  }, [other?.uid])
+    if (!draft.isIntervalChosen && implied !== draft.intervalSeconds) onValue({ ...draft, intervalSeconds: implied, ownInterval })
+  }, [implied])
   return (
     <>
       <div class="alert-fields">
@@ -201,6 +202,7 @@ function GroupFields({ rule, change, showErrors, value: draft, onValue }: Sectio
         />
         <SecondsField
           label={t('alerting.evaluatedEvery')}
+          {...(!draft.isIntervalChosen && implied !== ownInterval && { help: t('alerting.intervalOfGroup') })}
           value={draft.intervalSeconds}
           onValue={(intervalSeconds) => onValue({ ...draft, intervalSeconds, isIntervalChosen: true })}
         />

@@ -9,6 +9,7 @@ import { Card } from '../../../ui/card'
 import { Field, SelectField, TextField } from '../../../ui/field'
 import { msg, t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
+import { useLeaveGuard } from '../../../ui/leaveguard'
 import { withEmptyOption, sourceChoices, sourceOf, useFolders } from '../forms/choices'
 import { TextAreaField, labelledChoices, type ValueProps } from '../forms/fields'
 import { FormError, validationFailure, useSending } from '../../../ui/saving'
@@ -38,6 +39,14 @@ async function readAll(chosen: File[]): Promise<Result<Files>> {
   return read.find((one) => !one.ok) ?? ok(read.flatMap((one) => (one.ok ? [one.value] : [])))
 }
 
+/** Files from different folders can have the same name. A numbered folder tells them apart in the report. */
+function withFile(files: Files, file: Files[number]): Files {
+  if (files.some((one) => JSON.stringify(one) === JSON.stringify(file))) return files
+  let name = file.name
+  for (let number = 2; files.some((one) => one.name === name); number++) name = `${number}/${file.name}`
+  return [...files, { ...file, name }]
+}
+
 /** The data sources that imported rules can query. Files without rules need none. */
 const ruleSources = (): ReturnType<typeof withEmptyOption> =>
   withEmptyOption(
@@ -47,6 +56,10 @@ const ruleSources = (): ReturnType<typeof withEmptyOption> =>
 
 const firstPrometheus = (): string =>
   ruleSources().find((one) => one.value && languageName(sourceOf(one.value).type) === 'promql')?.value ?? ''
+
+function FolderField(props: ValueProps<string>): JSX.Element {
+  return <SelectField label={t('alerting.folder')} options={withEmptyOption(t('alerting.default'), useFolders().choices)} {...props} />
+}
 
 function ReplicasField(props: ValueProps<string>): JSX.Element {
   return <TextField label={t('alerting.replicas')} help={t('alerting.replicasHelp')} spellcheck={false} {...props} />
@@ -75,7 +88,7 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
   const [folderUid, setFolder] = useState('')
   const [replicas, setReplicas] = useState('')
   const [routes, setRoutes] = useState('merge')
-  const [folders, { busy, error, send }] = [useFolders(), useSending()]
+  const { busy, error, send } = useSending()
   const upload = {
     files: [...files, ...(pasted.trim() ? [{ name: 'pasted.yml', content: pasted }] : [])],
     datasourceUid,
@@ -83,9 +96,10 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
     ...(joinsRoutes && { routes }),
     ...(replicas.trim() && { replicas: replicas.split(/[\s,]+/).filter(Boolean) }),
   }
+  useLeaveGuard(upload.files.length > 0)
   const add = (input: HTMLInputElement): void =>
     send(readAll([...(input.files ?? [])]), (added) => {
-      setFiles([...files.filter((one) => !added.some(({ name }) => name === one.name)), ...added])
+      setFiles(added.reduce(withFile, files))
       input.value = ''
     })
   return (
@@ -101,12 +115,7 @@ export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRou
             <TextAreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
             <div class="alert-fields">
               <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={ruleSources()} />
-              <SelectField
-                label={t('alerting.folder')}
-                value={folderUid}
-                onValue={setFolder}
-                options={withEmptyOption(t('alerting.default'), folders.choices)}
-              />
+              <FolderField value={folderUid} onValue={setFolder} />
             </div>
             <ReplicasField value={replicas} onValue={setReplicas} />
             {joinsRoutes && <RoutesField value={routes} onValue={setRoutes} />}

@@ -1,11 +1,11 @@
 // Edits of the Alertmanager configuration, which is one document. Two users conflict only if they edit the same part.
-import { getConfig, saveConfig, type Config, type Routing } from '../../../api/alertrouting'
+import { getConfig, saveConfig, type Config, type Policy, type Routing } from '../../../api/alertrouting'
 import { ok, type Result } from '../../../api/result'
 import { may } from '../../../app/session'
 import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
-import type { Live } from '../../../ui/uselive'
-import { validationFailure } from '../../../ui/saving'
+import { drafts } from '../../../ui/typing'
+import { conflictBetween } from '../conflict'
 
 export const mayEditRouting = (): boolean => may('alert.notifications:write')
 
@@ -22,13 +22,26 @@ function showNewWarnings(warnings: string[], before: Config): boolean {
 export type Saved = { hasWarned: boolean }
 export const confirmSaved = ({ hasWarned }: Saved): void => void (hasWarned || toast(t('alerting.saved')))
 
+export const POLICY_DRAFT = 'policies'
+export type PolicyDraft = { root: Policy; base: Config }
+
+/** Lets unsaved policies follow a rename. */
+function applyToPolicyDraft(apply: ConfigEdit['apply']): void {
+  const draft = drafts.get(POLICY_DRAFT) as PolicyDraft | undefined
+  if (!draft) return
+  const root = apply(withRouting(draft.base, { route: draft.root })).alertmanager_config.route
+  drafts.set(POLICY_DRAFT, { root, base: apply(draft.base) })
+}
+
+type Shown = { value: Config | undefined; again: (latest: Config) => void }
+
 /** `shown` is the configuration that the user started from. It is reloaded after a conflict, so saving again overwrites. */
-export async function editConfig(shown: Pick<Live<Config>, 'value' | 'again'>, { part, apply }: ConfigEdit): Promise<Result<Saved>> {
+export async function editConfig(shown: Shown, { part, apply }: ConfigEdit): Promise<Result<Saved>> {
   const latest = await getConfig()
   if (!latest.ok) return latest
-  const isChanged = shown.value && JSON.stringify(part(shown.value)) !== JSON.stringify(part(latest.value))
-  const response = isChanged ? validationFailure(t('alerting.configConflict')) : await saveConfig(apply(latest.value))
-  shown.again()
+  const response = conflictBetween(part(shown.value ?? latest.value), part(latest.value)) ?? (await saveConfig(apply(latest.value)))
+  if (response.ok) applyToPolicyDraft(apply)
+  shown.again(latest.value)
   return response.ok ? ok({ hasWarned: showNewWarnings(response.value, latest.value) }) : response
 }
 

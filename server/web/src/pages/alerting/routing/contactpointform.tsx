@@ -5,6 +5,7 @@ import { unknown } from '../../../api/decode'
 import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
+import { StateWord } from '../../../ui/glyph'
 import { msg, t } from '../../../ui/i18n'
 import { withEmptyOption } from '../forms/choices'
 import { TextAreaField, DurationField, JsonField, PickField, plainChoices, type ValueProps } from '../forms/fields'
@@ -144,6 +145,9 @@ function SettingFields({
 
   return (
     <>
+      {notifier?.warnings.map((warning) => (
+        <StateWord key={warning} state="warning" word={warning} />
+      ))}
       {main.map(field)}
       {sections.toReversed().map(([prefix, title]) => {
         const options = own.slice(main.length).filter((one) => sectionOf(one) === title)

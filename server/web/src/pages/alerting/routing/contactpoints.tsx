@@ -23,7 +23,7 @@ import { Filter, matchesSearch, Timestamp, NoMatches, ListPlaceholder, ShowMore,
 import { ContactPointDelivery } from '../undelivered'
 import { attemptOutcome } from '../statelabels'
 import { editConfig, mayEditRouting, putAt, withRouting, type ConfigEdit } from './configedit'
-import { EntryActions } from './entryactions'
+import { EntryActions, useTrashWarning } from './entryactions'
 import { hasPlaceholder, PlaceholderWarning } from './placeholder'
 import { NEW_INTEGRATION, ContactPointForm } from './contactpointform'
 import type { ConfigProps } from './configprops'
@@ -34,6 +34,7 @@ import { templateCalls } from './templatecalls'
 import plusIcon from 'icon:plus'
 
 const POLL_INTERVAL_MS = 10_000
+const BLANK: ContactPoint = { name: '', grafana_managed_receiver_configs: [NEW_INTEGRATION] }
 
 export const integrationsOf = (contactPoint: ContactPoint): Integration[] => contactPoint.grafana_managed_receiver_configs
 
@@ -64,10 +65,10 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
   const deliveries = usePolled(listDeliveries, POLL_INTERVAL_MS, String(config.at)).value
   const [edited, setEdited] = useState<ContactPoint>()
   const [text, setText] = useState('')
+  const trashWarning = useTrashWarning('receivers')
   if (!config.value) return <ListPlaceholder list={config} />
   const routing = config.value.alertmanager_config
   const found = routing.receivers.filter((one) => matchesSearch(text, [one.name, ...integrationsOf(one).map(({ type }) => type)]))
-  const create = (): void => setEdited({ name: '', grafana_managed_receiver_configs: [NEW_INTEGRATION] })
   return (
     <div class="stack">
       <div class="row wrap">
@@ -75,7 +76,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
           <Filter label={t('alerting.searchPoints')} text={text} onText={setText} choices={[]} choice="" onChoice={() => {}} />
         </div>
         <ExportMenu of="contactPoints" />
-        {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={create} />}
+        {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={() => setEdited(BLANK)} />}
       </div>
       {found.length === 0 && <NoMatches title={t('alerting.noPointFits')} onClear={() => setText('')} />}
       <ShowMore of={found}>
@@ -87,6 +88,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
                 point={contactPoint}
                 config={config}
                 routing={routing}
+                warning={trashWarning(contactPoint.name)}
                 onEdit={() => setEdited(contactPoint)}
               >
                 {integrationsOf(contactPoint).map((one, index, all) => (
@@ -130,9 +132,10 @@ function ContactPointCard({
   point: contactPoint,
   config,
   routing,
+  warning,
   onEdit,
   children,
-}: ConfigProps & { point: ContactPoint; onEdit: () => void; children: ComponentChildren }): JSX.Element {
+}: ConfigProps & { point: ContactPoint; warning: string | undefined; onEdit: () => void; children: ComponentChildren }): JSX.Element {
   const { name } = contactPoint
   const rules = useLoaded(name, (signal) => rulesOf(name, signal)).value?.total
   const policies = allPolicies(routing.route).filter((one) => one.receiver === name).length
@@ -146,6 +149,7 @@ function ContactPointCard({
           name={name}
           provenance={integrationsOf(contactPoint).find((one) => one.provenance)?.provenance}
           isUsed={isUsed}
+          warning={warning}
           onEdit={onEdit}
           onDelete={() => editConfig(config, contactPointEdit(name, undefined))}
         />
@@ -156,7 +160,7 @@ function ContactPointCard({
         {integrationsOf(contactPoint).length > 0 ? children : <li class="soft">{t('alerting.noIntegrations')}</li>}
         <li>
           <p class="alert-facts">
-            <span class="soft">{isUsed || rules === undefined ? t('alerting.usedBy') : t('alerting.unused')}</span>
+            <span class="soft">{isUsed || rules === undefined ? t('alerting.usedBy') : (warning ?? t('alerting.unused'))}</span>
             {policies > 0 && <a href={url('alerting/routes')}>{t('alerting.policyCount', policies)}</a>}
             {rules ? <a href={url(withQuery('alerting/list', { receiver: name }))}>{t('alerting.ruleCount', rules)}</a> : null}
             {backed.map((one) => (
@@ -179,7 +183,7 @@ type LineProps = {
 
 function IntegrationLine({ name, integration, hasNext, notifier, last }: LineProps): JSX.Element {
   const { addresses, recipient, chatid, fallbackAfter, fallbackTo } = integration.settings
-  const warnings = notifier?.deliverable === false ? [] : integration.warnings
+  const warnings = notifier?.deliverable === false ? [] : [notifier?.warnings ?? [], integration.warnings ?? []].flat()
   const at = Date.parse(last?.lastNotifyAttempt ?? '')
   return (
     <li>
@@ -201,7 +205,7 @@ function IntegrationLine({ name, integration, hasNext, notifier, last }: LinePro
         <span class="soft">{last?.lastNotifyAttemptError ?? ''}</span>
       </p>
       {hasPlaceholder(integration) && <PlaceholderWarning />}
-      {warnings?.map((warning) => (
+      {warnings.map((warning) => (
         <p key={warning} class="caption alert-warning">
           <StateWord state="warning" word={warning} />
         </p>

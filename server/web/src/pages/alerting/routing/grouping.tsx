@@ -37,12 +37,12 @@ export function GroupingFields<T extends Grouping>({
     return (
       <fieldset class="alert-repeated">
         <legend>{legend}</legend>
-        {muteTimings.map((one) => (
+        {[...new Set([...muteTimings.map((one) => one.name), ...chosen])].map((one) => (
           <Check
-            key={one.name}
-            label={one.name}
-            checked={chosen.includes(one.name)}
-            onChecked={(isOn) => onValue({ ...value, [name]: isOn ? [...chosen, one.name] : chosen.filter((other) => other !== one.name) })}
+            key={one}
+            label={one}
+            checked={chosen.includes(one)}
+            onChecked={(isOn) => onValue({ ...value, [name]: isOn ? [...chosen, one] : chosen.filter((other) => other !== one) })}
           />
         ))}
       </fieldset>

@@ -15,6 +15,7 @@ import { actionsColumn, Chips, Rows } from '../parts'
 import { editConfig, mayEditRouting, putAt, withRouting, type ConfigEdit } from './configedit'
 import { EntryActions } from './entryactions'
 import type { ConfigProps } from './configprops'
+import { ExportMenu } from '../exportmenu'
 import plusIcon from 'icon:plus'
 
 /** Alertmanager has three syntaxes for the source and target matchers. */
@@ -33,7 +34,7 @@ function inhibitionEdit(before: Inhibition, next: Inhibition | undefined): Confi
   const placeIn = (config: Config): number =>
     config.alertmanager_config.inhibit_rules.findIndex((one) => JSON.stringify(one) === JSON.stringify(before))
   return {
-    part: (config) => placeIn(config) >= 0,
+    part: (config) => (Object.keys(before).length > 0 && placeIn(config) < 0 ? { rules: config.alertmanager_config.inhibit_rules } : {}),
     apply: (config) => withRouting(config, { inhibit_rules: putAt(config.alertmanager_config.inhibit_rules, placeIn(config), next) }),
   }
 }
@@ -43,7 +44,12 @@ export function Inhibitions({ config, routing }: ConfigProps): JSX.Element {
   return (
     <Card
       title={t('alerting.inhibitions')}
-      aside={mayEditRouting() && <Button small icon={plusIcon} label={t('alerting.newInhibition')} onClick={() => setEdited({})} />}
+      aside={
+        <span class="row wrap">
+          {routing.inhibit_rules.length > 0 && <ExportMenu small of="policies" />}
+          {mayEditRouting() && <Button small icon={plusIcon} label={t('alerting.newInhibition')} onClick={() => setEdited({})} />}
+        </span>
+      }
     >
       <Rows
         label={t('alerting.inhibitions')}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { timeIntervalsOf, type TimeInterval, type MuteTiming } from '../../../api/alertrouting'
+import { timeIntervalsOf, type TimeInterval, type MuteTiming, type Policy } from '../../../api/alertrouting'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
@@ -11,7 +11,7 @@ import { Repeated } from '../forms/repeated'
 import { FormDialog, validationFailure } from '../../../ui/saving'
 import { actionsColumn, Rows } from '../parts'
 import { editConfig, mayEditRouting, nameError, putAt, withRouting, type ConfigEdit } from './configedit'
-import { EntryActions } from './entryactions'
+import { EntryActions, useTrashWarning } from './entryactions'
 import type { ConfigProps } from './configprops'
 import { allPolicies, mapPolicies } from './policypaths'
 import { parseTimes, splitAtMidnight, type Times } from './timeranges'
@@ -47,9 +47,12 @@ const muteTimingEdit = (name: string, next: MuteTiming | undefined): ConfigEdit 
   },
 })
 
-export function MuteTimings({ config, routing }: ConfigProps): JSX.Element {
+export function MuteTimings({ config, routing, draft }: ConfigProps & { draft: Policy }): JSX.Element {
   const [edited, setEdited] = useState<MuteTiming>()
-  const used = new Set(allPolicies(routing.route).flatMap((one) => [one.mute_time_intervals, one.active_time_intervals].flat()))
+  const trashWarning = useTrashWarning('muteTimings')
+  const used = new Set(
+    [routing.route, draft].flatMap(allPolicies).flatMap((one) => [one.mute_time_intervals, one.active_time_intervals].flat()),
+  )
   return (
     <Card
       title={t('alerting.timings')}
@@ -82,6 +85,7 @@ export function MuteTimings({ config, routing }: ConfigProps): JSX.Element {
             <EntryActions
               {...one}
               isUsed={used.has(one.name)}
+              warning={trashWarning(one.name)}
               onEdit={() => setEdited(one)}
               onDelete={() => editConfig(config, muteTimingEdit(one.name, undefined))}
             />
@@ -102,7 +106,7 @@ function MuteTimingForm({ config, routing, first, onClose }: ConfigProps & { fir
       title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newTiming')}
       save={() =>
         split
-          ? editConfig(config, muteTimingEdit(first.name, { name: name.trim(), time_intervals: split }))
+          ? editConfig(config, muteTimingEdit(first.name, { name: name.trim(), time_intervals: split, renamedFrom: first.name }))
           : validationFailure(t('alerting.midnightWithDates'))
       }
       onClose={onClose}

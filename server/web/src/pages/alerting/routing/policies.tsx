@@ -14,7 +14,7 @@ import { useDebouncedRequest, useDraft } from '../../../ui/typing'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
 import { BacktestButton } from '../backtest'
-import { confirmSaved, editConfig, mayEditRouting, withRouting } from './configedit'
+import { confirmSaved, editConfig, mayEditRouting, POLICY_DRAFT, withRouting, type PolicyDraft } from './configedit'
 import { policyName, RouteMatches } from './grouping'
 import { Inhibitions } from './inhibitions'
 import { useLeavingWarning } from './leavewarning'
@@ -59,7 +59,7 @@ function useRoutingTest(routing: Routing, isDraft: boolean): { matches: RouteMat
 
 /** Edits are collected in a draft, which can be tested and backtested as a whole before it is saved. */
 function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
-  const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
+  const [draft, setDraft] = useDraft<PolicyDraft>(POLICY_DRAFT)
   const { busy, error, send } = useSending()
   const root = draft?.root ?? routing.route
   const { matches, card } = useRoutingTest({ ...routing, route: root }, draft !== undefined)
@@ -67,8 +67,8 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
   const isUnsaved = (policy: Policy, path: number[]): boolean =>
     ownSettingsText(policy) !== ownSettingsText(policyAt(routing.route, path) ?? { receiver: '?' })
   const base = draft?.base ?? config.value
-  const again = (): void => {
-    setDraft({ root, base: undefined })
+  const again = (latest: Config): void => {
+    setDraft({ root, base: latest })
     config.again()
   }
   const save = (): void =>
@@ -82,7 +82,7 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
         confirmSaved(saved)
       },
     )
-  const edits = { routing: { ...routing, route: root }, value: root, onValue: (next: Policy) => setDraft({ root: next, base }) }
+  const edits = { routing: { ...routing, route: root }, value: root, onValue: (next: Policy) => setDraft(base && { root: next, base }) }
   const actions = (branch: Branch): JSX.Element | false => {
     const tree = treeNameOf(policyAt(root, branch.path.slice(0, 1)))
     const provenance = tree ? config.value?.tree_provenances[tree] : root.provenance
@@ -103,7 +103,7 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
         </Card>
         <div class="stack">
           {card}
-          <MuteTimings config={config} routing={routing} />
+          <MuteTimings config={config} routing={routing} draft={root} />
           <Inhibitions config={config} routing={routing} />
         </div>
       </div>

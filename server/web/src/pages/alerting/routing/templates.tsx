@@ -20,7 +20,8 @@ import { listFiring } from '../../../api/alerting'
 import { useData } from '../../../ui/usedata'
 import { withEmptyOption } from '../forms/choices'
 import { PickField, plainChoices } from '../forms/fields'
-import { templateCalls } from './templatecalls'
+import { strandedCallers, templateCalls } from './templatecalls'
+import { ExportMenu } from '../exportmenu'
 import plusIcon from 'icon:plus'
 import templateIcon from 'icon:file-text'
 
@@ -38,12 +39,17 @@ function TemplateUsage({ name, text }: { name: string; text: string }): JSX.Elem
 }
 
 const templateEdit = (name: string, next: LabelSet): ConfigEdit => ({
-  part: (config) => [name, ...Object.keys(next)].map((one) => config.template_files[one]),
+  part: (config) => Object.fromEntries([name, ...Object.keys(next)].map((one) => [one, config.template_files[one]])),
   apply: (config) => ({
     ...config,
     template_files: { ...Object.fromEntries(Object.entries(config.template_files).filter(([one]) => one !== name)), ...next },
   }),
 })
+
+function callersWarning({ value }: Live<Config>, edit: ConfigEdit): string | undefined {
+  const callers = value ? strandedCallers(value, edit.apply(value)) : []
+  return callers.length > 0 ? t('alerting.templateCalledBy', callers.join(', ')) : undefined
+}
 
 /** Notification templates. */
 export function Templates({ onReady }: SubpageProps): JSX.Element {
@@ -55,6 +61,7 @@ export function Templates({ onReady }: SubpageProps): JSX.Element {
     <div class="stack">
       <div class="row wrap">
         <p class="soft grow">{t('alerting.templatesAbout')}</p>
+        <ExportMenu />
         {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newTemplate')} onClick={() => setEdited('')} />}
       </div>
       {Object.keys(files).length === 0 && (
@@ -72,6 +79,7 @@ export function Templates({ onReady }: SubpageProps): JSX.Element {
             <EntryActions
               name={name}
               provenance={provenances[name]}
+              warning={callersWarning(config, templateEdit(name, {}))}
               onEdit={() => setEdited(name)}
               onDelete={() => editConfig(config, templateEdit(name, {}))}
             />
@@ -124,6 +132,8 @@ function TemplateForm({
   const [name, setName] = useState(first)
   const [typed, setText] = useState(files[first])
   const text = typed ?? exampleNamed(name.trim())
+  const edit = templateEdit(first, { [name.trim()]: text })
+  const warning = callersWarning(config, edit)
   const { alerts, picker } = usePreviewedAlerts()
   const rendered = useDebouncedRequest({ text, alerts }, (requested, signal) =>
     renderTemplate(first || name.trim() || 'preview', requested.text, requested.alerts, signal),
@@ -131,12 +141,13 @@ function TemplateForm({
   return (
     <FormDialog
       title={first ? t('alerting.editNamed', first) : t('alerting.newTemplate')}
-      save={() => editConfig(config, templateEdit(first, { [name.trim()]: text }))}
+      save={() => editConfig(config, edit)}
       onClose={onClose}
     >
       <TextField required label={t('alerting.name')} value={name} onValue={setName} error={nameError(name, first, Object.keys(files))} />
       <TextAreaField label={t('alerting.template')} rows={8} value={text} onValue={setText} />
       <TemplateUsage name={name.trim()} text={text} />
+      {warning && <StateWord state="warning" word={warning} />}
       <h3>{t('alerting.preview')}</h3>
       {picker}
       <RequestState to={rendered}>

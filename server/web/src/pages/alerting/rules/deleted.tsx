@@ -4,10 +4,11 @@ import { listDeletedRules, purgeRule, restoreRule, type DeletedRule } from '../.
 import { navigate } from '../../../app/router'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { SelectField } from '../../../ui/field'
+import { SelectField, TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { ruleUrl } from '../urls'
 import { withEmptyOption, useFolders } from '../forms/choices'
+import { RestoredReceiverField } from './versions'
 import { confirmDelete, FormDialog, reportResult } from '../../../ui/saving'
 import type { SubpageProps } from '../subpageprops'
 import { actionsColumn, Timestamp, ListPlaceholder, Rows, useList } from '../parts'
@@ -54,23 +55,29 @@ export function DeletedRules({ onReady }: SubpageProps): JSX.Element {
 }
 
 function RestoreForm({ rule, onClose }: { rule: DeletedRule; onClose: () => void }): JSX.Element {
+  const [title, setTitle] = useState(rule.title)
   const [folder, setFolder] = useState('')
+  const [group, setGroup] = useState(rule.group)
+  const [receiver, setReceiver] = useState<string>()
   const { choices } = useFolders()
   return (
     <FormDialog
       narrow
       title={t('alerting.restoreTitle', rule.title)}
       submitLabel={t('alerting.restore')}
-      save={() => restoreRule(rule.uid, folder)}
+      save={() => restoreRule(rule.uid, { title: title.trim(), folderUid: folder, group: group.trim(), receiver })}
       onSaved={() => navigate(ruleUrl(rule.uid))}
       onClose={onClose}
     >
+      <TextField required label={t('alerting.name')} value={title} onValue={setTitle} />
       <SelectField
         label={t('alerting.folder')}
         value={folder}
         onValue={setFolder}
         options={withEmptyOption(t('alerting.whereItWas'), choices)}
       />
+      <TextField required label={t('alerting.group')} value={group} onValue={setGroup} />
+      <RestoredReceiverField value={receiver} onValue={setReceiver} />
     </FormDialog>
   )
 }

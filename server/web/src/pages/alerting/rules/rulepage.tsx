@@ -78,10 +78,9 @@ export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.
   const createdAt = versions.value?.find((one) => one.version === 1)?.updatedAt ?? 0
   const [at, setAt] = useState<number>()
   if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />
-  const { rule } = stored.value
+  const { rule, canEdit } = stored.value
   const status = live.value?.find((one) => one.uid === uid)
-  const canSilence = stored.value.canEdit // also true for a provisioned rule
-  const canEdit = canSilence && !rule.provenance
+  const canSilence = stored.value.canSilence || canEdit
   const common = [...RULE_LABELS, ...Object.keys(rule.labels).filter((name) => !rule.labels[name]?.includes('{{'))]
   return (
     <div class="stack">
