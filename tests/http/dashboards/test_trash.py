@@ -274,7 +274,7 @@ def test_a_folder_is_deleted_and_restored_with_a_library_panel_that_only_its_own
     folder(admin, f"in-{uid}", parentUid=uid)
     save(admin, f"d-{uid}", uid, panels=library_panel(admin, uid, f"in-{uid}"))
     assert uses(admin, uid) == {"libraryPanels": [uid]}
-    admin("DELETE", f"/api/folders/{uid}")
+    admin("DELETE", f"/api/folders/{uid}", forceDeleteRules="true")
     assert restore(admin, uid)["warnings"] == []
     assert admin("GET", f"/api/library-elements/{uid}")["result"]["meta"]["connectedDashboards"] == 1
 

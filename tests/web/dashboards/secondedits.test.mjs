@@ -86,6 +86,7 @@ describe('a bulk deletion', () => {
     await askToDelete('eta-', ['eta-a', 'eta-b', 'eta-top'])
     await confirmDeletion('eta-a')
     await seen('Deleted 3 items')
+    assert.match(errors.shift(), /403/) // eta-a is tried before eta-b
     assert.deepEqual(await titles('eta-'), [])
   })
 })

@@ -353,12 +353,17 @@ Result<void> FoldersService::removeTree(Transaction &transaction, const Principa
         dashboards.insert(dashboards.end(), inside->begin(), inside->end());
     }
     auto done = removeAlertRules(transaction, caller, *folders, withAlertRules);
-    for (const DashboardEntry &dashboard : dashboards) // first, so that they no longer use the library panels
-        done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
+    const auto removeDashboards = [&] {
+        for (const DashboardEntry &dashboard : std::exchange(dashboards, {}))
+            done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
+    };
+    if (withAlertRules) // a forced deletion is not blocked by the library panels of its own dashboards
+        removeDashboards();
     for (const FolderEntry &each : *folders) {
         if (done && m_library)
             done = m_library->remove(transaction, caller.orgId, each.uid, caller.login);
     }
+    removeDashboards();
     for (const FolderEntry &each : *folders)
         done = done.and_then([&] { return m_folders.remove(caller.orgId, each.id); });
     return done;
