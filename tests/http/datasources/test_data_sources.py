@@ -5,6 +5,7 @@ import json
 import pytest
 
 from mockservices.fakeprometheus import fake_prometheus
+from ports import wait_until
 
 PANEL = {"id": 1, "type": "stat", "datasource": "Metrics", "targets": [{"refId": "A", "expr": "up", "instant": True}]}
 CHOICES = "/api/dashboards/uid/d/datasources"
@@ -182,3 +183,16 @@ def test_unsaved_settings_are_tested_without_stored_secrets_at_a_new_address(api
         test(url=other), test(url=other, secureJsonData={"basicAuthPassword": "[REDACTED]"}), test(jsonData={"replicas": [other]})
         assert passwords(at_other) == {""}
     assert api("GET", "/api/datasources/uid/s").json() == stored
+
+
+def test_references_follow_a_source_that_a_file_renames(make_node):
+    node = make_node().start()
+    api, file = node.api(), node.folder / "provisioning/datasources/a.yaml"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    save(api, "Before")
+    with fake_prometheus(value=222) as url:
+        for name in "Before", "After":
+            file.write_text(json.dumps({"apiVersion": 1, "datasources": [{"uid": "p", "name": name, "type": "prometheus", "url": url}]}))
+            wait_until(lambda: api("POST", "/api/admin/provisioning/datasources/reload").ok, 30, "the file is applied")
+        assert [each["name"] for each in api("GET", "/api/datasources").json()] == ["After"]
+        assert '"222"' in json.dumps(view(api)[1])
