@@ -186,13 +186,13 @@ function details(_, found) {
   }
 }
 
-const silenceBody = ({ from, left, ...one }) => ({
-  ...one,
-  startsAt: iso(from),
-  endsAt: iso(-left),
-  updatedAt: iso(from),
-  status: { state: left <= 0 ? 'expired' : from < 0 ? 'pending' : 'active' },
-})
+/** Its times count from the first request, because a form takes a later change for someone else's. */
+function silenceBody(silence) {
+  silence.at ??= Date.now()
+  const { from, left, at, ...one } = silence
+  const [startsAt, endsAt] = [at - from, at + left].map((time) => new Date(time).toISOString())
+  return { ...one, startsAt, endsAt, updatedAt: startsAt, status: { state: left <= 0 ? 'expired' : from < 0 ? 'pending' : 'active' } }
+}
 
 function saveSilence({ state, me, body }) {
   if (me.role === 'Viewer') return problem(403, "You'll need additional permissions to perform this action.", 'access.denied')
@@ -225,6 +225,7 @@ export const ALERTING_ROUTES = [
   ['GET', `${V2}/alerts`, () => ({ body: [{ labels: { alertname: 'Replication lag' }, status: {} }] })],
   ['GET', `${V2}/silences`, ({ state }) => ({ body: state.alerting.silences.map(silenceBody) })],
   ['POST', `${V2}/silences`, saveSilence],
+  ['GET', `${V2}/silence/:id`, ({ state, params }) => ({ body: silenceBody(state.alerting.silences.find(({ id }) => id === params.id)) })],
   ['DELETE', `${V2}/silence/:id`, expireSilence],
   ['GET', 'api/alerting/notifications', notifications],
   ['GET', 'api/alerting/notifications/:nkey', notificationOf(details)],
