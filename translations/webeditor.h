@@ -328,7 +328,7 @@ qtTrId("edit.required");
 qtTrId("edit.title");
 //% "Changes to library panels stay in the draft of this dashboard."
 qtTrId("edit.copyLibrary");
-//% "The dashboard was not saved, because the library panel “%1” could not be. %2"
+//% "The library panel “%1” cannot be saved, so the dashboard is not saved either: %2"
 qtTrId("edit.libraryUnsaved");
 //% "Use the saved version"
 qtTrId("edit.takeSaved");
