@@ -5,6 +5,7 @@
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/operations/provisioning/filemistakes.h"
 #include "features/operations/provisioning/yamlfields.h"
