@@ -5341,10 +5341,6 @@
         <oldsource>No library panel was found. The menu of a panel makes one.</oldsource>
         <translation>Kein Bibliothekspanel gefunden. Im Menü eines Panels können Sie eines erstellen.</translation>
     </message>
-    <message id="edit.libraryClash">
-        <source>Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it.</source>
-        <translation>Jemand anderes hat %2 des Bibliothekspanels „%1“ geändert. Machen Sie Ihre Änderung rückgängig oder lösen Sie das Panel von der Bibliothek, um sie zu behalten.</translation>
-    </message>
     <message id="edit.otherDraft">
         <source>Unsaved draft from %1.</source>
         <translation>Ungespeicherter Entwurf vom %1.</translation>
@@ -5556,8 +5552,9 @@
         <translation>Änderungen an Bibliothekspanels bleiben im Entwurf dieses Dashboards.</translation>
     </message>
     <message id="edit.libraryUnsaved">
-        <source>The dashboard was saved, but the library panel “%1” was not. %2</source>
-        <translation>Das Dashboard ist gespeichert, das Bibliothekspanel „%1“ nicht. %2</translation>
+        <source>The library panel “%1” cannot be saved, so the dashboard is not saved either: %2</source>
+        <oldsource>The dashboard was saved, but the library panel “%1” was not. %2</oldsource>
+        <translation>Das Dashboard wurde nicht gespeichert, weil das Bibliothekspanel „%1“ nicht gespeichert werden konnte: %2</translation>
     </message>
     <message id="edit.takeSaved">
         <source>Use the saved version</source>
@@ -7206,9 +7203,9 @@
         <translation>%1 löschen</translation>
     </message>
     <message id="datasources.deleteEffect">
-        <source>Panels that query it will show an error. The data itself is not deleted.</source>
-        <oldsource>Panels that ask it will show an error. The data itself stays where it is.</oldsource>
-        <translation>Panels, die sie abfragen, zeigen dann einen Fehler. Die Daten selbst bleiben, wo sie sind.</translation>
+        <source>Panels that query it will show an error, and variables will select another one. The data itself is not deleted.</source>
+        <oldsource>Panels that query it will show an error. The data itself is not deleted.</oldsource>
+        <translation>Panels, die sie abfragen, zeigen dann einen Fehler, und Variablen wählen eine andere aus. Die Daten selbst werden nicht gelöscht.</translation>
     </message>
     <message id="datasources.deleted">
         <source>Deleted %1</source>
@@ -7487,9 +7484,9 @@
         <translation>Wählen Sie zuerst einen Wert für %1.</translation>
     </message>
     <message id="import.overwrite">
-        <source>Overwrite the existing dashboard</source>
-        <oldsource>Replace the dashboard that is there</oldsource>
-        <translation>Das vorhandene Dashboard ersetzen</translation>
+        <source>Overwrite the existing dashboard “%1”</source>
+        <oldsource>Overwrite the existing dashboard</oldsource>
+        <translation>Das vorhandene Dashboard „%1“ ersetzen</translation>
     </message>
     <message id="import.run">
         <source>Import</source>
@@ -14793,6 +14790,99 @@
     <message id="alerting.endedDeleted">
         <source>Rule deleted</source>
         <translation>Regel gelöscht</translation>
+    </message>
+    <message id="form.mergeEffect">
+        <source>The form will show their changes, so that you can check them before you go on. Yours stay, except in fields that both of you changed.</source>
+        <translation>Das Formular zeigt dann die anderen Änderungen, damit Sie sie prüfen können, bevor Sie fortfahren. Ihre bleiben erhalten, außer in Feldern, die Sie beide geändert haben.</translation>
+    </message>
+    <message id="form.merge">
+        <source>Show their changes</source>
+        <translation>Andere Änderungen anzeigen</translation>
+    </message>
+    <message id="collections.usedInTrash" numerus="yes">
+        <source>%n deleted dashboards use it. Restoring one of them also restores the panel.</source>
+        <translation>
+            <numerusform>%n gelöschtes Dashboard verwendet es. Mit dem Dashboard wird auch das Panel wiederhergestellt.</numerusform>
+            <numerusform>%n gelöschte Dashboards verwenden es. Mit einem davon wird auch das Panel wiederhergestellt.</numerusform>
+        </translation>
+        <extra-one>%n deleted dashboard uses it. Restoring that dashboard also restores the panel.</extra-one>
+        <extra-other>%n deleted dashboards use it. Restoring one of them also restores the panel.</extra-other>
+    </message>
+    <message id="collections.andDeleted">
+        <source>%1, and %2 in Recently deleted</source>
+        <translation>%1 und %2 in „Kürzlich gelöscht“</translation>
+    </message>
+    <message id="collections.previewValue">
+        <source>Value of %1 in the preview</source>
+        <translation>Wert von %1 in der Vorschau</translation>
+    </message>
+    <message id="trash.newUids">
+        <source>Restored with a new UID and address, because the former UID is in use: %1</source>
+        <translation>Mit neuer UID und Adresse wiederhergestellt, weil die frühere UID vergeben ist: %1</translation>
+    </message>
+    <message id="trash.formerPlace">
+        <source>Its former place</source>
+        <translation>Früherer Ort</translation>
+    </message>
+    <message id="alerting.exportAll">
+        <source>All alerting, without secrets (YAML)</source>
+        <translation>Gesamte Alarmierung, ohne Geheimnisse (YAML)</translation>
+    </message>
+    <message id="alerting.exportAllWithSecrets">
+        <source>All alerting, with secrets (YAML)</source>
+        <translation>Gesamte Alarmierung, mit Geheimnissen (YAML)</translation>
+    </message>
+    <message id="alerting.intervalOfGroup">
+        <source>Taken from the group.</source>
+        <translation>Von der Gruppe übernommen.</translation>
+    </message>
+    <message id="alerting.usedInTrash">
+        <source>Deleted rules use it: %1.</source>
+        <translation>Gelöschte Regeln verwenden dies: %1.</translation>
+    </message>
+    <message id="alerting.templateCalledBy">
+        <source>These call a template that will no longer exist: %1.</source>
+        <translation>Diese rufen eine Vorlage auf, die es nicht mehr geben wird: %1.</translation>
+    </message>
+    <message id="alerting.asItWas">
+        <source>As it was</source>
+        <translation>Wie zuvor</translation>
+    </message>
+    <message id="alerting.restorePlace">
+        <source>Also restore its folder, group and interval</source>
+        <translation>Auch Ordner, Gruppe und Intervall wiederherstellen</translation>
+    </message>
+    <message id="alerting.restoreKeeps">
+        <source>A group that has other rules keeps its interval. Restoring neither pauses nor resumes the rule.</source>
+        <translation>Eine Gruppe mit weiteren Regeln behält ihr Intervall. Die Regel wird dabei weder pausiert noch fortgesetzt.</translation>
+    </message>
+    <message id="auth.testUnsaved">
+        <source>Save your changes first. The test uses the saved settings.</source>
+        <translation>Speichern Sie zuerst Ihre Änderungen. Der Test verwendet die gespeicherten Einstellungen.</translation>
+    </message>
+    <message id="edit.revertsVersion">
+        <source>This also reverts version %1, which %2 saved while you were editing.</source>
+        <translation>Das macht auch Version %1 rückgängig, die %2 während Ihrer Bearbeitung gespeichert hat.</translation>
+    </message>
+    <message id="datasources.unchangedWord">
+        <source>Nothing was changed.</source>
+        <translation>Es wurde nichts geändert.</translation>
+    </message>
+    <message id="datasources.renameTitle">
+        <source>Rename %1</source>
+        <translation>%1 umbenennen</translation>
+    </message>
+    <message id="datasources.renameEffect">
+        <source>With the new name, these would use or offer other data sources.</source>
+        <translation>Mit dem neuen Namen würden diese andere Datenquellen verwenden oder anbieten.</translation>
+    </message>
+    <message id="import.asCopy">
+        <source>The import creates a copy with a new UID.</source>
+        <translation>Der Import erstellt eine Kopie mit neuer UID.</translation>
+    </message>
+    <message id="import.sameUid">
+        <source>“%1” in %2 has the same UID as this file.</source>
+        <translation>„%1“ in %2 hat dieselbe UID wie diese Datei.</translation>
     </message>
 </context>
 <context>
@@ -22160,11 +22250,6 @@ Browser: %3</translation>
         <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export, got a resource of kind %1</source>
         <comment>import.unsupportedKind</comment>
         <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: eine Ressource der Art %1</translation>
-    </message>
-    <message>
-        <source>only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted</source>
-        <comment>import.unsupportedSection</comment>
-        <translation>ein Import fügt groups, contactPoints, policies, muteTimes und templates hinzu und löscht nichts</translation>
     </message>
     <message>
         <source>this setting is not supported</source>
@@ -32865,6 +32950,106 @@ Browser: %3</translation>
         <source>It has no fallback, because no integration follows it.</source>
         <comment>routing.noNextIntegration</comment>
         <translation>Sie hat keinen Ersatz, weil keine Integration auf sie folgt.</translation>
+    </message>
+    <message>
+        <source>the dashboard &quot;%1&quot; has the same uid: overwrite it, or import a copy without the uid</source>
+        <comment>dashboards.importUidTaken</comment>
+        <translation>das Dashboard „%1“ hat dieselbe UID: Ersetzen Sie es oder importieren Sie eine Kopie ohne die UID</translation>
+    </message>
+    <message>
+        <source>%1 has no effect: expected it in secureJsonData</source>
+        <comment>datasources.misplacedSecret</comment>
+        <translation>%1 hat keine Wirkung: erwartet in secureJsonData</translation>
+    </message>
+    <message>
+        <source>a path within the directory, and content in base64</source>
+        <comment>expected.plannedFile</comment>
+        <translation>ein Pfad innerhalb des Verzeichnisses und Inhalt in Base64</translation>
+    </message>
+    <message>
+        <source>exactly one without a path</source>
+        <comment>expected.plannedRoot</comment>
+        <translation>genau eines ohne Pfad</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, but this route does not support a dry run in that form. Nothing was changed.</source>
+        <comment>http.dryRunUnsupported</comment>
+        <translation>%1 ist „%2“, aber diese Route unterstützt keinen Probelauf in dieser Form. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>removes this inhibition rule of an earlier import: %1</source>
+        <comment>import.removesInhibition</comment>
+        <translation>entfernt diese Unterdrückungsregel eines früheren Imports: %1</translation>
+    </message>
+    <message>
+        <source>removes this policy of an earlier import: %1</source>
+        <comment>import.removesPolicy</comment>
+        <translation>entfernt diese Richtlinie eines früheren Imports: %1</translation>
+    </message>
+    <message>
+        <source>replaces &quot;%1&quot; of an earlier import</source>
+        <comment>import.replacesEarlier</comment>
+        <translation>ersetzt „%1“ aus einem früheren Import</translation>
+    </message>
+    <message>
+        <source>these routes also apply to rules that were imported earlier (%1), such as: %2</source>
+        <comment>import.reroutesRules</comment>
+        <translation>diese Routen gelten auch für früher importierte Regeln (%1), etwa: %2</translation>
+    </message>
+    <message>
+        <source>only groups, contactPoints, policies, muteTimes, templates and inhibitionRules are imported, and nothing is deleted</source>
+        <comment>import.unsupportedSection</comment>
+        <translation>nur groups, contactPoints, policies, muteTimes, templates und inhibitionRules werden importiert, und nichts wird gelöscht</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; lacks the library panel %2: restore the panel&apos;s folder if it is in the trash</source>
+        <comment>library.missingAfterRestore</comment>
+        <translation>„%1“ fehlt das Bibliothekspanel %2: Stellen Sie dessen Ordner wieder her, falls er im Papierkorb liegt</translation>
+    </message>
+    <message>
+        <source>the notification settings of organisation %1</source>
+        <comment>provisioning.notificationsOf</comment>
+        <translation>die Benachrichtigungseinstellungen der Organisation %1</translation>
+    </message>
+    <message>
+        <source>Too many plans are waiting. Try again later.</source>
+        <comment>provisioning.plansBusy</comment>
+        <translation>Es warten zu viele Pläne. Versuchen Sie es später erneut.</translation>
+    </message>
+    <message>
+        <source>the integration %1 stays in the contact point %2, because an invalid file or item may still have it</source>
+        <comment>provisioning.removalWaits</comment>
+        <translation>die Integration %1 bleibt im Kontaktpunkt %2, weil eine ungültige Datei oder ein ungültiger Eintrag sie noch enthalten könnte</translation>
+    </message>
+    <message>
+        <source>a $ in this value names an environment variable that is not set: set it, or write $$ for a dollar sign</source>
+        <comment>provisioning.unnamedVariableUnset</comment>
+        <translation>ein $ in diesem Wert nennt eine Umgebungsvariable, die nicht gesetzt ist: Setzen Sie sie, oder schreiben Sie $$ für ein Dollarzeichen</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set: set it, or write $$ for a dollar sign</source>
+        <comment>provisioning.variableUnset</comment>
+        <translation>die Umgebungsvariable %1 ist nicht gesetzt: Setzen Sie sie, oder schreiben Sie $$ für ein Dollarzeichen</translation>
+    </message>
+    <message>
+        <source>In the trash</source>
+        <comment>references.inTrash</comment>
+        <translation>Im Papierkorb</translation>
+    </message>
+    <message>
+        <source>Library panels that deleted dashboards use</source>
+        <comment>references.libraryPanelsOfDeleted</comment>
+        <translation>Bibliothekspanels, die gelöschte Dashboards verwenden</translation>
+    </message>
+    <message>
+        <source>the name &quot;%1&quot; is in use there: choose another name or folder</source>
+        <comment>trash.nameTaken</comment>
+        <translation>der Name „%1“ ist dort vergeben: Wählen Sie einen anderen Namen oder Ordner</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has a new uid and address, because its former uid is in use</source>
+        <comment>trash.newUid</comment>
+        <translation>„%1“ hat eine neue UID und Adresse, weil die frühere UID vergeben ist</translation>
     </message>
 </context>
 <context>

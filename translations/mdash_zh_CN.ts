@@ -5303,10 +5303,6 @@
         <oldsource>No library panel was found. The menu of a panel makes one.</oldsource>
         <translation>未找到库面板。可通过面板的菜单创建。</translation>
     </message>
-    <message id="edit.libraryClash">
-        <source>Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it.</source>
-        <translation>其他人更改了库面板“%1”的 %2。请撤销该项更改，或取消面板与库的关联以保留您的更改。</translation>
-    </message>
     <message id="edit.otherDraft">
         <source>Unsaved draft from %1.</source>
         <translation>有一份 %1 的未保存草稿。</translation>
@@ -5516,8 +5512,9 @@
         <translation>对库面板的更改会留在此仪表板的草稿中。</translation>
     </message>
     <message id="edit.libraryUnsaved">
-        <source>The dashboard was saved, but the library panel “%1” was not. %2</source>
-        <translation>仪表板已保存，但库面板“%1”未保存。%2</translation>
+        <source>The library panel “%1” cannot be saved, so the dashboard is not saved either: %2</source>
+        <oldsource>The dashboard was saved, but the library panel “%1” was not. %2</oldsource>
+        <translation>仪表板未保存，因为无法保存库面板“%1”：%2</translation>
     </message>
     <message id="edit.takeSaved">
         <source>Use the saved version</source>
@@ -7154,9 +7151,9 @@
         <translation>删除 %1</translation>
     </message>
     <message id="datasources.deleteEffect">
-        <source>Panels that query it will show an error. The data itself is not deleted.</source>
-        <oldsource>Panels that ask it will show an error. The data itself stays where it is.</oldsource>
-        <translation>查询它的面板将显示错误。数据本身不受影响。</translation>
+        <source>Panels that query it will show an error, and variables will select another one. The data itself is not deleted.</source>
+        <oldsource>Panels that query it will show an error. The data itself is not deleted.</oldsource>
+        <translation>查询它的面板将显示错误，变量将选择其他数据源。数据本身不会被删除。</translation>
     </message>
     <message id="datasources.deleted">
         <source>Deleted %1</source>
@@ -7431,9 +7428,9 @@
         <translation>请先为 %1 选择一个值。</translation>
     </message>
     <message id="import.overwrite">
-        <source>Overwrite the existing dashboard</source>
-        <oldsource>Replace the dashboard that is there</oldsource>
-        <translation>替换现有的仪表板</translation>
+        <source>Overwrite the existing dashboard “%1”</source>
+        <oldsource>Overwrite the existing dashboard</oldsource>
+        <translation>替换现有的仪表板“%1”</translation>
     </message>
     <message id="import.run">
         <source>Import</source>
@@ -14728,6 +14725,98 @@
     <message id="alerting.endedDeleted">
         <source>Rule deleted</source>
         <translation>规则已删除</translation>
+    </message>
+    <message id="form.mergeEffect">
+        <source>The form will show their changes, so that you can check them before you go on. Yours stay, except in fields that both of you changed.</source>
+        <translation>表单将显示对方的更改，以便您在继续之前检查。您的更改会保留，但双方都更改过的字段除外。</translation>
+    </message>
+    <message id="form.merge">
+        <source>Show their changes</source>
+        <translation>显示对方的更改</translation>
+    </message>
+    <message id="collections.usedInTrash" numerus="yes">
+        <source>%n deleted dashboards use it. Restoring one of them also restores the panel.</source>
+        <translation>
+            <numerusform>%n 个已删除的仪表板在使用它。恢复其中任何一个也会恢复该面板。</numerusform>
+        </translation>
+        <extra-one>%n deleted dashboard uses it. Restoring that dashboard also restores the panel.</extra-one>
+        <extra-other>%n deleted dashboards use it. Restoring one of them also restores the panel.</extra-other>
+    </message>
+    <message id="collections.andDeleted">
+        <source>%1, and %2 in Recently deleted</source>
+        <translation>%1，另有 %2 个在“最近删除”中</translation>
+    </message>
+    <message id="collections.previewValue">
+        <source>Value of %1 in the preview</source>
+        <translation>预览中 %1 的值</translation>
+    </message>
+    <message id="trash.newUids">
+        <source>Restored with a new UID and address, because the former UID is in use: %1</source>
+        <translation>因原 UID 已被占用，将以新的 UID 和地址恢复：%1</translation>
+    </message>
+    <message id="trash.formerPlace">
+        <source>Its former place</source>
+        <translation>原位置</translation>
+    </message>
+    <message id="alerting.exportAll">
+        <source>All alerting, without secrets (YAML)</source>
+        <translation>全部告警配置，不含密钥 (YAML)</translation>
+    </message>
+    <message id="alerting.exportAllWithSecrets">
+        <source>All alerting, with secrets (YAML)</source>
+        <translation>全部告警配置，含密钥 (YAML)</translation>
+    </message>
+    <message id="alerting.intervalOfGroup">
+        <source>Taken from the group.</source>
+        <translation>沿用该组的间隔。</translation>
+    </message>
+    <message id="alerting.usedInTrash">
+        <source>Deleted rules use it: %1.</source>
+        <translation>已删除的规则正在使用它：%1。</translation>
+    </message>
+    <message id="alerting.templateCalledBy">
+        <source>These call a template that will no longer exist: %1.</source>
+        <translation>以下各项调用的模板将不复存在：%1。</translation>
+    </message>
+    <message id="alerting.asItWas">
+        <source>As it was</source>
+        <translation>保持原样</translation>
+    </message>
+    <message id="alerting.restorePlace">
+        <source>Also restore its folder, group and interval</source>
+        <translation>同时恢复其文件夹、组和间隔</translation>
+    </message>
+    <message id="alerting.restoreKeeps">
+        <source>A group that has other rules keeps its interval. Restoring neither pauses nor resumes the rule.</source>
+        <translation>包含其他规则的组会保留其间隔。恢复操作不会暂停或继续该规则。</translation>
+    </message>
+    <message id="auth.testUnsaved">
+        <source>Save your changes first. The test uses the saved settings.</source>
+        <translation>请先保存更改。测试使用已保存的设置。</translation>
+    </message>
+    <message id="edit.revertsVersion">
+        <source>This also reverts version %1, which %2 saved while you were editing.</source>
+        <translation>这也会撤销 %2 在您编辑期间保存的版本 %1。</translation>
+    </message>
+    <message id="datasources.unchangedWord">
+        <source>Nothing was changed.</source>
+        <translation>未做任何更改。</translation>
+    </message>
+    <message id="datasources.renameTitle">
+        <source>Rename %1</source>
+        <translation>重命名 %1</translation>
+    </message>
+    <message id="datasources.renameEffect">
+        <source>With the new name, these would use or offer other data sources.</source>
+        <translation>使用新名称后，以下对象将使用或提供其他数据源。</translation>
+    </message>
+    <message id="import.asCopy">
+        <source>The import creates a copy with a new UID.</source>
+        <translation>导入将创建一个使用新 UID 的副本。</translation>
+    </message>
+    <message id="import.sameUid">
+        <source>“%1” in %2 has the same UID as this file.</source>
+        <translation>%2 中的“%1”与此文件的 UID 相同。</translation>
     </message>
 </context>
 <context>
@@ -22095,11 +22184,6 @@ IP 地址：%2
         <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export, got a resource of kind %1</source>
         <comment>import.unsupportedKind</comment>
         <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，实际为 %1 类型的资源</translation>
-    </message>
-    <message>
-        <source>only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted</source>
-        <comment>import.unsupportedSection</comment>
-        <translation>导入只添加 groups、contactPoints、policies、muteTimes 和 templates，不删除任何内容</translation>
     </message>
     <message>
         <source>this setting is not supported</source>
@@ -32800,6 +32884,106 @@ IP 地址：%2
         <source>It has no fallback, because no integration follows it.</source>
         <comment>routing.noNextIntegration</comment>
         <translation>它没有后备，因为其后没有其他集成。</translation>
+    </message>
+    <message>
+        <source>the dashboard &quot;%1&quot; has the same uid: overwrite it, or import a copy without the uid</source>
+        <comment>dashboards.importUidTaken</comment>
+        <translation>仪表板“%1”具有相同的 UID：请替换它，或导入不带该 UID 的副本</translation>
+    </message>
+    <message>
+        <source>%1 has no effect: expected it in secureJsonData</source>
+        <comment>datasources.misplacedSecret</comment>
+        <translation>%1 不起作用：应放在 secureJsonData 中</translation>
+    </message>
+    <message>
+        <source>a path within the directory, and content in base64</source>
+        <comment>expected.plannedFile</comment>
+        <translation>目录内的路径和 base64 编码的内容</translation>
+    </message>
+    <message>
+        <source>exactly one without a path</source>
+        <comment>expected.plannedRoot</comment>
+        <translation>恰好一个不带路径的目录</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, but this route does not support a dry run in that form. Nothing was changed.</source>
+        <comment>http.dryRunUnsupported</comment>
+        <translation>%1 为“%2”，但此路由不支持这种形式的试运行。未做任何更改。</translation>
+    </message>
+    <message>
+        <source>removes this inhibition rule of an earlier import: %1</source>
+        <comment>import.removesInhibition</comment>
+        <translation>移除先前导入的此抑制规则：%1</translation>
+    </message>
+    <message>
+        <source>removes this policy of an earlier import: %1</source>
+        <comment>import.removesPolicy</comment>
+        <translation>移除先前导入的此策略：%1</translation>
+    </message>
+    <message>
+        <source>replaces &quot;%1&quot; of an earlier import</source>
+        <comment>import.replacesEarlier</comment>
+        <translation>替换先前导入的“%1”</translation>
+    </message>
+    <message>
+        <source>these routes also apply to rules that were imported earlier (%1), such as: %2</source>
+        <comment>import.reroutesRules</comment>
+        <translation>这些路由也适用于先前导入的规则（%1 条），例如：%2</translation>
+    </message>
+    <message>
+        <source>only groups, contactPoints, policies, muteTimes, templates and inhibitionRules are imported, and nothing is deleted</source>
+        <comment>import.unsupportedSection</comment>
+        <translation>仅导入 groups、contactPoints、policies、muteTimes、templates 和 inhibitionRules，且不会删除任何内容</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; lacks the library panel %2: restore the panel&apos;s folder if it is in the trash</source>
+        <comment>library.missingAfterRestore</comment>
+        <translation>“%1”缺少库面板 %2：如果该面板的文件夹在回收站中，请将其恢复</translation>
+    </message>
+    <message>
+        <source>the notification settings of organisation %1</source>
+        <comment>provisioning.notificationsOf</comment>
+        <translation>组织 %1 的通知设置</translation>
+    </message>
+    <message>
+        <source>Too many plans are waiting. Try again later.</source>
+        <comment>provisioning.plansBusy</comment>
+        <translation>等待中的计划过多。请稍后重试。</translation>
+    </message>
+    <message>
+        <source>the integration %1 stays in the contact point %2, because an invalid file or item may still have it</source>
+        <comment>provisioning.removalWaits</comment>
+        <translation>集成 %1 保留在联络点 %2 中，因为无效的文件或条目可能仍包含它</translation>
+    </message>
+    <message>
+        <source>a $ in this value names an environment variable that is not set: set it, or write $$ for a dollar sign</source>
+        <comment>provisioning.unnamedVariableUnset</comment>
+        <translation>此值中的 $ 指向未设置的环境变量：请设置该变量，或用 $$ 表示美元符号</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is not set: set it, or write $$ for a dollar sign</source>
+        <comment>provisioning.variableUnset</comment>
+        <translation>环境变量 %1 未设置：请设置该变量，或用 $$ 表示美元符号</translation>
+    </message>
+    <message>
+        <source>In the trash</source>
+        <comment>references.inTrash</comment>
+        <translation>在回收站中</translation>
+    </message>
+    <message>
+        <source>Library panels that deleted dashboards use</source>
+        <comment>references.libraryPanelsOfDeleted</comment>
+        <translation>已删除的仪表板所使用的库面板</translation>
+    </message>
+    <message>
+        <source>the name &quot;%1&quot; is in use there: choose another name or folder</source>
+        <comment>trash.nameTaken</comment>
+        <translation>名称“%1”在该位置已被占用：请选择其他名称或文件夹</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has a new uid and address, because its former uid is in use</source>
+        <comment>trash.newUid</comment>
+        <translation>“%1”的原 UID 已被占用，因此它有了新的 UID 和地址</translation>
     </message>
 </context>
 <context>
