@@ -47,7 +47,7 @@ export function FormCard<T>({
   const sending = useSending()
   const [saved, setSaved] = useState(value)
   const known = useRef(value as T)
-  const release = useLeaveGuard(JSON.stringify(value) !== JSON.stringify(saved))
+  const release = useLeaveGuard(!sending.busy && JSON.stringify(value) !== JSON.stringify(saved))
   const saveUnlessChanged = async (): Promise<Result<boolean>> => {
     const stored = await shared?.load()
     if (stored?.ok === false) return stored

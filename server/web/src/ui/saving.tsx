@@ -84,12 +84,12 @@ export function FormDialog<T>({
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const [isTouched, setTouched] = useState(false)
-  const release = useLeaveGuard(isTouched)
+  const { busy, error, send } = useSending()
+  const release = useLeaveGuard(isTouched && !busy)
   const close = (): void => {
     release()
     onClose()
   }
-  const { busy, error, send } = useSending()
   const submit = (event: Event): void => {
     event.preventDefault()
     if (!focusInvalidField(form.current))
