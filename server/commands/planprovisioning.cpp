@@ -21,7 +21,7 @@ namespace {
 /// A file can put a secret into a name, and a plan ends up in the logs of CI.
 void concealSecrets(ProvisioningPlan &plan, const std::vector<ScannedFile> &files, const QMap<QString, QString> &environment)
 {
-    constexpr qsizetype shortestSecret = 4;
+    constexpr qsizetype shortestSecret = 10; // replacing a common word in other names would give that secret away
     static const QRegularExpression secretName(u"__file|pass|secret|token|key|credential|auth|url|dsn"_s,
                                                QRegularExpression::CaseInsensitiveOption);
     QMap<QString, QString> references; // by their values

@@ -202,13 +202,14 @@ def test_the_plan_names_changes_access_and_rerouted_alerts_and_changes_nothing(s
     site.points[0]["receivers"].pop()
     site.rules[1]["isPaused"] = True
     site.source["secureJsonData"]["basicAuthPassword"] = "a-new-password"
-    site.files["boards/$SECRET.json"] = {"uid": "new", "title": "a-working-password"}
+    site.files["alerting/leak.yaml"] = {"muteTimes": [{"name": "$SECRET"}]}
+    site.files["boards/new.json"] = {"uid": "new", "title": "New"}
     del site.files["boards/home.json"]
     before, done = objects_of(site.node), run_plan(site.node, site.files)
     assert done.returncode == 2 and objects_of(site.node) == before and "-password" not in done.stdout + done.stderr
     for line in ('change alert-rule "direct": isPaused', 'change data-source "Metrics" (metrics): secureJsonData',
-                 'delete contact-point "ops" (phone)', 'delete dashboard "Home" (home)', '"$SECRET" (new): role Editor: Edit, role Viewer: View',
-                 "would reach nobody instead of chat (webhook room)",
+                 'delete contact-point "ops" (phone)', 'delete dashboard "Home" (home)', '"New" (new): role Editor: Edit, role Viewer: View',
+                 'create mute-timing "$SECRET"', "would reach nobody instead of chat (webhook room)",
                  "would reach ops (webhook pager) instead of ops (webhook pager), ops (webhook phone)"):
         assert line in done.stdout, done.stdout
     site.policy["receiver"] = "nobody"

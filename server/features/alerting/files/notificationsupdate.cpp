@@ -44,7 +44,8 @@ Result<void> putFileIntegration(NotificationDocument &document, const FileIntegr
     if (stored && effect(next) != effect(*stored)) {
         TRY(entry.origin.requireNoDoubt());
         const UserText silence = whyNobodyIsNotified({entry.point, {next}});
-        if (!silence.isEmpty() && whyNobodyIsNotified({entry.point, {*stored}}).isEmpty())
+        const bool losesSecrets = !next.lostSecrets.empty(); // on purpose, because they must not follow it to another host
+        if (!silence.isEmpty() && !losesSecrets && whyNobodyIsNotified({entry.point, {*stored}}).isEmpty())
             return fail(ErrorCode::InvalidInput, silence);
     }
     if (point == target) {
@@ -80,7 +81,7 @@ void NotificationsUpdate::run()
     if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
         note(wanted.policies ? wanted.policies->origin : EntryOrigin(), u"policies"_s, putPolicies());
     removeDeleted();
-    if (unread.rules().mayDelete && unread.isEmpty())
+    if (unread.rules().mayDelete && unread.isEmpty() && wanted.faultyContactPoints.isEmpty())
         note({}, userText("provisioning.resourceCleanup", u"the cleanup of resources that are no longer in any file"_s),
              service.release(caller, provided()));
 }
@@ -127,7 +128,7 @@ void NotificationsUpdate::followRenames()
         if (!successor || successor->point == point.name || wanted.contactPoints.contains(point.name))
             continue;
         attempt(successor->origin, provisionedPointName(successor->point), [&](NotificationDocument &next) {
-            renameContactPoint(next, *next.contactPoint(point.name), successor->point);
+            renameOrMergeContactPoint(next, *next.contactPoint(point.name), successor->point);
             return Result<void>();
         });
     }

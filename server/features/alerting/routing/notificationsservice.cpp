@@ -273,7 +273,7 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
             if (point->name == pointName)
                 return {};
             if (isRenamed || point->integrations.size() == 1) {
-                renameContactPoint(document, *point, pointName);
+                renameOrMergeContactPoint(document, *point, pointName);
                 return {};
             }
             extract(document, uid);

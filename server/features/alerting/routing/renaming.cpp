@@ -31,15 +31,20 @@ void renameFallbacks(NotificationDocument &document, const QString &previous, co
 
 void renameContactPoint(NotificationDocument &document, StoredContactPoint &point, const QString &name)
 {
-    StoredContactPoint *existing = document.contactPoint(name);
     const QString previous = std::exchange(point.name, name);
-    if (existing) {
-        std::ranges::move(point.integrations, std::back_inserter(existing->integrations));
-        document.contactPoints.erase(document.contactPoints.begin() + (&point - document.contactPoints.data()));
-    }
     editPolicies(document.policies,
                  [&](NotificationPolicy &policy) { policy.receiver = policy.receiver == previous ? name : policy.receiver; });
     renameFallbacks(document, previous, name);
+}
+
+void renameOrMergeContactPoint(NotificationDocument &document, StoredContactPoint &point, const QString &name)
+{
+    StoredContactPoint *other = document.contactPoint(name);
+    renameContactPoint(document, point, name);
+    if (!other || other == &point)
+        return;
+    std::ranges::move(point.integrations, std::back_inserter(other->integrations));
+    document.contactPoints.erase(document.contactPoints.begin() + (&point - document.contactPoints.data()));
 }
 
 void renameMuteTiming(NotificationDocument &document, MuteTiming &muteTiming, const QString &name)
