@@ -1870,7 +1870,7 @@ QT_TRANSLATE_NOOP3("Server", "Too many plans are waiting. Try again later.", "pr
 QT_TRANSLATE_NOOP3("Server", "files set only the default tree, so \"%1\" becomes the default tree unless another policy has no name", "provisioning.policyNameIgnored"),
 QT_TRANSLATE_NOOP3("Server", "dashboard provider %1", "provisioning.provider"),
 QT_TRANSLATE_NOOP3("Server", "dashboard provider %1: file %2", "provisioning.providerFile"),
-QT_TRANSLATE_NOOP3("Server", "the integration %1 stays in the contact point %2, because an invalid file or item may still have it", "provisioning.removalWaits"),
+QT_TRANSLATE_NOOP3("Server", "the integration %1 stays in the contact point %2 until the files have no mistake", "provisioning.removalWaits"),
 QT_TRANSLATE_NOOP3("Server", "the cleanup of resources that are no longer in any file", "provisioning.resourceCleanup"),
 QT_TRANSLATE_NOOP3("Server", "the matchers of the default policy are ignored, because it matches all alerts", "provisioning.rootMatchersIgnored"),
 QT_TRANSLATE_NOOP3("Server", "the cleanup of rules that are no longer in any file", "provisioning.ruleCleanup"),

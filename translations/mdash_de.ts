@@ -33017,11 +33017,6 @@ Browser: %3</translation>
         <translation>Es warten zu viele Pläne. Versuchen Sie es später erneut.</translation>
     </message>
     <message>
-        <source>the integration %1 stays in the contact point %2, because an invalid file or item may still have it</source>
-        <comment>provisioning.removalWaits</comment>
-        <translation>die Integration %1 bleibt im Kontaktpunkt %2, weil eine ungültige Datei oder ein ungültiger Eintrag sie noch enthalten könnte</translation>
-    </message>
-    <message>
         <source>a $ in this value names an environment variable that is not set: set it, or write $$ for a dollar sign</source>
         <comment>provisioning.unnamedVariableUnset</comment>
         <translation>ein $ in diesem Wert nennt eine Umgebungsvariable, die nicht gesetzt ist: Setzen Sie sie, oder schreiben Sie $$ für ein Dollarzeichen</translation>
@@ -33050,6 +33045,11 @@ Browser: %3</translation>
         <source>&quot;%1&quot; has a new uid and address, because its former uid is in use</source>
         <comment>trash.newUid</comment>
         <translation>„%1“ hat eine neue UID und Adresse, weil die frühere UID vergeben ist</translation>
+    </message>
+    <message>
+        <source>the integration %1 stays in the contact point %2 until the files have no mistake</source>
+        <comment>provisioning.removalWaits</comment>
+        <translation>die Integration %1 bleibt im Kontaktpunkt %2, bis die Dateien keinen Fehler mehr enthalten</translation>
     </message>
 </context>
 <context>

@@ -32951,11 +32951,6 @@ IP 地址：%2
         <translation>等待中的计划过多。请稍后重试。</translation>
     </message>
     <message>
-        <source>the integration %1 stays in the contact point %2, because an invalid file or item may still have it</source>
-        <comment>provisioning.removalWaits</comment>
-        <translation>集成 %1 保留在联络点 %2 中，因为无效的文件或条目可能仍包含它</translation>
-    </message>
-    <message>
         <source>a $ in this value names an environment variable that is not set: set it, or write $$ for a dollar sign</source>
         <comment>provisioning.unnamedVariableUnset</comment>
         <translation>此值中的 $ 指向未设置的环境变量：请设置该变量，或用 $$ 表示美元符号</translation>
@@ -32984,6 +32979,11 @@ IP 地址：%2
         <source>&quot;%1&quot; has a new uid and address, because its former uid is in use</source>
         <comment>trash.newUid</comment>
         <translation>“%1”的原 UID 已被占用，因此它有了新的 UID 和地址</translation>
+    </message>
+    <message>
+        <source>the integration %1 stays in the contact point %2 until the files have no mistake</source>
+        <comment>provisioning.removalWaits</comment>
+        <translation>集成 %1 会保留在联络点 %2 中，直到文件不再有错误</translation>
     </message>
 </context>
 <context>

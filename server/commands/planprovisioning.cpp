@@ -5,6 +5,7 @@
 #include "commands/plancopy.h"
 #include "commands/planstate.h"
 #include "features/operations/provisioning/filefacts.h"
+#include "features/operations/sourcereports/sourceusage.h"
 #include "features/outage/copy/copyfile.h"
 #include "platform/yaml/references.h"
 #include "runtime/administration.h"
@@ -49,6 +50,41 @@ void concealSecrets(ProvisioningPlan &plan, const std::vector<ScannedFile> &file
     std::ranges::for_each(plan.warnings, conceal);
 }
 
+using SourcesByOrganisation = std::map<OrgId, std::vector<DataSource>>;
+
+Result<SourcesByOrganisation> allDataSources(Database &copy)
+{
+    SourcesByOrganisation all;
+    TRY(copy.forEach(u"SELECT id FROM org"_s, {}, [&](const Row &row) { all[row.id<OrgId>(0)]; }));
+    for (auto &[orgId, sources] : all)
+        sources = TRY(DataSourcesStore(copy).list(orgId));
+    return all;
+}
+
+/// Names what still refers to a data source of @p before that has gone, or whose new name makes a variable choose otherwise.
+Result<QStringList> brokenSourceReferences(Database &copy, const SourcesByOrganisation &before)
+{
+    QStringList warnings;
+    SourceUsageStore store(copy);
+    SourcesByOrganisation after = TRY(allDataSources(copy));
+    for (const auto &[orgId, sources] : before) {
+        for (const DataSource &source : sources) {
+            const auto now = std::ranges::find(after[orgId], source.uid, &DataSource::uid);
+            const QString newName = now == after[orgId].end() ? QString() : now->name;
+            const SourceUsage usage = TRY(newName == source.name ? SourceUsage() : usageOfSource(store, orgId, source, sources, newName));
+            QStringList users;
+            for (const std::vector<SourceUser> *kind : {&usage.rules, &usage.dashboards, &usage.libraryPanels})
+                std::ranges::transform(*kind, std::back_inserter(users), &SourceUser::title);
+            if (usage.more)
+                users.append(u"possibly others"_s);
+            if (!users.isEmpty())
+                warnings.append(u"these would no longer use the data source \"%1\" (%2) as before: %3"_s.arg(source.name, source.uid,
+                                                                                                             users.join(u", "_s)));
+        }
+    }
+    return warnings;
+}
+
 Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, const StandIns &standIns, const Settings &settings)
 {
     constexpr int maxPasses = 3; // a node tries again what it could not save, and an earlier pass may have made way for it
@@ -67,6 +103,7 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
     ProvisioningService &service = parts.get<ProvisioningWorker>().service;
     service.use(standIns);
     const PlanState before = TRY(PlanState::read(parts, copy));
+    const SourcesByOrganisation sources = TRY(allDataSources(copy));
     bool isComplete = false;
     for (int pass = 0; pass < maxPasses && !isComplete; ++pass) {
         mistakes.clear();
@@ -74,6 +111,7 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
     }
     const PlanState after = TRY(PlanState::read(parts, copy, &before));
     ProvisioningPlan plan = after.since(before, edited);
+    warnings += TRY(brokenSourceReferences(copy, sources));
     mistakes.removeDuplicates();
     warnings.removeDuplicates();
     std::tie(plan.mistakes, plan.warnings) = std::tie(mistakes, warnings);

@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/inhibitrules.h"
+#include "features/alerting/routing/policytrees.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/dashboards/folders/folderrules.h"
 
@@ -26,7 +27,7 @@ const QString plannedObjectsSql = uR"(
     UNION ALL SELECT org_id, 'dashboard', uid, title, json_object('title', title, 'folder', folder_uid, 'content', version,
         'provenance', p.provider, 'allowUiUpdates', p.allows_changes, 'isEdited', p.provider IS NOT NULL AND updated_by <> 0), folder_uid, id
         FROM dashboard LEFT JOIN dashboard_provisioning p ON p.dashboard_id = id
-    UNION ALL SELECT org_id, 'alert-rule', uid, title, json_patch(definition, json_object('title', title, 'folder', folder_uid,
+    UNION ALL SELECT org_id, 'alert-rule', uid, title, json_patch(json_patch(json_remove(definition, '$.other'), COALESCE(json_extract(definition, '$.other'), '{}')), json_object('title', title, 'folder', folder_uid,
         'group', rule_group, 'position', group_index, 'interval', interval_s, 'isPaused', is_paused, 'provenance', provenance)),
         folder_uid, 0 FROM alert_rule
     UNION ALL SELECT org_id, 'alert-channel', uid, uid, json_object('is_default', is_default, 'frequency', reminder_ms), '', 0
@@ -54,8 +55,11 @@ Result<std::map<QString, Right>> plannedAccess(WorkerFeatureParts &parts, Databa
     return access;
 }
 
-void addRoutingObjects(PlanState &state, OrgId orgId, const NotificationDocument &document)
+void addRoutingObjects(PlanState &state, OrgId orgId, NotificationDocument document)
 {
+    for (const QString &name : treeNamesIn(document.policies))
+        state.objects[{orgId.value, u"policy-tree"_s, name}] = {name, policyText(*findNamedTree(document.policies, name))};
+    document.policies = defaultTreeOf(document.policies);
     for (const auto &[id, object] : routingObjectsIn(notificationsText(document))) {
         const bool isTree = id.first == "policies";
         const std::pair<std::string, std::string> more =
@@ -106,18 +110,26 @@ QString destinationOf(const Integration &integration)
 
 Result<void> addFiringAlerts(PlanState &state, AlertingWorker &alerting, OrgId orgId, const PlanState *earlier)
 {
-    const FiringAlerts firing = TRY(alerting.states.firing(provisioner(orgId)));
+    FiringAlerts firing = TRY(alerting.states.firing(provisioner(orgId)));
     const NotificationConfigPtr config = alerting.configs.find(orgId).value_or(firing.config); // without secrets if their key is lost
-    for (ActiveAlert alert : firing.alerts) {
+    std::vector<Labels> sources; // of inhibition
+    for (ActiveAlert &alert : firing.alerts) {
         AlertInstance &instance = alert.instance;
         const auto rule = state.rules.find({orgId, instance.ruleUid});
-        const bool hasRule = rule != state.rules.end();
-        if (hasRule && earlier && earlier->rules.contains(rule->first)) {
+        if (rule != state.rules.end() && earlier && earlier->rules.contains(rule->first)) {
             instance.labels = labelsAfterEdit(instance.labels, earlier->rules.at(rule->first), rule->second);
             alert.groups = groupsOf(*config, instance.labels, settingsOf(rule->second).value_or(RuleSettings()).routes, instance.ruleUid);
         }
+        if (rule != state.rules.end() && rule->second.isPaused)
+            alert.groups.clear();
+        else
+            sources.push_back(withRuleUid(instance.labels, instance.ruleUid));
+    }
+    const Inhibitors inhibitors(config->inhibitRules, sources);
+    for (const ActiveAlert &alert : firing.alerts) {
+        const AlertInstance &instance = alert.instance;
         PlanState::Alert &planned = state.alerts[{orgId, instance.ruleUid, instance.labelsHash}] = {instance.labels, {}};
-        if (!alert.inhibitedBy.empty() || (hasRule && rule->second.isPaused))
+        if (!inhibitors.of(instance).empty())
             continue;
         for (const AlertGroupKey &group : alert.groups) {
             const ContactPoint *point = config->find(group.route->receiver);

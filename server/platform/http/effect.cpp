@@ -94,6 +94,8 @@ Result<void> Effect::refuseDryRun(const Request &request) const
     auto given = QUrlQuery(fromUtf8(request.rawQuery)).queryItems(QUrl::FullyDecoded);
     if (QLatin1StringView(request.body.data(), std::ssize(request.body)).contains("dry"_L1, Qt::CaseInsensitive)) { // saves a second parse
         const auto body = JsonDocument::parse(decodeText(request.body).value_or("")); // of any content type, which deletions do not check
+        if (!body && request.headerList("content-type").contains("x-www-form-urlencoded"))
+            given += QUrlQuery(fromUtf8(request.body)).queryItems(QUrl::FullyDecoded);
         for (const auto &[name, value] : body ? body->root().members() : std::vector<JsonMember>()) {
             if (fromUtf8(name).startsWith("dry"_L1, Qt::CaseInsensitive))
                 given.append({fromUtf8(name), value.text(fromUtf8(value.json()))});

@@ -102,6 +102,9 @@ MISTAKES = {
     "misspelt routes": ("alerting/policies.yaml", "routes", "route", "did you mean routes"),
     "a misspelt receiver of a rule": ("alerting/rules.yaml", "receiver: chat", "receiver: chta", 'no contact point "chta"'),
     "misspelt settings of a rule": ("alerting/rules.yaml", "notification_settings", "notification_setings", "did you mean"),
+    "a variable in a name": ("alerting/points.yaml", "name: chat", "name: chat-$TEAM", "is not set"),
+    "a misspelt organisation": ("datasources/all.yaml", "uid: metrics", "uid: metrics\n  org_id: 2", "did you mean orgId"),
+    "a misspelt folder of a provider": ("dashboards/all.yaml", "folder:", "foldr:", "did you mean folder"),
     "a variable in a folder": ("alerting/rules.yaml", "folder: Rules", "folder: Rules$TEAM", "is not set"),
 }
 
@@ -114,9 +117,43 @@ def test_a_mistake_leaves_its_object_alone_while_other_entries_apply(site):
         site.files = good | {name: text, "alerting/text.yaml": {"templates": [{"name": "other", "template": str(number)}]}}
         before = objects_of(site.node)
         warnings = site.apply()
-        assert [each for each in warnings if name in each and "line " in each and cause in each], (mistake, warnings)
+        assert [each for each in warnings if "/provisioning/" in each and "line " in each and cause in each], (mistake, warnings)
         assert "sword9" not in str(warnings) and objects_of(site.node) == before, mistake
         assert site.get(f"{V1}/templates/other")["template"] == str(number), mistake
+
+
+def test_nothing_leaves_or_is_rerouted_for_a_replacement_that_does_not_work(site):
+    def receivers():
+        return site.get(f"{V1}/policies")["receiver"], site.get(f"{V1}/alert-rules/direct")["notification_settings"]["receiver"]
+
+    site.points[0]["receivers"][0] = hook(site.receiver.url, "next", type="webhok")
+    assert "pager stays" in str(site.apply()) and "pager" in site.members("ops")
+    site.points[0]["receivers"][0] = hook(site.receiver.url, "pager")
+    site.points.append({"name": "new", "receivers": [hook("$UNSET", "new")]})
+    site.policy["receiver"] = site.rules[1]["notification_settings"]["receiver"] = "new"
+    assert site.apply() and receivers() == ("ops", "chat")
+
+
+def test_an_integration_does_not_move_while_the_route_to_its_new_place_is_refused(site):
+    site.points.append({"name": "pagers", "receivers": [site.points[0]["receivers"].pop(0)]})
+    site.policy["routes"].insert(0, {"receiver": "pagers", "matchers": ["a!=b"], "contine": True})
+    assert site.apply() and site.members("ops") == ["pager", "phone"]
+    site.policy["routes"][0]["continue"] = site.policy["routes"][0].pop("contine")
+    assert site.apply() == [] and (site.members("ops"), site.members("pagers")) == (["phone"], ["pager"])
+
+
+def test_a_renamed_data_source_keeps_its_identity_when_a_new_one_takes_its_name(site):
+    before = site.get("/api/datasources/uid/metrics")["id"]
+    site.files["datasources/all.yaml"]["datasources"].insert(0, site.source | {"uid": "next"})
+    site.source["name"] = "Old metrics"
+    assert site.apply() == []
+    assert [(each["uid"], each["id"] == before) for each in site.get("/api/datasources")] == [("next", False), ("metrics", True)]
+
+
+def test_the_plan_names_what_a_deleted_data_source_breaks(site):
+    site.files["boards/home.json"]["panels"] = [{"id": 1, "type": "stat", "datasource": {"uid": "metrics"}, "targets": [{"expr": "up"}]}]
+    site.files["datasources/all.yaml"] = {"deleteDatasources": [{"name": "Metrics"}]}
+    assert plan(site.node, site.files)["warnings"] == ['these would no longer use the data source "Metrics" (metrics) as before: Home']
 
 
 @pytest.mark.parametrize("route", [{"objectMatchers": [["severity", "=", "info"]]}, {"match": {"a": "b"}, "match_regex": {"c": "d"}}])
@@ -208,7 +245,8 @@ def test_the_plan_names_changes_access_and_rerouted_alerts_and_changes_nothing(s
     before, done = objects_of(site.node), run_plan(site.node, site.files)
     assert done.returncode == 2 and objects_of(site.node) == before and "-password" not in done.stdout + done.stderr
     for line in ('change alert-rule "direct": isPaused', 'change data-source "Metrics" (metrics): secureJsonData',
-                 'delete contact-point "ops" (phone)', 'delete dashboard "Home" (home)', '"New" (new): role Editor: Edit, role Viewer: View',
+                 'delete contact-point "ops" (phone)', 'delete dashboard "Home" (home)',
+                 '"New" (new): role Editor: Edit, role Viewer: View',
                  'create mute-timing "$SECRET"', "would reach nobody instead of chat (webhook room)",
                  "would reach ops (webhook pager) instead of ops (webhook pager), ops (webhook phone)"):
         assert line in done.stdout, done.stdout

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/routing/alertchange.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulesettings.h"
@@ -22,6 +23,18 @@ using RuleName = std::pair<OrgId, QString>; // by uid
 QString subjectOfRule(const QString &uid)
 {
     return u"rule "_s + uid;
+}
+
+/// Why the own routes of @p wanted must not replace those of @p stored, or empty.
+UserText problemOfNewRoutes(const AlertRule &wanted, const AlertRule &stored, const NotificationDocument &document)
+{
+    for (const QString &name : ownReceiversOf(wanted)) {
+        const auto point = std::ranges::find(document.contactPoints, name, &StoredContactPoint::name);
+        if (point != document.contactPoints.end() && !ownReceiversOf(stored).contains(name) && !whyNobodyIsNotified(*point).isEmpty())
+            return userText("provisioning.noValidIntegration",
+                            u"the contact point %1 has no valid integration, so alerts that are routed to it reach nobody"_s, name);
+    }
+    return brokenReferenceOf(wanted, document);
 }
 
 } // namespace
@@ -214,16 +227,19 @@ Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<Prov
         }
         return members;
     };
-    QHash<QString, RawMembers> wanted; // by uid
+    QHash<QString, AlertRule> wanted; // by uid
     for (const Group &group : reader.groups) {
         for (const AlertRule &rule : group.group.rules) {
             const bool isTrusted = group.origin.doubt.isEmpty() && group.ruleOrigins[rule.uid].doubt.isEmpty();
-            if (group.orgId == orgId && isTrusted && chosenTreeOf(rule).isEmpty() && brokenReferenceOf(rule, document).isEmpty())
-                wanted.insert(rule.uid, routesOf(rule));
+            if (group.orgId == orgId && isTrusted && chosenTreeOf(rule).isEmpty())
+                wanted.insert(rule.uid, rule);
         }
     }
     auto stored = TRY(m_store.findEach(orgId, wanted.keys()));
-    std::erase_if(stored, [&](const AlertRule &rule) { return routesOf(rule) == wanted[rule.uid] || !chosenTreeOf(rule).isEmpty(); });
+    std::erase_if(stored, [&](const AlertRule &rule) {
+        const AlertRule &next = wanted[rule.uid];
+        return routesOf(rule) == routesOf(next) || !chosenTreeOf(rule).isEmpty() || !problemOfNewRoutes(next, rule, document).isEmpty();
+    });
     QStringList deleted;
     for (const RuleName &name : reader.deleted) {
         if (name.first == orgId && reader.deletes(name) && !others.mayMention(name.second))
@@ -233,7 +249,7 @@ Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<Prov
         return {};
     const qint64 change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     for (AlertRule &rule : stored) {
-        rule.otherSettings = withMembersOfObject(rule.otherSettings, wanted[rule.uid]);
+        rule.otherSettings = withMembersOfObject(rule.otherSettings, routesOf(wanted[rule.uid]));
         TRY(m_store.update(rule, change, {}));
     }
     for (const QString &uid : std::as_const(deleted))
@@ -296,7 +312,7 @@ Result<void> AlertRuleFiles::checkChange(const Group &group, const AlertRule &wa
 {
     if (wanted.otherSettings != stored.otherSettings) {
         const NotificationDocument document = TRY(m_configs.document(group.orgId));
-        if (const UserText problem = brokenReferenceOf(wanted, document); !problem.isEmpty())
+        if (const UserText problem = problemOfNewRoutes(wanted, stored, document); !problem.isEmpty())
             return fail(ErrorCode::InvalidInput, withLabel(u"notification_settings"_s, problem));
     }
     const auto trusted = group.ruleOrigins[wanted.uid].requireNoDoubt();

@@ -4,6 +4,7 @@
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/policytrees.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -76,7 +77,8 @@ private:
     {
         std::vector<std::pair<FileNotifications *, YamlValue>> found;
         for (const YamlValue &yaml : m_unread.list(m_file.path, m_file.content[key])) {
-            if (const auto orgId = take(yaml["orgId"].integer(1), yaml, "")) // on failure, the whole item counts as unread
+            YamlFields fields(yaml);
+            if (const auto orgId = take(fields.finish(fields.orgId()), yaml, "")) // on failure, the whole item counts as unread
                 found.emplace_back(&m_all[OrgId{std::max<qint64>(1, *orgId)}], yaml);
         }
         return found;
@@ -111,6 +113,7 @@ private:
         auto tree = readYamlNamedTree(yaml);
         if (tree && std::ranges::any_of(wanted.namedTrees, [&](const auto &each) { return treeNameOf(each.value) == treeNameOf(*tree); }))
             tree = yaml["name"].failWith(userText("provisioning.duplicateTree", u"an earlier policy tree already has this name"_s));
+        wanted.hasUnreadTrees |= !tree;
         append(wanted.namedTrees, takeEntry(std::move(tree), yaml));
     }
 
@@ -131,7 +134,8 @@ private:
             return;
         wanted.contactPoints.append(*name);
         const std::vector<YamlValue> receivers = m_unread.list(m_file.path, point["receivers"]);
-        if (!point["receivers"].isList() && (point["receivers"].exists() || !point.unreadKeys(0).empty()))
+        const UserText doubt = EntryOrigin::of(m_file.path, point, 0).doubt;
+        if (!doubt.isEmpty() || (!point["receivers"].isList() && (point["receivers"].exists() || !point.unreadKeys(0).empty())))
             wanted.faultyContactPoints.append(*name);
         if (const std::vector<UnreadKey> unread = point.unreadKeys(0); receivers.empty() && !unread.empty()) { // not empty on purpose
             wanted.sendingContactPoints.append(*name);
@@ -155,6 +159,8 @@ private:
             if (!hasUid)
                 draft->integration.uid = derivedUid({*name, QString::number(position - 1)});
             EntryOrigin origin = EntryOrigin::of(m_file.path, receiver);
+            if (!doubt.isEmpty())
+                origin.doubt = doubt;
             warnAboutFileIntegration(origin, *name, *draft, receiver, m_unread.rules());
             wanted.integrations.push_back({*name, *std::move(draft), origin, hasUid});
         }

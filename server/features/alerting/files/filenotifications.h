@@ -30,7 +30,7 @@ struct FileNotifications
     QStringList faultyContactPoints; // those of which a part could not be read
     std::optional<FileEntry<NotificationPolicy>> policies;
     std::vector<FileEntry<NotificationPolicy>> namedTrees;
-    bool resetsPolicies = false, hasUnreadPolicies = false, hasUnnamedPolicies = false;
+    bool resetsPolicies = false, hasUnreadPolicies = false, hasUnreadTrees = false, hasUnnamedPolicies = false;
     std::vector<FileEntry<MuteTiming>> muteTimings;
     std::vector<FileEntry<NotificationTemplate>> templates;
     std::optional<std::vector<InhibitRule>> inhibitRules;

@@ -6,7 +6,7 @@
 namespace mdash {
 namespace {
 
-enum class Likeness { Settings, Position, Type };
+enum class Likeness { Settings, Address, Position, Type };
 
 struct IntegrationMatcher
 {
@@ -24,19 +24,29 @@ struct IntegrationMatcher
         return next && next->settings == stored.settings && next->secrets == stored.secrets;
     }
 
+    [[nodiscard]] static bool hasSameAddress(const StoredIntegration &one, const StoredIntegration &other)
+    {
+        return std::ranges::any_of(std::array{"url", "addresses"}, [&](const char *name) {
+            return !rawMember(one.settings, name).empty() && rawMember(one.settings, name) == rawMember(other.settings, name);
+        });
+    }
+
     [[nodiscard]] bool isAlike(const FileIntegration &entry, const StoredIntegration &stored, Likeness likeness) const
     {
         if (likeness == Likeness::Position)
             return stored.uid == entry.draft.integration.uid;
         if (stored.provenance != provenanceOf(ChangedBy::File) || stored.type != entry.draft.integration.type)
             return false;
+        if (likeness == Likeness::Address)
+            return hasSameAddress(entry.draft.integration, stored);
         return likeness == Likeness::Type ? !wanted.faultyContactPoints.contains(entry.point) : hasSameSettings(entry.draft, stored);
     }
 
     /// A new contact point may be one that has left the files, under another name.
     bool match(FileIntegration &entry, Likeness likeness)
     {
-        const bool mayBeRenamed = likeness == Likeness::Settings && !document.contactPoint(entry.point);
+        const StoredContactPoint *own = document.contactPoint(entry.point);
+        const bool mayBeRenamed = likeness <= Likeness::Address && (!own || own->integrations.empty());
         for (const StoredContactPoint &point : document.contactPoints) {
             if (point.name != entry.point && (!mayBeRenamed || wanted.contactPoints.contains(point.name)))
                 continue;
@@ -72,7 +82,7 @@ std::vector<FileIntegration> identifyIntegrations(FileNotifications &wanted, Not
         else
             open.push_back(&entry);
     }
-    for (const Likeness likeness : {Likeness::Settings, Likeness::Position, Likeness::Type})
+    for (const Likeness likeness : {Likeness::Settings, Likeness::Address, Likeness::Position, Likeness::Type})
         std::erase_if(open, [&](FileIntegration *entry) { return matcher.match(*entry, likeness); });
     for (FileIntegration *entry : open)
         matcher.giveUnusedUid(*entry);

@@ -24,6 +24,12 @@ UserText provisionedPointName(const QString &name)
     return userText("provisioning.contactPoint", u"contact point %1"_s, name);
 }
 
+UserText heldIntegrationText(const QString &uid, const QString &pointName)
+{
+    return userText("provisioning.removalWaits", u"the integration %1 stays in the contact point %2 until the files have no mistake"_s, uid,
+                    pointName);
+}
+
 /// Fails if @p entry is in doubt, and would change the @p member of its namesake in @p stored.
 template<class Named>
 Result<void> requireTrustedEntry(const FileEntry<Named> &entry, const std::vector<Named> &stored, std::string Named::*member)
@@ -41,7 +47,7 @@ Result<void> putFileIntegration(NotificationDocument &document, const FileIntegr
     StoredIntegration next = TRY(completed(entry.draft, stored, {.isAdministrator = true}));
     next.provenance = provenanceOf(ChangedBy::File);
     const auto effect = [](const StoredIntegration &one) { return std::tie(one.type, one.settings, one.secrets, one.sendResolved); };
-    if (stored && effect(next) != effect(*stored)) {
+    if (stored && (point != target || effect(next) != effect(*stored))) {
         TRY(entry.origin.requireNoDoubt());
         const UserText silence = whyNobodyIsNotified({entry.point, {next}});
         const bool losesSecrets = !next.lostSecrets.empty(); // on purpose, because they must not follow it to another host
@@ -64,22 +70,21 @@ void NotificationsUpdate::run()
 {
     // First add what the policies refer to, and last remove what they no longer use.
     putMuteTimingsAndTemplates();
-    followRenames();
-    putContactPoints();
     putInhibitRules();
-    for (const FileEntry<NotificationPolicy> &tree : wanted.namedTrees) {
-        const QString name = treeNameOf(tree.value);
-        attempt(tree.origin, userText("routing.namedTree", u"policy tree \"%1\""_s, name), [&](NotificationDocument &next) -> Result<void> {
-            if (const NotificationPolicy *stored = findNamedTree(next.policies, name);
-                stored && policyText(*stored) != policyText(tree.value))
-                TRY(tree.origin.requireNoDoubt());
-            putNamedTree(next.policies, tree.value);
-            next.treeProvenances[name] = provenanceOf(ChangedBy::File);
-            return {};
-        });
+    followRenames();
+    const NotificationDocument before = document;
+    const UserTextList earlier = faults;
+    const bool addsIntegration = std::ranges::any_of(wanted.integrations, [&](const FileIntegration &entry) {
+        const StoredContactPoint *holder = document.integration(entry.draft.integration.uid).first;
+        return !holder || holder->name != entry.point;
+    });
+    putContactPoints(Departures::Allowed);
+    if (!putTrees() && addsIntegration) { // the refused routes may be what would have reached an integration in its new place
+        document = before;
+        faults = earlier;
+        putContactPoints(Departures::Held);
+        putTrees();
     }
-    if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
-        note(wanted.policies ? wanted.policies->origin : EntryOrigin(), u"policies"_s, putPolicies());
     removeDeleted();
     if (unread.rules().mayDelete && unread.isEmpty() && wanted.faultyContactPoints.isEmpty())
         note({}, userText("provisioning.resourceCleanup", u"the cleanup of resources that are no longer in any file"_s),
@@ -128,13 +133,13 @@ void NotificationsUpdate::followRenames()
         if (!successor || successor->point == point.name || wanted.contactPoints.contains(point.name))
             continue;
         attempt(successor->origin, provisionedPointName(successor->point), [&](NotificationDocument &next) {
-            renameOrMergeContactPoint(next, *next.contactPoint(point.name), successor->point);
-            return Result<void>();
+            return successor->origin.requireNoDoubt().map(
+                [&] { renameOrMergeContactPoint(next, *next.contactPoint(point.name), successor->point); });
         });
     }
 }
 
-void NotificationsUpdate::putContactPoints()
+void NotificationsUpdate::putContactPoints(Departures departures)
 {
     QStringList faulty = wanted.faultyContactPoints;
     QHash<QString, std::size_t> positions; // by uid
@@ -144,33 +149,45 @@ void NotificationsUpdate::putContactPoints()
     });
     for (std::size_t position = 0; const FileIntegration &entry : wanted.integrations) {
         positions.insert(entry.draft.integration.uid, position++);
-        if (!attempt(entry.origin, provisionedPointName(entry.point), [&](auto &next) { return putFileIntegration(next, entry); }))
+        const QString &uid = entry.draft.integration.uid;
+        const StoredContactPoint *holder = document.integration(uid).first;
+        if (holder && holder->name != entry.point && departures == Departures::Held) {
+            faults.append(heldIntegrationText(uid, holder->name));
+            continue;
+        }
+        const bool isPut =
+            attempt(entry.origin, provisionedPointName(entry.point), [&](auto &next) { return putFileIntegration(next, entry); });
+        const bool isSound =
+            isPut && entry.origin.doubt.isEmpty() && whyNobodyIsNotified({{}, {*document.integration(uid).second}}).isEmpty();
+        if (!isSound)
             faulty.append(entry.point);
     }
     const auto positionOf = [&](const StoredIntegration &each) { return positions.value(each.uid, wanted.integrations.size()); };
     for (const QString &name : wanted.contactPoints) {
         StoredContactPoint *point = document.contactPoint(name);
-        if (!point || faulty.contains(name)) // the invalid entry may be what replaces an integration
+        if (!point)
             continue;
-        std::ranges::stable_sort(point->integrations, {}, positionOf); // a fallback is the next one
+        if (!faulty.contains(name))
+            std::ranges::stable_sort(point->integrations, {}, positionOf); // a fallback is the next one
+        const bool isHeld = departures == Departures::Held || faulty.contains(name); // a mistaken entry may be what replaces one
         std::erase_if(point->integrations,
-                      [&](const StoredIntegration &each) { return !positions.contains(each.uid) && isTakenOut(each, name); });
+                      [&](const StoredIntegration &each) { return !positions.contains(each.uid) && isTakenOut(each, name, isHeld); });
     }
 }
 
 /// For an integration that the files do not list in the contact point @p pointName. One that a user has added stays.
-bool NotificationsUpdate::isTakenOut(const StoredIntegration &integration, const QString &pointName)
+bool NotificationsUpdate::isTakenOut(const StoredIntegration &integration, const QString &pointName, bool isHeld)
 {
     if (integration.provenance != provenanceOf(ChangedBy::File) && !fromFiles.find({caller.orgId, integration.uid})) {
         if (!isPlaceholder(integration))
             unread.rules().noteEdit("contact-point", caller.orgId, integration.uid);
         return false;
     }
-    if (!unread.mayMention(integration.uid) && !unread.mayMention(pointName) && !unread.names(integration.uid))
+    if (unread.names(integration.uid))
+        return false;
+    if (!isHeld && !unread.mayMention(integration.uid) && !unread.mayMention(pointName))
         return true;
-    faults.append(userText("provisioning.removalWaits",
-                           u"the integration %1 stays in the contact point %2, because an invalid file or item may still have it"_s,
-                           integration.uid, pointName));
+    faults.append(heldIntegrationText(integration.uid, pointName));
     return false;
 }
 
@@ -194,35 +211,57 @@ void NotificationsUpdate::putInhibitRules()
         setInhibitRule(document, name, json);
 }
 
-/// Sets the policy tree from the files, or resets it if they have none. Imported trees stay in front of it, so that shadow mode does not
-/// start sending.
-///
-/// Working routes must not be replaced by routes to a contact point whose integrations were all rejected. Without routes to lose, the tree
-/// is applied, so that its other contact points are notified.
-Result<void> NotificationsUpdate::putPolicies()
+/// Returns false if a tree of the files is not applied.
+bool NotificationsUpdate::putTrees()
 {
-    const NotificationPolicy standard = defaultNotifications().policies;
-    const std::string present = policyText(defaultTreeOf(document.policies));
-    const bool isStandard = present == policyText(standard);
-    NotificationPolicy tree = withBranchesOf(document.policies, wanted.policies ? wanted.policies->value : standard);
-    tree.matchers.clear(); // files often have matchers at the root, which must match every alert
-    if (!wanted.policies)
-        return defaultTreeOf(tree).routes.empty() ? service.resetPolicies(caller, ChangedBy::File)
-                                                  : service.setPolicies(caller, tree, ChangedBy::File);
-    if (!isStandard && present != policyText(defaultTreeOf(tree)))
-        TRY(wanted.policies->origin.requireNoDoubt());
+    bool isWhole = !wanted.hasUnreadPolicies && !wanted.hasUnreadTrees && !unread.mayMention(u"polic"_s);
+    for (const FileEntry<NotificationPolicy> &tree : wanted.namedTrees) {
+        const QString name = treeNameOf(tree.value);
+        const auto put = [&](NotificationDocument &next) -> Result<void> {
+            TRY(checkNewRoutes(tree, tree.value, findNamedTree(next.policies, name)));
+            putNamedTree(next.policies, tree.value);
+            next.treeProvenances[name] = provenanceOf(ChangedBy::File);
+            return {};
+        };
+        isWhole &= attempt(tree.origin, userText("routing.namedTree", u"policy tree \"%1\""_s, name), put);
+    }
+    if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
+        isWhole &= note(wanted.policies ? wanted.policies->origin : EntryOrigin(), u"policies"_s, putPolicies());
+    return isWhole;
+}
+
+/// Working routes must not be replaced by mistake, nor by routes to a contact point that cannot send. If @p stored is null, there are no
+/// routes to lose, so the tree is applied and its other contact points are notified.
+Result<void> NotificationsUpdate::checkNewRoutes(const FileEntry<NotificationPolicy> &entry, const NotificationPolicy &tree,
+                                                 const NotificationPolicy *stored)
+{
+    if (stored && policyText(*stored) != policyText(tree))
+        TRY(entry.origin.requireNoDoubt());
     for (const StoredContactPoint &point : document.contactPoints) {
-        if (!point.integrations.empty() || !wanted.sendingContactPoints.contains(point.name) ||
-            !usesContactPoint(wanted.policies->value, point.name))
+        const bool isNewlyUsed = stored && !usesContactPoint(*stored, point.name);
+        if (!usesContactPoint(tree, point.name) || (!isNewlyUsed && !point.integrations.empty()) || whyNobodyIsNotified(point).isEmpty())
             continue;
         const UserText problem =
             userText("provisioning.noValidIntegration",
                      u"the contact point %1 has no valid integration, so alerts that are routed to it reach nobody"_s, point.name);
-        if (!isStandard && !usesContactPoint(document.policies, point.name))
+        if (isNewlyUsed)
             return fail(ErrorCode::InvalidInput, problem);
         faults.append(withLabel(u"policies"_s, problem));
     }
-    return service.setPolicies(caller, tree, ChangedBy::File);
+    return {};
+}
+
+/// Sets the policy tree from the files, or resets it if they have none. Imported trees stay in front of it, so that shadow mode does not
+/// start sending.
+Result<void> NotificationsUpdate::putPolicies()
+{
+    const NotificationPolicy standard = defaultNotifications().policies, present = defaultTreeOf(document.policies);
+    NotificationPolicy tree = withBranchesOf(document.policies, wanted.policies ? wanted.policies->value : standard);
+    tree.matchers.clear(); // files often have matchers at the root, which must match every alert
+    if (wanted.policies)
+        TRY(checkNewRoutes(*wanted.policies, defaultTreeOf(tree), policyText(present) == policyText(standard) ? nullptr : &present));
+    return wanted.policies || !defaultTreeOf(tree).routes.empty() ? service.setPolicies(caller, tree, ChangedBy::File)
+                                                                  : service.resetPolicies(caller, ChangedBy::File);
 }
 
 void NotificationsUpdate::removeDeleted()

@@ -27,9 +27,14 @@ private:
     bool note(const EntryOrigin &origin, const UserText &what, const Result<void> &done);
     void putMuteTimingsAndTemplates();
     void followRenames();
-    void putContactPoints();
-    bool isTakenOut(const StoredIntegration &integration, const QString &pointName);
+    /// Whether integrations may leave their contact points.
+    enum class Departures { Allowed, Held };
+    void putContactPoints(Departures departures);
+    bool isTakenOut(const StoredIntegration &integration, const QString &pointName, bool isHeld);
     void putInhibitRules();
+    bool putTrees();
+    Result<void> checkNewRoutes(const FileEntry<NotificationPolicy> &entry, const NotificationPolicy &tree,
+                                const NotificationPolicy *stored);
     Result<void> putPolicies();
     void removeDeleted();
     [[nodiscard]] ProvisionedNotifications provided() const;

@@ -1,6 +1,7 @@
 #include "features/operations/provisioning/filemistakes.h"
 
 #include "base/commontexts.h"
+#include "platform/config/spelling.h"
 
 #include <QRegularExpression>
 
@@ -72,7 +73,8 @@ EntryOrigin EntryOrigin::of(const QString &path, const YamlValue &item, int leve
     if (const auto found = UnsetVariableSearch{NeededVariables::All}.in(item, levels + 1); !found)
         origin.doubt = found.error().detail;
     for (const UnreadKey &key : item.unreadKeys(levels)) {
-        if (!key.nearest.isEmpty() || key.cause == UnreadKey::Cause::NoSpaceAfterColon)
+        const bool isMisspelt = !key.nearest.isEmpty() && isMistyped(key.field.section(u'.', -1), key.nearest);
+        if (isMisspelt || key.cause == UnreadKey::Cause::NoSpaceAfterColon)
             origin.doubt = withLabel(key.field, key.text());
     }
     return origin;

@@ -72,6 +72,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     const QString path = options.required(isOldFile ? "folder" : "path");
     provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
     provider.path = standIns.localPath(QDir::cleanPath(QFileInfo(standIns.withNodePaths(file)).dir().absoluteFilePath(path)));
+    provider.origin = EntryOrigin::of(file, value);
     auto checked = options.finish(std::move(provider));
     return checked ? fields.finish(std::move(*checked)) : checked;
 }

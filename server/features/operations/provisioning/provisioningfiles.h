@@ -51,6 +51,7 @@ struct DashboardProvider
     bool allowsUiUpdates = false;
     bool hasFoldersFromFiles = false; // sub-folders of the path become folders
     qint64 updateSeconds = usualUpdateSeconds; // between two looks at its files
+    EntryOrigin origin{}; // with a doubt, it moves and deletes no dashboard
 };
 
 /// For a plan: directories that are read in place of the node's.

@@ -184,7 +184,8 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
                                       withLabel(u"name"_s, userText("provisioning.duplicateProviderName",
                                                                     u"another provider has the same name, expected a unique name"_s))));
         if (!done)
-            rules.report(notApplied(userText("provisioning.provider", u"dashboard provider %1"_s, provider.name), done.error()));
+            rules.report(
+                provider.origin.notApplied(userText("provisioning.provider", u"dashboard provider %1"_s, provider.name), done.error()));
         isComplete = isComplete && done && *done;
     }
     if (!rules.mayDelete || !unread.isEmpty() || !rules.continuesOnError())
@@ -283,6 +284,8 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
         if (!hiding.isEmpty())
             rules.reportDirectory(hiding);
         const bool isMissing = !isNamed && hiding.isEmpty();
+        if (isMissing)
+            TRY(provider.origin.requireNoDoubt());
         auto done =
             isDeleted || !isMissing ? m_missingFiles.follow(provider, each, isMissing) : m_dashboards.releaseProvisioned(each.id, each.uid);
         if (!done)
@@ -341,6 +344,11 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
         }
     }
     const auto destination = TRY(m_places.folderFor(provider, file.path, file.checksum, own ? own->uid : uidOfFile));
+    if (!provider.origin.doubt.isEmpty()) {
+        const auto present = TRY(PlacesStore(m_database).dashboard(provider.orgId, own ? own->uid : uidOfFile));
+        if (present && present->folderUid != destination.folderUid)
+            return provider.origin.requireNoDoubt();
+    }
     // Another checksum than the file's makes each pass try the move again.
     const QString checksum = destination.isHeld ? QString::fromLatin1(sha256Hex(file.checksum.toUtf8())) : file.checksum;
     if (before == known.end() || before->checksum != checksum) {

@@ -81,6 +81,7 @@ Result<bool> SourceFiles::apply(Files files, const UnreadItems &unread)
         isComplete = isComplete && done;
     };
     std::vector<std::pair<const ProvisionedSource *, DataSource>> applied;
+    std::vector<const ProvisionedSource *> failed;
     for (const DataSourcesFile &file : files) {
         for (const DeletedSource &gone : file.deleted) {
             if (isProvided(files, gone) || unread.mayInclude(gone.name))
@@ -89,11 +90,17 @@ Result<bool> SourceFiles::apply(Files files, const UnreadItems &unread)
                 note({}, gone.name, m_sources.remove(gone.orgId, *source, true));
         }
         for (const ProvisionedSource &each : file.sources) {
-            const auto source = applySource(each, files, rules);
-            note(each.origin, each.draft.source.name, source);
-            if (source)
+            if (const auto source = applySource(each, files, rules))
                 applied.emplace_back(&each, *source);
+            else
+                failed.push_back(&each);
         }
+    }
+    for (const ProvisionedSource *each : failed) { // a later entry may have freed its name
+        const auto source = applySource(*each, files, rules);
+        note(each->origin, each->draft.source.name, source);
+        if (source)
+            applied.emplace_back(each, *source);
     }
     for (const auto &[each, source] : applied) // now that their targets exist
         note(each->origin, source.name, m_correlations.provision(each->orgId, source, each->correlations));
@@ -157,19 +164,31 @@ Result<void> SourceFiles::prune(const Files &files, bool mayDelete)
     return std::ranges::equal(former, present) ? Result<void>() : m_store.setPrunable({present.begin(), present.end()});
 }
 
-/// The source of that name; else the one of that uid, which has been renamed unless a file still provides it by its name.
+/// The source of that uid, unless another entry means it by its name. Otherwise the one of that name, unless another entry has its uid.
 Result<std::optional<DataSource>> SourceFiles::meantSource(const ProvisionedSource &wanted, const Files &files)
 {
     const DataSource &source = wanted.draft.source;
-    auto found = m_sources.byName(wanted.orgId, source.name);
-    if (!found && found.error().code == ErrorCode::NotFound) {
-        found = m_sources.byUid(wanted.orgId, source.uid.isEmpty() ? uidOfName(source.name) : source.uid);
-        if (found && isProvided(files, {wanted.orgId, found->name}))
-            return std::nullopt;
-    }
-    if (found)
-        return std::optional(*std::move(found));
-    return found.error().code == ErrorCode::NotFound ? Result<std::optional<DataSource>>(std::nullopt) : tl::unexpected(found.error());
+    const auto hasOther = [&](const auto &means) {
+        return std::ranges::any_of(files, [&](const DataSourcesFile &file) {
+            return std::ranges::any_of(file.sources, [&](const ProvisionedSource &each) {
+                return each.orgId == wanted.orgId && each.draft.source.name != source.name && means(each.draft.source);
+            });
+        });
+    };
+    const auto orNone = [](const Result<DataSource> &found) -> Result<std::optional<DataSource>> {
+        if (!found && found.error().code != ErrorCode::NotFound)
+            return tl::unexpected(found.error());
+        return found ? std::optional(*found) : std::nullopt;
+    };
+    auto ofUid = TRY(orNone(m_sources.byUid(wanted.orgId, source.uid.isEmpty() ? uidOfName(source.name) : source.uid)));
+    auto ofName = TRY(orNone(m_sources.byName(wanted.orgId, source.name)));
+    if (ofUid &&
+        hasOther([&](const DataSource &other) { return other.name == ofUid->name && (other.uid.isEmpty() || other.uid == ofUid->uid); }))
+        ofUid.reset();
+    if (ofName && ofName->uid != source.uid && !source.uid.isEmpty() &&
+        hasOther([&](const DataSource &other) { return other.uid == ofName->uid; }))
+        ofName.reset();
+    return ofUid && (!source.uid.isEmpty() || !ofName) ? ofUid : ofName;
 }
 
 Result<std::optional<DataSourceDraft>> SourceFiles::changeOf(const ProvisionedSource &wanted, const DataSource &stored)

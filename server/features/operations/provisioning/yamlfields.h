@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/commontexts.h"
+#include "platform/config/spelling.h"
 #include "platform/yaml/yamlvalue.h"
 
 #include <optional>
@@ -15,9 +17,14 @@ public:
     QString text(const char *key, const QString &fallback = {}) { return take(m_value[key].text(fallback), fallback); }
     bool boolean(const char *key, bool fallback = false) { return take(m_value[key].boolean(fallback), fallback); }
     qint64 integer(const char *key, qint64 fallback) { return take(m_value[key].integer(fallback), fallback); }
-    /// As in Grafana, 0 also means the first organisation.
+    /// As in Grafana, 0 also means the first organisation. A misspelt key must not put the item there instead of another one.
     qint64 orgId()
     {
+        for (const auto &[name, value] : m_value.members()) {
+            if (m_error || m_value["orgId"].exists() || !isMistyped(name, QStringLiteral("orgId")) || value.integer(1).value_or(1) <= 1)
+                continue;
+            m_error = Error{ErrorCode::InvalidInput, withLabel(value.field(), value.asUnread({QStringLiteral("orgId")}).text())};
+        }
         const qint64 id = integer("orgId", 0);
         return id == 0 ? 1 : id;
     }
