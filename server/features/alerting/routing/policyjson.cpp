@@ -10,7 +10,6 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/waits.h"
 #include "platform/config/spelling.h"
-#include "platform/yaml/yamlvalue.h"
 
 #include <algorithm>
 #include <tuple>
@@ -139,12 +138,15 @@ void refuseLostPolicyKeys(BodyReader &body, const JsonValue &route, bool isRoot,
         const bool isEmpty = member.value.isNull() || ((member.value.isArray() || member.value.isObject()) && member.value.size() == 0);
         if (isEmpty || known.contains(key, Qt::CaseInsensitive) || ignored.contains(key))
             continue;
-        const UnreadKey unread{.nearest = nearestName(key, known)};
-        if (!isRoot && !hasMatchers)
-            body.note(member.key, unread.withDetails(userText("provisioning.matchesEverything",
-                                                              u"this key has no effect, so the policy matches every alert"_s)));
-        else if ((!isRoot && key.contains("match"_L1, Qt::CaseInsensitive)) || (unread.nearest == "routes"_L1 && member.value.isArray()))
-            body.note(member.key, unread.text());
+        const QString nearest = nearestName(key, known);
+        const bool matchesEverything = !isRoot && !hasMatchers;
+        if (!matchesEverything && (isRoot || !key.contains("match"_L1, Qt::CaseInsensitive)) &&
+            (nearest != "routes"_L1 || !member.value.isArray()))
+            continue;
+        const UserText problem =
+            matchesEverything ? userText("provisioning.matchesEverything", u"this key has no effect, so the policy matches every alert"_s)
+                              : userText("yaml.unknownKey", u"this key is unknown and has no effect"_s);
+        body.note(member.key, nearest.isEmpty() ? problem : userText("yaml.didYouMean", u"%1; did you mean %2?"_s, problem, nearest));
     }
 }
 
