@@ -167,9 +167,9 @@ void NotificationsUpdate::putContactPoints(Departures departures)
         StoredContactPoint *point = document.contactPoint(name);
         if (!point)
             continue;
-        if (!faulty.contains(name))
-            std::ranges::stable_sort(point->integrations, {}, positionOf); // a fallback is the next one
         const bool isHeld = departures == Departures::Held || faulty.contains(name); // a mistaken entry may be what replaces one
+        if (!isHeld)
+            std::ranges::stable_sort(point->integrations, {}, positionOf); // a fallback is the next one
         std::erase_if(point->integrations,
                       [&](const StoredIntegration &each) { return !positions.contains(each.uid) && isTakenOut(each, name, isHeld); });
     }
