@@ -64,6 +64,8 @@ Result<ProvisioningPlan> requestPlan(const PlanArguments &arguments, const QStri
     const QString url = arguments.url + (arguments.url.endsWith(u'/') ? ""_L1 : "/"_L1) + "api/admin/provisioning/plan"_L1;
     EgressRequest request{
         .method = "POST", .url = url.toStdString(), .headers = {{"Content-Type", "application/json"}}, .body = jsonOf(plan)};
+    if (request.body.size() > PlanRunner::maxRequestBytes)
+        return fail(ErrorCode::TooLarge, u"the files have more than 96 MiB: run this command on a node, without --url"_s);
     request.timeout = PlanRunner::timeout;
     request.basicUser = login.toStdString();
     request.basicPassword = password;

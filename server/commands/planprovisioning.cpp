@@ -85,6 +85,21 @@ Result<QStringList> brokenSourceReferences(Database &copy, const SourcesByOrgani
     return warnings;
 }
 
+/// A misspelt PATH would otherwise give a plan without the changes in that directory.
+Result<void> requireUsedStandIns(const PlanArguments &arguments, const StandIns &standIns, const Settings &settings)
+{
+    UnreadItems unread;
+    const auto providers = readDashboardProviders(arguments.directories.at({}), settings.environment(), unread, standIns);
+    for (const auto &[onNode, local] : arguments.directories) {
+        const auto readsIt = [directory = QString(local + u'/')](const DashboardProvider &each) {
+            return (each.path + u'/').startsWith(directory);
+        };
+        if (!onNode.isEmpty() && unread.isEmpty() && std::ranges::none_of(providers, readsIt))
+            return fail(ErrorCode::InvalidInput, u"--with: expected the path of a provider or a directory above it, got %1"_s.arg(onNode));
+    }
+    return {};
+}
+
 Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, const StandIns &standIns, const Settings &settings)
 {
     constexpr int maxPasses = 3; // a node tries again what it could not save, and an earlier pass may have made way for it
@@ -128,6 +143,7 @@ Result<ProvisioningPlan> planProvisioning(const NodeOptions &options, const Plan
     for (const auto &[onNode, local] : arguments.directories)
         standIns.directories[QDir(onNode.isEmpty() ? options.settings->path(u"paths"_s, u"provisioning"_s) : onNode).absolutePath()] =
             local;
+    TRY(requireUsedStandIns(arguments, standIns, *options.settings));
     NodeOptions live = options;
     live.database.onlyLooks = true;
     live.database.statementTimeout = PlanRunner::timeout; // a table is read in one statement

@@ -142,6 +142,21 @@ def test_an_integration_does_not_move_while_the_route_to_its_new_place_is_refuse
     assert site.apply() == [] and (site.members("ops"), site.members("pagers")) == (["phone"], ["pager"])
 
 
+@pytest.mark.parametrize("unread", ["{name: 'ops}", "{name: ops, orgId: x}", "{name: ops}"])
+def test_a_contact_point_that_is_not_read_has_not_been_renamed_or_emptied(site, unread):
+    del site.files["alerting/policies.yaml"]  # users own the policies now
+    site.apply()
+    ops = site.points.pop(0)
+    site.points[0]["receivers"].append(ops["receivers"][1])
+    site.files["alerting/ops.yaml"] = f"contactPoints: [{unread}]"
+    assert site.apply() and site.get(f"{V1}/policies")["receiver"] == "ops" and "pager" in site.members("ops")
+
+
+def test_a_redacted_export_is_no_mistake_on_its_own_server(site):
+    site.files["alerting/points.yaml"] = site.api("GET", f"{V1}/contact-points/export?format=yaml").text
+    assert "REDACTED" in site.files["alerting/points.yaml"] and site.apply() == []
+
+
 def test_a_renamed_data_source_keeps_its_identity_when_a_new_one_takes_its_name(site):
     before = site.get("/api/datasources/uid/metrics")["id"]
     site.files["datasources/all.yaml"]["datasources"].insert(0, site.source | {"uid": "next"})
@@ -261,6 +276,7 @@ def test_the_plan_reads_a_stand_in_for_a_directory_elsewhere_on_the_node(site, t
     assert "there is no folder /nowhere/boards" in run_plan(site.node, site.files).stdout
     done = run_plan(site.node, site.files, "--json", f"--with={tmp_path}/boards=/nowhere/boards")
     assert [(each["action"], each["key"]) for each in json.loads(done.stdout)["changes"]] == [("create", "far")]
+    assert run_plan(site.node, site.files, f"--with={tmp_path}/boards=/nowhere/bords").returncode == 1
 
 
 def test_the_plan_needs_a_server_administrator_and_paths_within_the_directory(site):

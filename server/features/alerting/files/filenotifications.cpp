@@ -1,6 +1,7 @@
 #include "features/alerting/files/filenotifications.h"
 
 #include "base/commontexts.h"
+#include "base/urlcredentials.h"
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/policytrees.h"
@@ -49,6 +50,8 @@ public:
             m_unread.warnAboutKeys(m_file.path, m_file.content[qPrintable(section)]);
     }
 
+    QStringList unplaced; // see FileNotifications
+
 private:
     template<class T>
     std::optional<T> take(Result<T> read, const YamlValue &yaml, const char *nameKey = "name")
@@ -80,6 +83,8 @@ private:
             YamlFields fields(yaml);
             if (const auto orgId = take(fields.finish(fields.orgId()), yaml, "")) // on failure, the whole item counts as unread
                 found.emplace_back(&m_all[OrgId{std::max<qint64>(1, *orgId)}], yaml);
+            else if (std::string_view(key) == "contactPoints")
+                unplaced.append(yaml["name"].text().value_or(QString()));
         }
         return found;
     }
@@ -135,7 +140,7 @@ private:
         wanted.contactPoints.append(*name);
         const std::vector<YamlValue> receivers = m_unread.list(m_file.path, point["receivers"]);
         const UserText doubt = EntryOrigin::of(m_file.path, point, 0).doubt;
-        if (!doubt.isEmpty() || (!point["receivers"].isList() && (point["receivers"].exists() || !point.unreadKeys(0).empty())))
+        if (!doubt.isEmpty() || !point["receivers"].isList()) // only [] is empty on purpose
             wanted.faultyContactPoints.append(*name);
         if (const std::vector<UnreadKey> unread = point.unreadKeys(0); receivers.empty() && !unread.empty()) { // not empty on purpose
             wanted.sendingContactPoints.append(*name);
@@ -192,8 +197,14 @@ QStringList notificationSections()
 AllNotifications readFileNotifications(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
 {
     AllNotifications all;
-    for (const ProvisioningFile &file : files)
-        NotificationsReader(file, all, unread).read();
+    QStringList unplaced;
+    for (const ProvisioningFile &file : files) {
+        NotificationsReader reader(file, all, unread);
+        reader.read();
+        unplaced += reader.unplaced;
+    }
+    for (auto &[orgId, wanted] : all)
+        wanted.unplacedContactPoints = unplaced;
     return all;
 }
 
@@ -205,9 +216,10 @@ void warnAboutFileIntegration(EntryOrigin &origin, const QString &pointName, con
         warnings.append(userText("provisioning.secretRedacted",
                                  u"the secret %1 is redacted, so it is missing on a new server: export with decrypt=true"_s, name));
     for (const UserText &warning : warnings) {
+        const bool isRedacted = draft.integration.settings.contains(redacted); // the stored value may fill it in
         const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable() && warning.id() != "routing.cannotSend"_L1;
         const bool isSilent = !isSent || warning.id() == "provisioning.secretRedacted"_L1;
-        const auto &tell = isSilent && rules.reportHarm ? rules.reportHarm : isSent ? rules.publish : rules.report;
+        const auto &tell = isSilent && rules.reportHarm ? rules.reportHarm : isSent || isRedacted ? rules.publish : rules.report;
         if (warning.id() == "yaml.didYouMean"_L1)
             origin.doubt = warning;
         tell(withLabel(origin.path, userText("routing.contactPointError", u"contact point %1: %2"_s, pointName, warning)));

@@ -28,6 +28,7 @@ struct FileNotifications
     QStringList contactPoints; // includes those without an integration, which send no notifications
     QStringList sendingContactPoints; // those that list an integration, even an invalid one
     QStringList faultyContactPoints; // those of which a part could not be read
+    QStringList unplacedContactPoints; // those whose organisation could not be read
     std::optional<FileEntry<NotificationPolicy>> policies;
     std::vector<FileEntry<NotificationPolicy>> namedTrees;
     bool resetsPolicies = false, hasUnreadPolicies = false, hasUnreadTrees = false, hasUnnamedPolicies = false;

@@ -86,7 +86,7 @@ void NotificationsUpdate::run()
         putTrees();
     }
     removeDeleted();
-    if (unread.rules().mayDelete && unread.isEmpty() && wanted.faultyContactPoints.isEmpty())
+    if (unread.rules().mayDelete && unread.isEmpty() && faults.isEmpty())
         note({}, userText("provisioning.resourceCleanup", u"the cleanup of resources that are no longer in any file"_s),
              service.release(caller, provided()));
 }
@@ -120,6 +120,12 @@ void NotificationsUpdate::putMuteTimingsAndTemplates()
     }
 }
 
+/// Such a contact point has not left the files, although it was not read.
+bool NotificationsUpdate::mayBeUnread(const QString &pointName) const
+{
+    return unread.mayMention(pointName) || wanted.unplacedContactPoints.contains(pointName);
+}
+
 /// A contact point that has left the files, while one of its integrations is there under another name, has been renamed or merged.
 void NotificationsUpdate::followRenames()
 {
@@ -130,7 +136,7 @@ void NotificationsUpdate::followRenames()
         const FileIntegration *successor = nullptr;
         for (const StoredIntegration &each : point.integrations)
             successor = entries.value(each.uid, successor);
-        if (!successor || successor->point == point.name || wanted.contactPoints.contains(point.name))
+        if (!successor || successor->point == point.name || wanted.contactPoints.contains(point.name) || mayBeUnread(point.name))
             continue;
         attempt(successor->origin, provisionedPointName(successor->point), [&](NotificationDocument &next) {
             return successor->origin.requireNoDoubt().map(
@@ -151,7 +157,7 @@ void NotificationsUpdate::putContactPoints(Departures departures)
         positions.insert(entry.draft.integration.uid, position++);
         const QString &uid = entry.draft.integration.uid;
         const StoredContactPoint *holder = document.integration(uid).first;
-        if (holder && holder->name != entry.point && departures == Departures::Held) {
+        if (holder && holder->name != entry.point && (departures == Departures::Held || mayBeUnread(holder->name))) {
             faults.append(heldIntegrationText(uid, holder->name));
             continue;
         }
@@ -185,7 +191,7 @@ bool NotificationsUpdate::isTakenOut(const StoredIntegration &integration, const
     }
     if (unread.names(integration.uid))
         return false;
-    if (!isHeld && !unread.mayMention(integration.uid) && !unread.mayMention(pointName))
+    if (!isHeld && !unread.mayMention(integration.uid) && !mayBeUnread(pointName))
         return true;
     faults.append(heldIntegrationText(integration.uid, pointName));
     return false;

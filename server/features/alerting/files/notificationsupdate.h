@@ -26,6 +26,7 @@ private:
     bool attempt(const EntryOrigin &origin, const UserText &what, const std::function<Result<void>(NotificationDocument &)> &edit);
     bool note(const EntryOrigin &origin, const UserText &what, const Result<void> &done);
     void putMuteTimingsAndTemplates();
+    [[nodiscard]] bool mayBeUnread(const QString &pointName) const;
     void followRenames();
     /// Whether integrations may leave their contact points.
     enum class Departures { Allowed, Held };

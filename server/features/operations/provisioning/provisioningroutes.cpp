@@ -42,7 +42,7 @@ void ProvisioningRoutes::declare(Router &router)
 
 Reply ProvisioningRoutes::plan(const Request &request, const Principal &)
 {
-    const auto started = request.json()
+    const auto started = JsonDocument::parse(request.body, {.bytes = PlanRunner::maxRequestBytes})
                              .and_then([](const JsonDocument &body) { return readBody<PlanRequest>(body.root()); })
                              .and_then(std::bind_front(&PlanRunner::start, &m_plans));
     if (!started)
