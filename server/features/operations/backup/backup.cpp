@@ -27,6 +27,13 @@ Result<QStringList> completedSchemaSteps(Database &database, int release)
     return checksums;
 }
 
+/// A backfill only changes rows, so a snapshot is whole even if one ends meanwhile.
+Result<qint64> countTableChanges(Database &database)
+{
+    const auto steps = TRY(SchemaStore(database).steps());
+    return std::ranges::count_if(steps, [](const RecordedStep &step) { return step.phase != phaseName(MigrationPhase::Backfill); });
+}
+
 Result<BackupHeader> backupHeaderOf(Database &database)
 {
     BackupHeader header;
@@ -83,16 +90,17 @@ Result<void> writeBackup(Database &database, const QString &path, const TableCop
 Result<void> streamBackup(Database &database, const BackupSink &sink, const TableCopy::Progress &progress)
 {
     BackupWriter file(sink);
-    BackupHeader header;
+    qint64 changesBefore = 0;
     TRY(inSnapshot(database, [&]() -> Result<void> {
-        header = TRY(backupHeaderOf(database));
+        const BackupHeader header = TRY(backupHeaderOf(database));
+        changesBefore = TRY(countTableChanges(database));
         TRY(file.begin(header));
         for (const TableSchema &table : header.tables)
             TRY(backUpTable(TableRows(database, table), file, progress));
         return {};
     }));
-    const QStringList steps = TRY(completedSchemaSteps(database, header.schema.expanded)); // MySQL's catalogue is not part of a snapshot
-    return steps == header.steps ? Result<void>() : schemaIsChanging();
+    const qint64 changesAfter = TRY(countTableChanges(database)); // MySQL's catalogue is not part of a snapshot
+    return changesAfter == changesBefore ? Result<void>() : schemaIsChanging();
 }
 
 } // namespace mdash
