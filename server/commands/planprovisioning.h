@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/operations/provisioning/provisioningplan.h"
+#include "api/provisioningplan.h"
 #include "runtime/nodeoptions.h"
 
 namespace mdash {

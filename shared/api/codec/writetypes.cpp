@@ -27,12 +27,14 @@
 #include "api/offboarding.h"
 #include "api/onboarding.h"
 #include "api/people.h"
+#include "api/provisioningplan.h"
 #include "api/queryreports.h"
 #include "api/reports.h"
 #include "api/restartplan.h"
 #include "api/routereport.h"
 #include "api/signin.h"
 #include "api/sourcereports.h"
+#include "api/sourcetest.h"
 #include "api/survival.h"
 #include "api/views/viewstream.h"
 
@@ -56,7 +58,8 @@ int main(int count, char *arguments[])
     types.add<SignInOptions, SignInOverview, SignInTestRequest, SignInTest, SignInConnectivity>();
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<DatabaseInUse, DbMigrationBody>();
-    types.add<SourceHealthReport, SourceUsage>();
+    types.add<SourceHealthReport, SourceTest, SourceUsage>();
+    types.add<PlanRequest, ProvisioningPlan>();
     types.add<ClusterConnectivity, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<ClusterQueries, CrashList, OutageReadiness, OutageStatus>();
     types.add<SurvivalReport, ChainReport, ClusterTimeline, ExpectedNodes, ClusterTaskList, RestartPlan, RestartRequest, BackupReceipt>();

@@ -7,7 +7,7 @@ from node import PASSWORD, ROOT
 from openapi import OpenApi
 
 pytestmark = pytest.mark.only_on("sqlite")
-UNDESCRIBED_ROUTES = 355
+UNDESCRIBED_ROUTES = 352
 
 
 def operations(document):

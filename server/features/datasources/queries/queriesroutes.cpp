@@ -1,8 +1,8 @@
 #include "features/datasources/queries/queriesroutes.h"
 
-#include "api/warnings.h"
+#include "api/codec/describedjson.h"
+#include "api/sourcetest.h"
 #include "base/try.h"
-#include "base/usertextjson.h"
 #include "base/utf8.h"
 #include "features/datasources/datasources/settingwarnings.h"
 #include "features/datasources/queries/infinity/chosenrequest.h"
@@ -35,16 +35,10 @@ Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
-    return Response::json(jsonBody([&](JsonWriter &json) {
-                              json.beginObject().member("status", health ? "OK" : "ERROR");
-                              if (health)
-                                  writeUserText(json, "message", *health);
-                              else
-                                  writeUserText(json, "message", withFailureReason(health.error(), isServerAdmin).detail);
-                              writeWarnings(json, warnings);
-                              json.endObject();
-                          }),
-                          health ? 200 : statusOfFailure);
+    if (health)
+        return Response::json(jsonOf(SourceTest{u"OK"_s, *health, warnings}));
+    const UserText reason = withFailureReason(health.error(), isServerAdmin).detail;
+    return Response::json(jsonOf(SourceTest{u"ERROR"_s, reason, warnings}), statusOfFailure);
 }
 
 Result<DataSourceRef> dataSourceRefOf(const Request &request)

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "api/provisioningplan.h"
 #include "base/error.h"
-#include "features/operations/provisioning/provisioningplan.h"
 #include "platform/work/blockingpool.h"
 
 namespace mdash {
