@@ -18,7 +18,7 @@ class tst_Backup : public QObject
         });
     }
 
-private slots:
+private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
 
     void backup_succeedsIfABackfillEndsMeanwhile()

@@ -4,7 +4,6 @@ const MINUTE = 60 * SECOND
 const HOUR = 60 * MINUTE
 
 const problem = (status, message, messageId) => ({ status, body: { message, messageId, traceID: `mock-${status}` } })
-const iso = (ago) => new Date(Date.now() - ago).toISOString()
 
 const rule = (uid, title, state, more) => ({
   uid,
