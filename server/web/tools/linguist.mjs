@@ -41,7 +41,7 @@ export function languagesOf(folder) {
 export function browserPart(messages, known) {
   const finished = messages.filter((message) => message.isFinished)
   // Only the console runs a database migration, but any request can get the errors and the warning that follow one.
-  const onlyInConsole = /^(auditAction|chain|offboarding|restart)\.|^dbMigration\.(?!migratedTo|settingsOutdated|targetIncomplete)/
+  const onlyInConsole = /^(auditAction|chain|offboarding|restart|transfer)\.|^dbMigration\.(?!migratedTo|settingsOutdated|targetIncomplete)/
   const sentences = finished.filter(({ context, id }) => context === 'Server' && !onlyInConsole.test(id))
   return {
     texts: Object.fromEntries([
