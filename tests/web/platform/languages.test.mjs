@@ -132,6 +132,7 @@ describe('server messages', () => {
       await picture(page, `import-report-${language}`)
       await page.locator('textarea').fill('- 1')
       await page.getByText(expected.refusal).waitFor()
+      await page.locator('textarea').fill('') // or the page asks before it is left
       await goTo(page, '/d/one')
       await page.getByText(expected.range).waitFor()
       await goTo(page, '/d-edit/one?editPanel=2')
