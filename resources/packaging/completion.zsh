@@ -14,10 +14,12 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
     '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \
     '--silence-existing[allow --shadow where notifications are sent]' '--update[follow changes in Grafana]' \
-    '1:command:(serve check-config check-cluster cluster config migrate migrate-database import-alerts import-database backup restore admin version)' '*: :->second' && return
+    '*--with[read a directory in place of a path of the node]:DIR=PATH:_directories' \
+    '1:command:(serve check-config check-cluster cluster config migrate migrate-database import-alerts import-database plan-provisioning backup restore admin version)' '*: :->second' && return
 case $line[1] in
 cluster) compadd init join && _files ;;
 config) compadd show defaults docs ;;
 import-alerts | backup | restore) _files ;;
+plan-provisioning) _directories ;;
 admin) compadd reset-password sign-in-code authorise-outage-reads end-outage-reads accept-database-server confirm-backup change-secret-key ;;
 esac
