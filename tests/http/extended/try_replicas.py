@@ -105,10 +105,7 @@ def test_a_pair_notifies_as_with_alertmanager_while_each_server_is_killed_frozen
     delays = [own[1] - reference[1] for name, story in got.items() for own, reference in zip(story, expected[name], strict=False)]
     print(f"{len(delays)} notifications, {min(delays):.1f} s to {max(delays):.1f} s after Alertmanager's, which sent",
           sum(map(len, expected.values())))
-    assert len(delays) == 2 * RULES and min(delays) > -TOLERANCE and max(delays[::2]) < TOLERANCE
-    # Alerts 0 and 1 of four recover while a server is frozen. Its result is unknown then, so they end when it thaws.
-    late = {name for name, story in got.items() if story[1][1] - expected[name][1][1] >= TOLERANCE}
-    assert late <= {f"rule{number}" for number in range(RULES) if number % 4 < 2} and max(delays) < PERIOD + TOLERANCE
+    assert len(delays) == 2 * RULES and max(map(abs, delays)) < TOLERANCE
 
 
 def test_an_overloaded_server_keeps_its_alert_and_delays_none_of_the_other(make_node, tmp_path):
