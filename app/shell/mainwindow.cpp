@@ -7,7 +7,7 @@
 #include "shell/clusterbar.h"
 #include "shell/connectionbanner.h"
 #include "shell/connectpanel.h"
-#include "shell/discardprompt.h"
+#include "widgets/discardprompt.h"
 #include "shell/inspector.h"
 #include "shell/jobsdock.h"
 #include "shell/logdock.h"

@@ -2,7 +2,7 @@
 
 #include "models/peoplerows.h"
 #include "models/texts.h"
-#include "shell/discardprompt.h"
+#include "widgets/discardprompt.h"
 #include "widgets/banner.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"

@@ -1,7 +1,7 @@
 #include "shell/pagetabs.h"
 
 #include "models/texts.h"
-#include "shell/discardprompt.h"
+#include "widgets/discardprompt.h"
 #include "shell/taborder.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"

@@ -1,4 +1,4 @@
-#include "shell/discardprompt.h"
+#include "widgets/discardprompt.h"
 
 #include "widgets/buttons.h"
 #include "widgets/card.h"
