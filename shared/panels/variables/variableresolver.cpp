@@ -46,6 +46,16 @@ std::vector<VariableOption> savedOptions(const VariableModel &variable)
     return options;
 }
 
+/// Whether it is a data source variable that asks for something that the default data source is not: a pattern, or another language.
+bool excludesDefaultSource(const VariableModel &variable, const DataSourceList &sources)
+{
+    if (variable.kind != VariableKind::DataSource)
+        return false;
+    const DataSourceEntry *fallback = sources.find({});
+    const QueryLanguage wanted = queryLanguageOf(variable.query);
+    return !variable.regex.empty() || (fallback && wanted != QueryLanguage::None && wanted != queryLanguageOf(fallback->type));
+}
+
 } // namespace
 
 VariableResolver::VariableResolver(DashboardModelPtr dashboard, VariableContext context)
@@ -372,6 +382,13 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
     if (variable.kind == VariableKind::Interval && !value.values.empty() && value.values.front().starts_with("$__auto")) {
         value.inUrl = value.values.front();
         value.values = {automaticInterval(variable)};
+    }
+    if (known.empty() && excludesDefaultSource(variable, m_context.sources)) {
+        // An empty value would select the default data source, so queries get a name that they fail to find.
+        value.values = {variable.name + " (" + (variable.regex.empty() ? variable.query : variable.regex) + ")"};
+        resolved.state = ResolvedVariable::State::Failed;
+        if (options)
+            resolved.error = sourceNotFound({value.values.front(), {}}).detail;
     }
     m_scopes[variable.section].set(variable.name, std::move(value));
 }
