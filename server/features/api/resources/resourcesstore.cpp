@@ -150,11 +150,12 @@ Result<std::optional<Resource>> ResourcesStore::asOf(qint64 id, qint64 seq)
 
 ResourcesStore::Resources ResourcesStore::trash(qint64 belowId, qint64 limit)
 {
-    const QString last = u" AND c.is_deletion = 1 AND c.object_id < ? AND NOT EXISTS (SELECT 1 FROM %1 o WHERE o.org_id = c.org_id AND"
-                         " o.uid = c.uid) AND NOT EXISTS (SELECT 1 FROM content_change n WHERE n.org_id = c.org_id AND n.kind = c.kind"
-                         " AND n.uid = c.uid AND n.id > c.id AND n.is_deletion = 1) ORDER BY c.object_id DESC LIMIT ?"_s;
-    return m_database.select(withMetadata(logged() + last.arg(ContentColumns::of(m_kind).table)) + u" ORDER BY s.id DESC"_s,
-                             {m_orgId, belowId, limit}, readResourceRow);
+    QString deleted = logged() + u" AND c.is_deletion = 1 AND c.object_id < ?"_s;
+    if (m_kind == ContentKind::Playlist)
+        deleted += u" AND NOT EXISTS (SELECT 1 FROM playlist o WHERE o.org_id = c.org_id AND o.uid = c.uid)"_s;
+    deleted += u" AND NOT EXISTS (SELECT 1 FROM content_change n WHERE n.org_id = c.org_id AND n.kind = c.kind"
+               " AND n.uid = c.uid AND n.id > c.id AND n.is_deletion = 1) ORDER BY c.object_id DESC LIMIT ?"_s;
+    return m_database.select(withMetadata(deleted) + u" ORDER BY s.id DESC"_s, {m_orgId, belowId, limit}, readResourceRow);
 }
 
 /// Uses a single statement, so that a change cannot move between tables from one read to the next. Current rows and tombstones cover the

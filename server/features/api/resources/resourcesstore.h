@@ -20,7 +20,7 @@ public:
     [[nodiscard]] Resources history(qint64 id, qint64 belowGeneration, qint64 limit);
     /// The latest version whose content number is at most @p seq.
     [[nodiscard]] Result<std::optional<Resource>> asOf(qint64 id, qint64 seq);
-    /// The last deleted object for each name that is not in use, by descending id.
+    /// The last deleted object for each name, by descending id. A playlist whose name is in use counts as restored.
     [[nodiscard]] Resources trash(qint64 belowId, qint64 limit);
     /// The changes after the content number @p since, up to @p until, in order and without duplicates.
     [[nodiscard]] Resources changes(qint64 since, qint64 until);
