@@ -17,7 +17,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, configs, deps.get<ProvisioningWorker>().folders),
       notificationFiles(worker.database, notifications, configs, ruleFiles, deps.get<ProvisioningWorker>().fingerprints),
-      m_notifications(notifications, worker.node.mailer.isOn()),
+      m_notifications(notifications, worker.node.mailer.isOn()), m_exports(worker.database, groups, configs),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))
 {

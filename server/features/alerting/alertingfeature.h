@@ -54,7 +54,7 @@ private:
     AlertmanagerConfigRoutes m_config{notifications, configHistory};
     SilencesRoutes m_silences{silences};
     RuleStatesRoutes m_states{states};
-    ExportRoutes m_exports{groups, configs};
+    ExportRoutes m_exports;
     AlertmanagerRoutes m_alertmanager;
 };
 

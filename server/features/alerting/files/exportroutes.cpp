@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
+#include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrationtypes/integrationtree.h"
 #include "features/alerting/routing/inhibitrules.h"
 #include "features/alerting/routing/integrationview.h"
@@ -190,6 +191,32 @@ Result<void> writeFileContactPoints(ExportedFile &file, OrgId orgId, const Notif
     return {};
 }
 
+/// Writes what provisioning files cannot set. An import applies the timeout, and names the others as missing.
+Result<void> writeFileSettings(ExportedFile &file, OrgId orgId, const NotificationDocument &document, ForwardingStore forwarding)
+{
+    auto add = [&file, isFirst = true](const std::string &key, const std::string &value) mutable {
+        if (file.isHcl())
+            return file.omit(key + ' ' + jsonOf(value));
+        if (isFirst)
+            file.nextSection("otherSettings");
+        isFirst = false;
+        file.json().beginObject().member(key, file.escaped(value)).endObject();
+    };
+    const JsonDocument others = TRY(JsonDocument::parse(document.otherSettings));
+    if (const JsonValue timeout = others.root()["global"]["resolve_timeout"]; timeout.isString())
+        add("resolveTimeout", std::string(timeout.string()));
+    const auto sources = TRY(forwarding.sources());
+    for (const AlertmanagerSource &source : sources) {
+        if (source.orgId == orgId && source.receivesAlerts())
+            add("externalAlertmanager", source.uid);
+    }
+    for (const StoredContactPoint &point : document.contactPoints) {
+        if (std::ranges::any_of(point.integrations, &StoredIntegration::isShadowed))
+            add("inShadowMode", point.name.toStdString());
+    }
+    return {};
+}
+
 } // namespace
 
 void ExportRoutes::declare(Router &router)
@@ -273,6 +300,7 @@ Result<Response> ExportRoutes::everything(const Request &request, const Principa
     writeFileMuteTimings(file, caller.orgId, document);
     file.nextSection("policies");
     writeFilePolicies(file, caller.orgId, document);
+    TRY(writeFileSettings(file, caller.orgId, document, ForwardingStore(m_database)));
     file.nextSection("groups");
     Result<void> written;
     TRY(m_groups.forEach(caller, {}, [&](const AlertRuleGroup &group) {

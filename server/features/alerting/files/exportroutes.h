@@ -10,7 +10,9 @@ namespace mdash {
 class ExportRoutes
 {
 public:
-    ExportRoutes(AlertGroupsService &groups, NotificationConfigStore &configs) : m_groups(groups), m_configs(configs) {}
+    ExportRoutes(Database &database, AlertGroupsService &groups, NotificationConfigStore &configs)
+        : m_database(database), m_groups(groups), m_configs(configs)
+    {}
     void declare(Router &router);
 
 private:
@@ -20,6 +22,7 @@ private:
     Result<Response> contactPoints(const Request &request, const Principal &caller);
     Result<Response> everything(const Request &request, const Principal &caller);
 
+    Database &m_database;
     AlertGroupsService &m_groups;
     NotificationConfigStore &m_configs;
 };

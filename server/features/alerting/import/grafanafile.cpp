@@ -106,10 +106,21 @@ void readProvisionedInhibitions(const ImportReader &reader, const YamlValue &ite
     std::ranges::copy(*rules, std::back_inserter(reader.all.inhibitRules));
 }
 
+/// Reads an item of `otherSettings`, which only the export of all alerting has.
+void readExportedSetting(const ImportReader &reader, const YamlValue &item)
+{
+    if (const Millis timeout = reader.duration(item["resolveTimeout"]); timeout > Millis(0))
+        reader.all.resolveTimeout = {reader.place(item), timeout};
+    if (const QString uid = reader.text(item["externalAlertmanager"]); !uid.isEmpty())
+        reader.skip(item, userText("import.lacksForwarding", u"the forwarding of alerts to the external Alertmanager \"%1\""_s, uid));
+    if (const QString name = reader.text(item["inShadowMode"]); !name.isEmpty())
+        reader.skip(item, userText("import.lacksShadowMode", u"the shadow mode that keeps \"%1\" from sending notifications"_s, name));
+}
+
 void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
 {
-    const QStringList sections{u"groups"_s,    u"contactPoints"_s, u"policies"_s,       u"policyTrees"_s,
-                               u"muteTimes"_s, u"templates"_s,     u"inhibitionRules"_s};
+    const QStringList sections{u"groups"_s,    u"contactPoints"_s, u"policies"_s,        u"policyTrees"_s,
+                               u"muteTimes"_s, u"templates"_s,     u"inhibitionRules"_s, u"otherSettings"_s};
     for (const auto &[member, value] : root.members()) {
         if (member == "apiVersion"_L1)
             continue;
@@ -133,6 +144,8 @@ void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
                 reader.add(reader.all.templates, each, readYamlTemplate(each));
             else if (member == "inhibitionRules"_L1)
                 readProvisionedInhibitions(reader, each);
+            else if (member == "otherSettings"_L1)
+                readExportedSetting(reader, each);
             else
                 reader.skip(
                     each,
