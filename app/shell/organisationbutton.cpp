@@ -2,8 +2,8 @@
 
 #include "models/peoplerows.h"
 #include "models/texts.h"
-#include "widgets/discardprompt.h"
 #include "widgets/banner.h"
+#include "widgets/discardprompt.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
 

@@ -1,8 +1,8 @@
 #include "shell/pagetabs.h"
 
 #include "models/texts.h"
-#include "widgets/discardprompt.h"
 #include "shell/taborder.h"
+#include "widgets/discardprompt.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QDialog>
+#include <QPointer>
 #include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,9 +21,10 @@ struct DiscardPrompt
 
 } // namespace
 
-bool confirmDiscard(QWidget &window, const QStringList &losses)
+bool confirmDiscard(QWidget &owner, QStringList losses)
 {
     constexpr qsizetype maxListed = 8, maxLineLength = 200;
+    losses.removeAll(QString());
     if (losses.isEmpty())
         return true;
     QStringList lines;
@@ -30,7 +32,8 @@ bool confirmDiscard(QWidget &window, const QStringList &losses)
         lines.append(u"•  "_s + loss.left(maxLineLength));
     if (losses.size() > maxListed)
         lines.append(DiscardPrompt::tr("… and %1 more").arg(losses.size() - maxListed));
-    QDialog dialog(&window);
+    const QPointer<QWidget> survivor(&owner);
+    QDialog dialog(owner.window());
     dialog.setWindowTitle(DiscardPrompt::tr("Unsaved changes"));
     dialog.setMinimumWidth(460);
     auto *discard = destructive(new QPushButton(DiscardPrompt::tr("Discard and close"), &dialog));
@@ -47,7 +50,7 @@ bool confirmDiscard(QWidget &window, const QStringList &losses)
     cancel->setFocus();
     QObject::connect(discard, &QPushButton::clicked, &dialog, &QDialog::accept);
     QObject::connect(cancel, &QPushButton::clicked, &dialog, &QDialog::reject);
-    return dialog.exec() == QDialog::Accepted;
+    return dialog.exec() == QDialog::Accepted && survivor;
 }
 
 QStringList unsavedChangesIn(const QWidget &widget)

@@ -5,6 +5,7 @@
 #include "pages/dashboards/jsoneditor.h"
 #include "pages/dashboards/jsonfolds.h"
 #include "pages/dashboards/treedragging.h"
+#include "pages/datasources/sourceform.h"
 #include "widgets/chart.h"
 #include "widgets/chartcursor.h"
 #include "widgets/panelcard.h"
@@ -505,6 +506,15 @@ private Q_SLOTS:
         press(console.page, u"Edit…"_s);
         WAIT_TO_SEE(console.page, u"Basic auth password"_s);
         QCOMPARE(part<QLineEdit>(console.page, u"Basic auth password"_s).text(), QString());
+        const SourceForm &form = *console.page.findChild<SourceForm *>();
+        for (const bool isEdited : {true, false}) { // the node accepts the connection, but is not a Prometheus
+            part<QLineEdit>(form, u"Address"_s).setText(isEdited ? nodeUrl() : qEnvironmentVariable("MDASH_NOBODY"));
+            part<QLineEdit>(form, u"Basic auth password"_s).setText(isEdited ? u"another"_s : QString());
+            press(form, u"Test"_s);
+            WAIT_TO_SEE(form, u"Test failed."_s);
+            QCOMPARE(visibleText(form).contains(u"refused"_s), !isEdited);
+        }
+        saveScreenshots(console.window, u"data-source-test"_s);
         part<QLineEdit>(console.page, u"Timeout in seconds"_s).setText(u"7"_s);
         console.submit("PUT", u"/api/datasources/uid/"_s + uid,
                        R"({"name":"Theirs","type":"prometheus","access":"proxy","jsonData":{"own":1}})");

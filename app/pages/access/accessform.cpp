@@ -4,6 +4,7 @@
 #include "pages/access/accesschange.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/formlabels.h"
 
 #include <QApplication>
@@ -30,7 +31,10 @@ AccessForm::AccessForm(const QString &actionText, QWidget *parent)
     body().addWidget(m_hint);
     body().addLayout(buttonRow(m_actionButton, m_cancel));
     body().addStretch();
-    connect(m_cancel, &QPushButton::clicked, this, &AccessForm::finish);
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (confirmDiscard(*this, {unsavedTitle()}))
+            finish();
+    });
     connect(m_actionButton, &QPushButton::clicked, this, [this] {
         if (!m_isWaiting && m_submit)
             m_submit();
@@ -133,6 +137,8 @@ bool AccessForm::open(const QString &title, std::function<void()> submit)
 {
     const bool isNew = !m_isWaiting && title != m_title->text();
     if (isNew) {
+        if (!confirmDiscard(*this, {unsavedTitle()}))
+            return false;
         empty();
         m_title->setText(title);
         setAccessibleName(title);

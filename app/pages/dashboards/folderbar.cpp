@@ -4,6 +4,7 @@
 #include "models/dashboardfolders.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/folderchoice.h"
 #include "widgets/page.h"
 
@@ -34,7 +35,10 @@ FolderBar::FolderBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->setContentsMargins({});
     layout->addLayout(row);
     layout->addWidget(m_problem);
-    connect(m_cancel, &QPushButton::clicked, this, &QWidget::hide);
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (!m_title->isModified() || confirmDiscard(*this, {m_title->text()}))
+            hide();
+    });
     connect(m_title, &QLineEdit::returnPressed, m_go, &QPushButton::click);
     connect(m_title, &QLineEdit::textChanged, this, [this](const QString &text) { m_go->setEnabled(!text.trimmed().isEmpty()); });
     connect(m_go, &QPushButton::clicked, this, &FolderBar::run);

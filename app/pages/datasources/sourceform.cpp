@@ -1,11 +1,14 @@
 #include "pages/datasources/sourceform.h"
 
+#include "api/sourcetest.h"
 #include "base/utf8.h"
+#include "languages/servertexts.h"
 #include "models/writerequests.h"
 #include "pages/datasources/sourcefields.h"
 #include "panels/sourcetypes/sourceorigins.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/formcheck.h"
 #include "widgets/page.h"
 
@@ -40,8 +43,8 @@ WriteRequest sourceRequest(const JsonTree &source)
 
 SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kinds, QWidget *parent)
     : Card(tr("Data source"), parent), m_client(client), m_jobs(jobs), m_kinds(kinds), m_banner(new Banner(this)),
-      m_type(new QComboBox(this)), m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
-      m_save(changesCluster(new QPushButton(tr("Save and test"), this))),
+      m_type(new QComboBox(this)), m_area(new QScrollArea(this)), m_test(changesCluster(new QPushButton(tr("Test"), this))),
+      m_cancel(new QPushButton(tr("Cancel"), this)), m_save(changesCluster(new QPushButton(tr("Save and test"), this))),
       m_check(new FormCheck(*m_save, [this] { return m_fields ? problemOf(m_fields->appliedTo(m_base)) : QString(); }))
 {
     m_type->setAccessibleName(tr("Type"));
@@ -53,18 +56,23 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, const SourceKinds &kin
     body().addWidget(m_area, 1);
     body().addWidget(m_banner);
     body().addWidget(m_check->hint());
-    body().addLayout(buttonRow(m_save, m_cancel));
+    QHBoxLayout *buttons = buttonRow(m_save, m_cancel);
+    buttons->insertWidget(0, m_test);
+    body().addLayout(buttons);
     submitByKeys(*this, *m_save);
     connect(m_type, &QComboBox::activated, this, [this] {
         m_base.set("type", m_type->currentData().toString().toStdString());
         showFields();
     });
+    connect(m_test, &QPushButton::clicked, this, &SourceForm::test);
     connect(m_save, &QPushButton::clicked, this, &SourceForm::save);
     connect(m_banner, &Banner::actionTriggered, this, [this] {
         m_base = m_theirs;
         save();
     });
     connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (!confirmDiscard(*this, unsavedDraft()))
+            return;
         forget();
         Q_EMIT closed();
     });
@@ -84,6 +92,7 @@ void SourceForm::open(const QString &uid)
         return m_banner->showMessage(State::Info, {}, tr("Save or cancel the open draft first."));
     forget();
     m_type->setEnabled(uid.isEmpty());
+    m_test->setVisible(!uid.isEmpty()); // the server tests only changes to a stored data source
     if (uid.isEmpty()) {
         for (const SourceType &type : m_kinds.all()) {
             if (type.position > 0)
@@ -132,7 +141,7 @@ void SourceForm::setBusy(bool isBusy)
 {
     if (isBusy)
         setFocus(); // disabling the focused field would move the focus out of the form
-    for (QWidget *part : std::initializer_list<QWidget *>{m_area, m_cancel, m_save})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_area, m_test, m_cancel, m_save})
         part->setEnabled(!isBusy);
     m_type->setEnabled(!isBusy && !m_base.has("version"));
     if (!isBusy && hasFocus())
@@ -165,12 +174,28 @@ QString SourceForm::problemOf(const JsonTree &source) const
     return {};
 }
 
+void SourceForm::test()
+{
+    if (!m_fields || !m_check->run())
+        return;
+    const QString path = dataSourcePath(fromUtf8(m_base["uid"].text())) + u"/test"_s;
+    m_banner->showMessage(State::Info, {}, tr("Testing…"));
+    m_requests.restart();
+    m_client.fetch<SourceTest>(ApiCall::submit("POST", path, m_fields->appliedTo(m_base).json()), m_requests.context(),
+                               [this](const Result<SourceTest> &result) {
+                                   const bool works = result && result->status == "OK"_L1;
+                                   m_banner->showMessage(works ? State::Ok : State::Down, works ? tr("Test passed.") : tr("Test failed."),
+                                                         serverText(result ? result->message : result.error().detail));
+                               });
+}
+
 void SourceForm::save()
 {
     if (!m_fields || !m_check->run())
         return;
     const JsonTree source = m_fields->appliedTo(m_base);
     const QString name = fromUtf8(source["name"].text()), uid = fromUtf8(source["uid"].text());
+    m_requests.restart(); // the result of a running test would replace the save's
     m_banner->showMessage(State::Info, {}, tr("Saving…"));
     setBusy(true);
     const ChangeJob change = startChangeJob(m_client, m_jobs, tr("Save %1").arg(name));

@@ -41,6 +41,8 @@ private:
     void showFields();
     /// Returns the validation error for @p source, or an empty string if it is valid.
     [[nodiscard]] QString problemOf(const JsonTree &source) const;
+    /// Tests the settings on the screen without saving them.
+    void test();
     void save();
     void reject(const Error &error);
     void setBusy(bool isBusy);
@@ -53,7 +55,7 @@ private:
     QComboBox *m_type;
     QScrollArea *m_area;
     SourceFields *m_fields = nullptr;
-    QPushButton *m_cancel, *m_save;
+    QPushButton *m_test, *m_cancel, *m_save;
     FormCheck *m_check;
     JsonTree m_base; // has no version for a new data source
     JsonTree m_theirs; // the version that another user saved in the meantime

@@ -6,6 +6,7 @@
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/detailpane.h"
+#include "widgets/discardprompt.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
@@ -226,7 +227,10 @@ ReportForm &ReportsPage::showForm()
     if (!m_form) {
         m_form = new ReportForm(m_client, m_jobs, this);
         body().addWidget(m_form, 1);
-        connect(m_form, &ReportForm::cancelled, this, &ReportsPage::closeForm);
+        connect(m_form, &ReportForm::cancelled, this, [this] {
+            if (confirmDiscard(*this, unsavedChanges()))
+                closeForm();
+        });
         connect(m_form, &ReportForm::saved, this, [this](qint64 id) {
             closeForm();
             showObject(QString::number(id));

@@ -8,6 +8,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTimer>
 #include <QTreeWidget>
 
 using namespace mdash;
@@ -76,7 +77,37 @@ private Q_SLOTS:
         QVERIFY(!part<QLineEdit>(*m_window, u"AWS region"_s).isVisible());
         part<QCheckBox>(*m_window, u"AWS SigV4 authentication"_s).click();
         QVERIFY(part<QLineEdit>(*m_window, u"AWS region"_s).isVisible());
-        press(*m_window, u"Cancel"_s);
+        QVERIFY(pressAndAnswer(u"Cancel"_s, u"Discard and close"_s));
+    }
+
+    void aFormAsksBeforeItDropsAnEdit_data()
+    {
+        QTest::addColumn<QString>("page");
+        QTest::addColumn<QString>("action");
+        QTest::addColumn<QString>("field");
+        QTest::newRow("data source") << u"data-sources"_s << u"Add data source…"_s << u"Name"_s;
+        QTest::newRow("contact point") << u"alerting/contact-points"_s << u"New contact point"_s << u"Name"_s;
+        QTest::newRow("silence") << u"alerting/silences"_s << u"New silence…"_s << u"Comment"_s;
+        QTest::newRow("team") << u"teams"_s << u"Add team…"_s << u"Name"_s;
+    }
+    void aFormAsksBeforeItDropsAnEdit()
+    {
+        QFETCH(QString, page);
+        QFETCH(QString, action);
+        QFETCH(QString, field);
+        m_window->go(page);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->page(page)->progress(), Page::Progress::Ready, timeoutMs);
+        press(*m_window, action);
+        QVERIFY(!pressAndAnswer(u"Cancel"_s, u"Discard and close"_s));
+
+        press(*m_window, action);
+        const QPointer<QLineEdit> input =
+            &part<QLineEdit>(*m_window, [&](const QLineEdit &each) { return each.isVisible() && each.accessibleName() == field; });
+        QTest::keyClicks(input, u"mine"_s);
+        QVERIFY(pressAndAnswer(u"Cancel"_s, u"Cancel"_s));
+        QVERIFY(input && input->isVisible() && input->text() == u"mine"_s);
+        QVERIFY(pressAndAnswer(u"Cancel"_s, u"Discard and close"_s));
+        QVERIFY(!input || !input->isVisible());
     }
 
     void downLeadsFromEverySearchToItsRows()
@@ -123,6 +154,22 @@ private Q_SLOTS:
     }
 
 private:
+    /// Returns whether @p button opened a dialog.
+    bool pressAndAnswer(const QString &button, const QString &answer)
+    {
+        bool wasAsked = false;
+        const QObject whilePressing;
+        QTimer::singleShot(0, &whilePressing, [&] {
+            if (QWidget *dialog = QApplication::activeModalWidget()) {
+                wasAsked = true;
+                saveScreenshots(*dialog, u"unsaved-form"_s);
+                press(*dialog, answer);
+            }
+        });
+        press(*m_window, button);
+        return wasAsked;
+    }
+
     std::optional<Started> m_console;
     MainWindow *m_window = nullptr;
 };

@@ -3,11 +3,14 @@
 #include "pages/alerting/common/matcherfields.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/formcheck.h"
 #include "widgets/page.h"
 
+#include <QComboBox>
 #include <QEvent>
 #include <QFormLayout>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QShortcut>
@@ -46,7 +49,7 @@ private:
 } // namespace
 
 SideForm::SideForm(const QString &title, const QString &submit, QWidget *parent)
-    : Card(title, parent), m_fields(new QFormLayout(new QWidget(this))), m_submitText(submit), m_problem(new Banner(this))
+    : Card(title, parent), m_fields(new QFormLayout(new QWidget(this))), m_title(title), m_submitText(submit), m_problem(new Banner(this))
 {
     auto *area = new QScrollArea(this);
     m_fields->setContentsMargins(1, 1, 4, 1);
@@ -59,7 +62,7 @@ SideForm::SideForm(const QString &title, const QString &submit, QWidget *parent)
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     body().addWidget(area, 1);
     body().addWidget(m_problem);
-    new QShortcut(Qt::Key_Escape, this, this, &QWidget::hide, Qt::WidgetWithChildrenShortcut);
+    new QShortcut(Qt::Key_Escape, this, this, &SideForm::leave, Qt::WidgetWithChildrenShortcut);
     hide();
 }
 
@@ -84,9 +87,17 @@ void SideForm::addButtons()
     m_check->watch(*this);
     for (const MatcherFields *matchers : findChildren<MatcherFields *>())
         connect(matchers, &MatcherFields::edited, m_check, &FormCheck::run);
+    const auto noteEdits = [this]<class Field, class Signal>(Signal Field::*edited) {
+        for (const Field *field : m_fields->parentWidget()->findChildren<Field *>())
+            connect(field, edited, this, [this] { m_isEdited = true; });
+    };
+    noteEdits(&QLineEdit::textEdited);
+    noteEdits(&QComboBox::activated);
+    noteEdits(&QAbstractButton::clicked);
+    noteEdits(&MatcherFields::edited);
     body().addWidget(m_check->hint());
     body().addLayout(buttonRow(m_submit, cancel));
-    connect(cancel, &QPushButton::clicked, this, &QWidget::hide);
+    connect(cancel, &QPushButton::clicked, this, &SideForm::leave);
     connect(m_submit, &QPushButton::clicked, this, [this] {
         if (m_check->run())
             submit();
@@ -98,7 +109,16 @@ void SideForm::present()
 {
     m_problem->clear();
     m_check->run();
+    m_isEdited = m_isEdited && !isHidden();
     show();
+}
+
+bool SideForm::leave()
+{
+    if (m_isEdited && !isHidden() && !confirmDiscard(*this, {m_title}))
+        return false;
+    hide();
+    return true;
 }
 
 void SideForm::reject(const QString &message, QWidget *field)

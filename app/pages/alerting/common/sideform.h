@@ -26,6 +26,8 @@ protected:
     [[nodiscard]] QPushButton *submitButton() const { return m_submit; }
     /// Shows the form and clears any previous error.
     void present();
+    /// Hides the form, unless the user wants to keep an edit. Returns whether it is hidden.
+    bool leave();
     void reject(const QString &message, QWidget *field);
     /// Why the input cannot be submitted, or an empty string.
     [[nodiscard]] virtual QString problem() const = 0;
@@ -34,10 +36,11 @@ protected:
 
 private:
     QFormLayout *m_fields;
-    QString m_submitText;
+    QString m_title, m_submitText;
     Banner *m_problem;
     QPushButton *m_submit = nullptr;
     FormCheck *m_check = nullptr;
+    bool m_isEdited = false; // by the user, since the form was shown
 };
 
 /// Returns a widget that shows the open @p forms, or @p detail if none is open.

@@ -3,6 +3,7 @@
 #include "pages/alerting/common/alertingnotice.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/formcheck.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
@@ -241,11 +242,8 @@ void RoutingEditor::save()
 
 void RoutingEditor::leave()
 {
-    if (m_isSaving)
-        return;
-    if (m_steps.isClean())
-        return end();
-    m_notice->confirm(tr("Your changes are not saved."), tr("Discard changes"), [this] { end(); });
+    if (!m_isSaving && confirmDiscard(*this, {unsavedDraft()}))
+        end();
 }
 
 /// Clears the undo stack, the draft and the form, because all of them can contain typed secrets.

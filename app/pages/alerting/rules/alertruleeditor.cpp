@@ -8,6 +8,7 @@
 #include "pages/alerting/common/alertingtexts.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "widgets/buttons.h"
+#include "widgets/discardprompt.h"
 #include "widgets/formcheck.h"
 #include "widgets/jsoncolours.h"
 #include "widgets/page.h"
@@ -104,11 +105,7 @@ QString AlertRuleEditor::unsavedRule() const
 
 void AlertRuleEditor::leave()
 {
-    if (m_job.ticket)
-        return;
-    if (m_text->document()->isModified())
-        m_notice->confirm(tr("Your changes are not saved."), tr("Discard changes"), [this] { Q_EMIT closed(); });
-    else
+    if (!m_job.ticket && confirmDiscard(*this, {unsavedRule()}))
         Q_EMIT closed();
 }
 

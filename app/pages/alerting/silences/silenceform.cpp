@@ -63,6 +63,8 @@ SilenceForm::SilenceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 void SilenceForm::open(const std::vector<ListedMatcher> &matchers, const QString &ruleTitle, const QString &comment)
 {
+    if (!leave())
+        return;
     std::vector<ListedMatcher> others = matchers;
     const auto rule = std::ranges::find_if(others, namesOneRule);
     m_ruleUid = rule == others.end() ? QString() : rule->value;
