@@ -57,8 +57,8 @@ const packed = (entries) => {
   const [ids, texts] = [0, 1].map((part) => JSON.stringify(entries.map((entry) => entry[part])))
   return `((texts) => Object.fromEntries(${ids}.map((id, at) => [id, texts[at]])))(${texts})`
 }
-/** The forms of contact points and data sources, which few pages show. */
-const FORM_LABEL = '(integrationOptions|integrationTypes|sourceTypes)[.]'
+/** The forms of contact points and data sources, and the report of the alerting import, which few pages show. */
+const FORM_LABEL = '(import|integrationOptions|integrationTypes|sourceTypes)[.]'
 const isFormLabel = ([id]) => id.search(FORM_LABEL) === 0
 const isOptionHelp = ([id]) => id.startsWith('optionHelp.')
 

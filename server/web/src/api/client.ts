@@ -87,7 +87,7 @@ async function problemOf(response: Response): Promise<ApiError> {
   if (messageId) error.messageId = messageId
   if (traceId) error.traceId = traceId
   if (retryAfter > 0) error.retryAfter = retryAfter
-  if (error.kind === 'refused' || error.kind === 'conflict' || error.messageId === 'alertmanager.unavailable') await loadSentences() // these are shown in the node's words
+  if (error.kind === 'refused' || error.kind === 'conflict' || error.messageId === 'alertmanager.unavailable') await loadSentences(text) // these are shown in the node's words
   return error
 }
 

@@ -6,7 +6,7 @@ export type MessageId = keyof Messages
 export type PlainId = { [Id in MessageId]: Messages[Id] extends [] ? Id : never }[MessageId]
 type Text = string | string[]
 type Sentences = (translation: unknown) => string | undefined
-/** `prepare` fetches the labels of forms if `json` has their ids. */
+/** `prepare` fetches the texts of rare forms if `json` has their ids. */
 type SentencesModule = { default: Sentences; prepare?: (json: string) => Promise<void> }
 /** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` fetches the translation of what a node says. */
 export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<SentencesModule>
