@@ -901,8 +901,6 @@ qtTrId("alerting.moveUp");
 qtTrId("alerting.moveDown");
 //% "Add policy"
 qtTrId("alerting.addPolicy");
-//% "Back to policies"
-qtTrId("alerting.backToPolicies");
 //% "Leave"
 qtTrId("alerting.leave");
 //% "Your policy changes are not in effect. The draft is kept until you reload or close this tab."

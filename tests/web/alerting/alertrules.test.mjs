@@ -148,9 +148,11 @@ describe('routing', () => {
     await fill(page, { 'Alert labels': 'team=web' })
     await waitForText('Matches', group('Policy 1'))
     await waitForText('Not saved', group('Policy 1'))
-    await follow(page, 'Templates')
-    await waitForText('Leave without saving?', dialog())
-    await confirm(page, 'Cancel')
+    for (const leave of [() => follow(page, 'Templates'), () => page.evaluate(() => history.back())]) {
+      await leave()
+      await waitForText('Leave without saving?', dialog())
+      await confirm(page, 'Cancel')
+    }
     await checkAppearance('policies')
     await backtest('with your changes')
     const theirs = await routing()

@@ -193,3 +193,58 @@ it("the versions follow a colleague's save, and a restore says that it reverts i
   await confirm(page, 'Restore')
   await seen('Restored from version 1')
 })
+
+describe('a small form asks before it drops an edit', () => {
+  const answer = (name) =>
+    press(
+      page
+        .getByRole('dialog')
+        .filter({ hasText: /Discard/ })
+        .last(),
+      name,
+    )
+
+  it('when its dialog is cancelled', async () => {
+    await go('dashboards')
+    await press(page, 'New folder')
+    await fill(dialog(), { Name: 'Draft' })
+    await picture(page, 'new-folder')
+    await press(dialog(), 'Cancel')
+    await answer('Cancel')
+    assert.equal(await field(dialog(), 'Name').inputValue(), 'Draft')
+    await press(dialog(), 'Cancel')
+    await answer('Discard')
+    await dialog().waitFor({ state: 'detached' })
+  })
+
+  it('when another annotation is chosen', async () => {
+    await save('noted', { panels: [{ id: 1, type: 'timeseries', title: 'Load', gridPos: { x: 0, y: 0, w: 12, h: 8 } }] })
+    const { id } = await api('POST', 'annotations', { dashboardUID: 'noted', text: 'Stored', time: Date.now() - 60_000 })
+    await go('d/noted')
+    await page.locator('.p-head [aria-haspopup]').click()
+    await page.getByRole('menuitem', { name: /annotation/i }).click()
+    const [which, input] = [dialog().getByRole('combobox'), dialog().locator('textarea')]
+    await input.fill('Mine')
+    await which.selectOption(String(id))
+    await answer('Cancel')
+    await page.waitForFunction(() => document.querySelector('dialog select').value === '0')
+    assert.equal(await input.inputValue(), 'Mine')
+    await which.selectOption(String(id))
+    await answer('Discard')
+    await page.waitForFunction(() => document.querySelector('dialog textarea').value === 'Stored')
+  })
+
+  for (const [path, label] of [
+    ['dashboards/new', 'Title'],
+    ['dashboards/import', 'Or paste the dashboard JSON'],
+    ['profile/password', 'New password'],
+  ]) {
+    it(`when a link leaves ${path}`, async () => {
+      await go(path)
+      await fill(page, { [label]: 'Draft' })
+      await page.locator('a[href$="/dashboards"]:visible').first().click()
+      await answer('Cancel')
+      assert.equal(await field(page, label).inputValue(), 'Draft')
+    })
+  }
+})

@@ -9,7 +9,7 @@ import { isoTimeText } from '../dashboards/time/zone'
 import { Button } from '../ui/button'
 import { Check, Field, SelectField, TextField } from '../ui/field'
 import { t } from '../ui/i18n'
-import { confirmDelete, FormDialog, reportResult } from '../ui/saving'
+import { confirmDelete, confirmDiscard, FormDialog, reportResult } from '../ui/saving'
 import { toast } from '../ui/toast'
 import { useData } from '../ui/usedata'
 
@@ -103,7 +103,11 @@ export default function AnnotationDialog({
   const found = useData('', (signal) => findAnnotations({ dashboardUID: model.uid, ...model.instants.peek(), limit: 500 }, signal))
   const notes = (found.value ?? []).filter((one) => !one.panelId || one.panelId === blank.panelId)
   const options = notes.map((one) => ({ value: String(one.id), text: `${isoTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}` }))
-  const choose = (id: string): void => setDraft(toFormDraft(notes.find((one) => String(one.id) === id) ?? blank, zone))
+  const formDraftOf = (id: string): typeof draft => toFormDraft(notes.find((one) => String(one.id) === id) ?? blank, zone)
+  const choose = async (id: string): Promise<void> => {
+    const isKept = JSON.stringify(draft) !== JSON.stringify(formDraftOf(String(draft.note.id))) && !(await confirmDiscard())
+    setDraft(isKept ? { ...draft } : formDraftOf(id)) // a copy, so that the list shows the kept annotation again
+  }
   const remove = async (): Promise<void> => {
     if (await confirmDelete(draft.note.text.slice(0, 60), t('annotations.deleteEffect')))
       await reportResult(deleteAnnotation(draft.note.id), t('annotations.deleted'), () => {
@@ -127,7 +131,7 @@ export default function AnnotationDialog({
         <SelectField
           label={t('annotations.which')}
           value={String(draft.note.id)}
-          onValue={choose}
+          onValue={(id) => void choose(id)}
           options={[{ value: '0', text: t('annotations.new') }, ...options]}
         />
       )}

@@ -29,7 +29,7 @@ export const leaveGuards = new Set<() => Promise<boolean>>()
 let routes: Route[] = []
 
 async function confirmLeaving(leave: () => void): Promise<void> {
-  const [confirm] = leaveGuards
+  const confirm = [...leaveGuards].at(-1)
   if (confirm && !(await confirm())) return
   leaveGuards.clear()
   leave()

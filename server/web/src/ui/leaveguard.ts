@@ -14,8 +14,8 @@ addEventListener('beforeunload', (event) => {
  * While `isEdited`, asks before a link, a shortcut, Back or a reload leaves the page's path. Call the returned function before navigating
  * away after a save or a deletion.
  */
-export function useLeaveGuard(isEdited: boolean): () => void {
-  const guard = useMemo(() => () => confirmDiscard(), [])
+export function useLeaveGuard(isEdited: boolean, confirm = confirmDiscard): () => void {
+  const guard = useMemo(() => () => confirm(), [])
   const release = (): void => void leaveGuards.delete(guard)
   useLayoutEffect(() => {
     if (isEdited) leaveGuards.add(guard)

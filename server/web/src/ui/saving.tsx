@@ -70,7 +70,7 @@ type Props<T> = {
   children: ComponentChildren
 }
 
-/** The input is kept if the server rejects it, and a stray Esc or click does not discard it. */
+/** The input is kept if the server rejects it, and closing the dialog asks before it discards the input. */
 export function FormDialog<T>({
   title,
   submitLabel = t('alerting.save'),
@@ -112,7 +112,7 @@ export function FormDialog<T>({
       buttons={
         <>
           <FormError error={error} />
-          <Button label={t('dialog.cancel')} onClick={close} />
+          <Button label={t('dialog.cancel')} onClick={() => void leave()} />
           {beside}
           <Button kind="primary" type="submit" form={id} busy={busy} label={submitLabel} />
         </>

@@ -1,13 +1,12 @@
 import type { JSX } from 'preact'
-import { useEffect, useId, useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { createFolder, deleteFolder, moveFolder, renameFolder, type Folder } from '../../api/folders'
 import type { Result } from '../../api/result'
 import { navigate } from '../../app/router'
-import { Button } from '../../ui/button'
-import { Dialog } from '../../ui/dialog'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { FormDialog, validationFailure } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 import type { TreeNode } from '../../ui/tree'
 import { confirmWithUsages } from '../admin/deletion'
@@ -32,7 +31,6 @@ export function FolderDialog({ act, tree, onClose, onChanged }: Props): JSX.Elem
       onName={(name) => (create ? createFolder(name, act.parent) : renameFolder(act.folder.uid, name, act.folder.version))}
       onDone={(folder) => {
         onChanged()
-        onClose()
         if (create) navigate(`dashboards/f/${encodeURIComponent(folder.uid)}`)
         toast(create ? t('browse.created', folder.title) : t('browse.renamed', folder.title))
       }} />
@@ -43,25 +41,11 @@ type NameDialogProps = { title: string; act: string; start: string; onClose: () 
 
 function NameDialog({ title, act, start, onClose, onName, onDone }: NameDialogProps): JSX.Element {
   const [name, setName] = useState(start)
-  const [error, setError] = useState<string | undefined>(undefined)
-  const [busy, setBusy] = useState(false)
-  const id = useId()
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault()
-    if (!name.trim()) {
-      setError(t('browse.nameMissing'))
-      return
-    }
-    setBusy(true)
-    const answer = await onName(name.trim())
-    setBusy(false)
-    if (answer.ok) onDone(answer.value)
-    else setError(errorSentence(answer.error))
-  }
+  const save = (): Promise<Result<Folder>> | Result<Folder> => (name.trim() ? onName(name.trim()) : validationFailure(t('browse.nameMissing')))
   return (
-    <Dialog title={title} onClose={onClose} buttons={<><span class="grow" /><Button label={t('dialog.cancel')} onClick={onClose} /><Button type="submit" form={id} kind="primary" label={act} busy={busy} /></>}>
-      <form id={id} onSubmit={(event) => void submit(event)}><TextField label={t('table.name')} value={name} onValue={setName} error={error} autocomplete="off" maxLength={189} /></form>
-    </Dialog>
+    <FormDialog narrow title={title} submitLabel={act} save={save} onSaved={onDone} onClose={onClose}>
+      <TextField label={t('table.name')} value={name} onValue={setName} autocomplete="off" maxLength={189} />
+    </FormDialog>
   )
 }
 

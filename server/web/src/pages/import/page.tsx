@@ -14,6 +14,7 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { Check, Field, SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { useLeaveGuard } from '../../ui/leaveguard'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { NotPermitted } from '../notpermitted'
@@ -40,6 +41,7 @@ function problemText(error: ReadError): string {
 export default function ImportPage(): JSX.Element {
   const [source, setSource] = useState('')
   const [fileError, setFileError] = useState<string | undefined>(undefined)
+  const release = useLeaveGuard(source.trim() !== '')
   const claims = settings.value?.dashboardCapabilities
   const reading = useData(`${Boolean(claims)} ${source}`, async () => ({ ok: true, value: { source, report: source.trim() ? await readSource(source, claims) : undefined } }))
   const report = reading.value?.source === source ? reading.value.report : undefined
@@ -62,7 +64,7 @@ export default function ImportPage(): JSX.Element {
               <Field label={t('import.paste')} error={error}>{(ids) => <textarea {...ids} class="input mono" rows={8} value={source.length > MAX_SHOWN ? '' : source} placeholder={source && t('import.notShown')} spellcheck={false} onInput={(event) => { setFileError(undefined); setSource(event.currentTarget.value) }} />}</Field>
             </div>
           </Card>
-          {report && !isReadError(report) && <Target key={source} report={report} />}
+          {report && !isReadError(report) && <Target key={source} report={report} onImported={release} />}
         </div>}
       </div>
     </Page>
@@ -74,7 +76,7 @@ const fitting = (input: Input): { value: string; text: string }[] =>
   input.pluginId === '__expr__' ? [{ value: input.pluginId, text: input.label }] :
   Object.values(settings.value?.datasources ?? {}).filter((source) => source.type === input.pluginId && source.uid).toSorted((a, b) => Number(b.isDefault) - Number(a.isDefault)).map((source) => ({ value: source.uid ?? '', text: source.name }))
 
-function Target({ report }: { report: Report }): JSX.Element {
+function Target({ report, onImported }: { report: Report; onImported: () => void }): JSX.Element {
   const [title, setTitle] = useState(report.title)
   const [folder, setFolder] = useState(place.value.query.get('folder') ?? '')
   const [overwrite, setOverwrite] = useState(false)
@@ -113,6 +115,7 @@ function Target({ report }: { report: Report }): JSX.Element {
     const kept = lacking.some((one) => one.uid) ? await chooseSources(answer.value.uid, lacking) : undefined
     if (kept && !kept.ok) toast(errorSentence(kept.error), { state: 'warning' })
     toast(t('import.done', answer.value.title))
+    onImported()
     navigate(answer.value.importedUrl || `d/${encodeURIComponent(answer.value.uid)}`)
   }
   return (

@@ -15,6 +15,7 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { useLeaveGuard } from '../../ui/leaveguard'
 import { useSending } from '../../ui/saving'
 import { NotPermitted } from '../notpermitted'
 import { EMPTY, firstVersion, QUESTION, START_OPTIONS } from './starts'
@@ -40,6 +41,7 @@ function Form(): JSX.Element {
   const [handed] = useState(() => takePendingPanel())
   const { busy, error, send } = useSending()
   const question = useQuestion()
+  useLeaveGuard(!busy && title + question.text !== '')
   const suggested = start === QUESTION ? question.text.trim() : start.template ? t(start.word) : ''
   const name = title.trim() || suggested
   const save = async (): Promise<Result<Saved>> => {

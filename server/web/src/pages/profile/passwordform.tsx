@@ -7,6 +7,7 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
+import { useLeaveGuard } from '../../ui/leaveguard'
 import { NewPasswordField, newPasswordProblem } from '../../ui/newpasswordfield'
 import { toast } from '../../ui/toast'
 
@@ -18,6 +19,7 @@ export function PasswordForm(): JSX.Element {
   const [wanted, setWanted] = useState('')
   const [errors, setErrors] = useState<Errors>({})
   const [busy, setBusy] = useState(false)
+  useLeaveGuard(wanted !== '')
   const save = async (event: Event): Promise<void> => {
     event.preventDefault()
     const found: Errors = { ...(old ? {} : { old: t('field.missing') }), new: newPasswordProblem(wanted) }

@@ -3,12 +3,14 @@ import { useState } from 'preact/hooks'
 import type { Matcher } from '../../../api/alerting'
 import { findRouteMatches, getConfig, type Config, type Policy, type RouteMatch, type Routing } from '../../../api/alertrouting'
 import { ok, type ApiError } from '../../../api/result'
+import { ask } from '../../../ui/ask'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
 import { Menu, type MenuItem } from '../../../ui/menu'
 import { SelectorField, type ValueProps } from '../forms/fields'
+import { useLeaveGuard } from '../../../ui/leaveguard'
 import { confirmDiscard, FormError, useSending } from '../../../ui/saving'
 import { useDebouncedRequest, useDraft } from '../../../ui/typing'
 import type { SubpageProps } from '../subpageprops'
@@ -17,7 +19,6 @@ import { BacktestButton } from '../backtest'
 import { confirmSaved, editConfig, mayEditRouting, POLICY_DRAFT, withRouting, type PolicyDraft } from './configedit'
 import { policyName, RouteMatches } from './grouping'
 import { Inhibitions } from './inhibitions'
-import { useLeavingWarning } from './leavewarning'
 import { updatePolicyAt, inheritedSettings, movePolicyAt, ownSettingsText, policyAt, TREE_LABEL, treeNameOf } from './policypaths'
 import { PolicyTree, type Branch } from './policytree'
 import { MuteTimings } from './mutetimings'
@@ -63,7 +64,9 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
   const { busy, error, send } = useSending()
   const root = draft?.root ?? routing.route
   const { matches, card } = useRoutingTest({ ...routing, route: root }, draft !== undefined)
-  useLeavingWarning(draft !== undefined)
+  useLeaveGuard(draft !== undefined, () =>
+    ask({ title: t('alerting.leaveTitle'), effect: t('alerting.leaveEffect'), act: t('alerting.leave') }),
+  )
   const isUnsaved = (policy: Policy, path: number[]): boolean =>
     ownSettingsText(policy) !== ownSettingsText(policyAt(routing.route, path) ?? { receiver: '?' })
   const base = draft?.base ?? config.value
