@@ -78,6 +78,21 @@ def test_an_import_names_missing_secrets_and_templates(node, org):
     assert "the secret password is redacted" in found and 'the template "short" is not defined' in found
 
 
+@pytest.mark.parametrize("format", ["yaml", "json"])
+def test_an_import_keeps_the_resolve_timeout_and_names_forwarding_and_shadow_mode(node, org, format):
+    org.import_files({"am.yml": alertmanager_file("own", **{"global": {"resolve_timeout": "17m"}})})
+    org.import_files({"am.yml": alertmanager_file("tried")}, migration.SHADOW_MODE)
+    org("POST", "/api/datasources", {"uid": "outside", "name": "Outside", "type": "alertmanager", "access": "proxy",
+                                     "url": "http://127.0.0.1:9", "jsonData": {"handleGrafanaManagedAlerts": True}})
+    other = Organisation(node)
+    found = texts(other.import_files({"alerting": exported(org, f"decrypt=true&format={format}")}))
+    assert found == ['not imported: the forwarding of alerts to the external Alertmanager "outside"',
+                     'not imported: the shadow mode that keeps "tried" from sending notifications']
+    assert other("GET", CONFIG)["alertmanager_config"]["global"] == {"resolve_timeout": "17m"}
+    assert "outside" not in exported(other)
+    assert '# Not exported: resolveTimeout "17m"' in exported(org, "format=hcl")
+
+
 @pytest.mark.parametrize("item, word", [({"rules": [{"source_matcher": ["a=b"]}]}, "source_matchers"), ({"rule": []}, "a list"),
                                         ({"rules": [{"source_matchers": ["a=~("]}]}, "source_matchers"), ({"rules": ["a"]}, "a mapping")])
 def test_a_mistaken_inhibition_rule_is_not_imported(org, item, word):

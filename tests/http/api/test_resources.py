@@ -102,6 +102,20 @@ def test_history_and_trash(each):
     assert name not in each.names(labelSelector=TRASH)
 
 
+@pytest.mark.on_each_database
+@pytest.mark.parametrize("kind", ["dashboard", "folder"])
+def test_the_trash_lists_an_item_whose_name_is_in_use_again(api, kind):
+    each = Resources(api, kind)
+    name = each.create()
+    deleted = each("GET", name)["metadata"]["uid"]
+    each("DELETE", name)
+    each.create(name=name)
+    [gone] = each("GET", labelSelector=TRASH, fieldSelector=f"metadata.name={name}")["items"]
+    assert gone["metadata"]["uid"] == deleted != each("GET", name)["metadata"]["uid"]
+    del gone["metadata"]["resourceVersion"]
+    assert each("POST", body=gone, status=409)["reason"] == "AlreadyExists"
+
+
 def test_pages_and_selectors(dashboards):
     for name, labels in [("p1", {"tier": "1"}), ("p2", {"tier": "2"}), ("p3", {})]:
         dashboards.create(name=name, labels={"paged": "", **labels})

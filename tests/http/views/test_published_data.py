@@ -197,6 +197,20 @@ def test_a_variable_does_not_move_a_link_to_the_next_data_source(empty_site, cur
     assert not shows_data(site.visitors_view(link))
 
 
+@pytest.mark.parametrize("kind, pattern, named", [(TESTDATA, "/^st/", "source (/^st/)"), ("loki", "", "source (loki)")])
+def test_a_variable_without_a_data_source_does_not_use_the_default_one(empty_site, kind, pattern, named):
+    site = empty_site
+    site.source("production", isDefault=True)
+    site.source("staging", type=kind, url="http://127.0.0.1:9")
+    variable = {"type": "datasource", "name": "source", "query": kind, "regex": pattern, "current": {"value": "staging"}}
+    path = site.save(panel_of("table", ORDERS, datasource="$source"), templating={"list": [variable]})
+    site.call("DELETE", "/api/datasources/uid/staging")
+
+    lines = [json.loads(line) for line in site.api("POST", path + "/view", json={}).text.splitlines()]
+    assert [line["error"] for line in lines if line["kind"] == "variable"] == [f"Data source not found: {named}"]
+    assert not shows_data(view := site.owners_view(path)) and f"Data source not found: {named}" in json.dumps(view)
+
+
 def test_a_variable_whose_data_source_was_deleted_earlier_is_not_published_with_another(empty_site):
     site = empty_site
     for name in ("production", "staging"):
