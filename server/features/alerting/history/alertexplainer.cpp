@@ -231,7 +231,7 @@ ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
         const auto quiet = suppressionReason(which, resolvedAt - Millis(1));
         ExplainedReceiver reason = quiet.value_or(
             reasonSuffix("resolved", userText("history.resolvedBeforeDelivery", u"over before a notification was delivered"_s)));
-        reason.message = userText("history.suppressedUntilResolved", u"Not notified: it was %1, and resolved at %2"_s, reason.message,
+        reason.message = userText("history.suppressedUntilResolved", u"Not notified: it was %1, and ended at %2"_s, reason.message,
                                   formatTimeOfDay(resolvedAt));
         return reason;
     }
@@ -239,18 +239,18 @@ ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
         return reasonSuffix(
             "notWanted",
             userText("history.resolvedDisabled",
-                     u"Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration"_s));
+                     u"Notified that it fired, but not that it ended: resolved notifications are disabled for this integration"_s));
     const PastNotification *telling = nullptr; // the first one delivered, otherwise the last one attempted
     for (const PastNotification *each : which.messages) {
         if (each->decidedAt >= resolvedAt && !each->notifiedSet.has(which.hash) && (!telling || each->isNotified()))
             telling = each;
     }
     if (telling)
-        return deliveryStatusText(*telling, userText("history.thatItResolved", u"that it resolved"_s));
+        return deliveryStatusText(*telling, userText("history.thatItResolved", u"that it ended"_s));
     if (const auto muteTiming = mutingInterval(m_config, which.route, m_past.at))
         return reasonSuffix(muteTiming->isMute ? "muted" : "inactive",
                             userText("history.resolvedMuted",
-                                     u"Not yet notified that it resolved: the time interval \"%1\" suppresses notifications"_s,
+                                     u"Not yet notified that it ended: the time interval \"%1\" suppresses notifications"_s,
                                      muteTiming->name));
     return waitsForFlush(which.route, which.isFlushOverdue);
 }

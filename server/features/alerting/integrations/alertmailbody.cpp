@@ -99,12 +99,13 @@ QString mailAlertLine(const MailAlert &alert)
 QString mailCounts(const OutgoingNotification &message, const std::vector<MailAlert> &alerts)
 {
     const auto firing = std::ranges::count(alerts, true, &MailAlert::isFiring);
+    const auto resolved = std::ranges::count(alerts, u"Resolved"_s, &MailAlert::state);
     const QString omitted = fromUtf8(message.payload()["truncatedAlerts"].json());
     QStringList parts;
     if (firing > 0)
         parts.append(userText("integrations.firingCount", u"%1 firing"_s, firing));
     if (firing < std::ssize(alerts))
-        parts.append(userText("integrations.resolvedCount", u"%1 resolved"_s, std::ssize(alerts) - firing));
+        parts.append((firing + resolved == std::ssize(alerts) ? u"%1 resolved"_s : u"%1 ended"_s).arg(std::ssize(alerts) - firing));
     if (omitted.toLongLong() > 0)
         parts.append(userText("integrations.moreNotListed", u"%1 more not listed"_s, omitted));
     return alerts.size() == 1 && parts.size() == 1 ? QString() : parts.join(", "_L1);

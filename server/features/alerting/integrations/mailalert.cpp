@@ -8,6 +8,7 @@
 #include <QLocale>
 
 #include <cmath>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -108,6 +109,8 @@ void addMailedLinks(MailAlert &mail, const JsonValue &alert, const QString &acti
     }
     addMailedLink(mail.links, u"Runbook"_s, alert["annotations"]["runbook_url"].text());
     addMailedLink(mail.links, userText("integrations.viewPanel", u"View panel"_s), panel.text());
+    if (alert["annotations"]["grafana_state_reason"].string() == "RuleDeleted")
+        return;
     addMailedLink(mail.links,
                   alert["ruleUID"].exists() ? userText("integrations.viewRule", u"View rule"_s)
                                             : userText("integrations.viewSource", u"View source"_s),
@@ -115,6 +118,14 @@ void addMailedLinks(MailAlert &mail, const JsonValue &alert, const QString &acti
 }
 
 } // namespace
+
+QString endOfAlerts(const OutgoingNotification &message)
+{
+    std::set<QString> ends;
+    for (const JsonValue &alert : message.payload()["alerts"].elements())
+        ends.insert(mailState(alert));
+    return ends.size() == 1 ? *ends.begin() : u"Ended"_s;
+}
 
 QString activeAlertsUrl(const OutgoingNotification &message)
 {
@@ -141,7 +152,7 @@ std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message)
             if (name != "summary" && name != "description" && (name != "runbook_url" || !isHttpUrl(value.string())))
                 mail.annotations.emplace_back(fromUtf8(name), value.text());
         }
-        if (mail.isFiring)
+        if (mail.state != "Resolved"_L1) // the page leads to the successor
             addMailedLink(mail.links, u"View alert"_s, alertPageUrl(message, alert));
         addMailedLinks(mail, alert, activeAlerts);
     }

@@ -18,6 +18,8 @@ struct MailAlert
 };
 
 [[nodiscard]] std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message);
+/// The `state` that all alerts have in common, or else "Ended".
+[[nodiscard]] QString endOfAlerts(const OutgoingNotification &message);
 /// The page that lists the active alerts of the notification's organisation.
 [[nodiscard]] QString activeAlertsUrl(const OutgoingNotification &message);
 

@@ -13,7 +13,8 @@ constexpr std::string_view builtInTexts = R"go(
 {{ define "alert.url" }}{{ externalURL }}alerting/alert/{{ .Fingerprint }}?orgId={{ .OrgID }}&rule={{ urlquery .RuleUID }}{{ end }}
 
 {{ define "__subject" -}}
-  [{{ with len .Alerts.Firing }}FIRING:{{ . }}{{ with len $.Alerts.Resolved }}, RESOLVED:{{ . }}{{ end }}{{ else }}RESOLVED{{ end }}]
+  {{ $end := tmpl "__text_end_of_all" .Alerts.Resolved | toUpper -}}
+  [{{ with len .Alerts.Firing }}FIRING:{{ . }}{{ with len $.Alerts.Resolved }}, {{ $end }}:{{ . }}{{ end }}{{ else }}{{ $end }}{{ end }}]
   {{- range .GroupLabels.Values }} {{ . }}{{ end }}
   {{- $before := " (" }}
   {{- with .CommonLabels.Remove .GroupLabels.Names }}{{ range .Values }}{{ $before }}{{ . }}{{ $before = " " }}{{ end }}){{ end }}
@@ -36,6 +37,10 @@ constexpr std::string_view builtInTexts = R"go(
   {{- else if eq $reason "Moved" }}Sent to another contact point{{ end }}
 {{- end }}
 
+{{ define "__text_end_of_all" }}{{ $all := "" }}{{ range . }}{{ $own := or (tmpl "__text_end_reason" .) "Resolved" }}
+  {{- if and $all (ne $all $own) }}{{ $all = "Ended" }}{{ else }}{{ $all = $own }}{{ end }}{{ end }}{{ or $all "Resolved" }}
+{{- end }}
+
 {{/* One line for each alert, with the label values that distinguish it from the others. */}}
 {{ define "__text_summaries" }}{{ $common := .CommonLabels.Names }}{{ range .Alerts }}
   {{- if eq .Status "resolved" }}{{ or (tmpl "__text_end_reason" .) "Resolved" }}: {{ end }}{{ or .Annotations.summary .Labels.alertname "Alert" }}
@@ -47,7 +52,7 @@ constexpr std::string_view builtInTexts = R"go(
 {{ else if .Values }}Value: {{ template "__text_values_list" . }}
 {{ end }}Labels:
 {{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
-{{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
+{{ template "__text_pairs" . }}{{ end }}{{ if and .GeneratorURL (ne .Annotations.grafana_state_reason "RuleDeleted") }}Source: {{ .GeneratorURL }}
 {{ end }}{{ if and (eq .Status "firing") .RuleUID }}Acknowledge or silence: {{ template "alert.url" . }}
 {{ else if eq .Status "firing" }}Silence: {{ .SilenceURL }}
 {{ else if and .RuleUID (tmpl "__text_end_reason" .) }}{{ template "__text_end_reason" . }}, not recovered: {{ template "alert.url" . }}
@@ -60,7 +65,7 @@ constexpr std::string_view builtInTexts = R"go(
   {{- template "__text_summaries" . }}
 {{ end }}{{ with .Alerts.Firing }}**Firing**
 
-{{ template "__text_alert_list" . }}{{ end }}{{ with .Alerts.Resolved }}**Resolved**
+{{ template "__text_alert_list" . }}{{ end }}{{ with .Alerts.Resolved }}**{{ template "__text_end_of_all" . }}**
 
 {{ template "__text_alert_list" . }}{{ end }}{{ end }}
 

@@ -1,3 +1,4 @@
+#include "features/alerting/integrations/mailalert.h"
 #include "features/alerting/integrations/typesupport.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -24,8 +25,8 @@ ServiceRequests googleChatRequests(const OutgoingNotification &message)
     json.beginObject().member("fallbackText", title).key("cardsV2").beginArray().beginObject().member("cardId", "alerts");
     json.key("card").beginObject().key("header").beginObject().member("title", title).endObject();
     json.key("sections").beginArray().beginObject();
-    json.member("header",
-                "<font color=\"" + std::string(message.colour()) + "\">" + (message.isFiring() ? "Firing" : "Resolved") + "</font>");
+    json.member("header", "<font color=\"" + std::string(message.colour()) + "\">" +
+                              (message.isFiring() ? "Firing" : endOfAlerts(message).toStdString()) + "</font>");
     json.key("widgets").beginArray();
     json.beginObject().key("textParagraph").beginObject().member("text", message.truncatedText()).endObject().endObject();
 

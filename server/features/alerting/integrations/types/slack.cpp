@@ -126,7 +126,9 @@ std::string slackTitleLink(const OutgoingNotification &message)
         return std::string(own);
     const std::vector<JsonValue> alerts = message.payload()["alerts"].elements();
     const std::string_view first = alerts.empty() ? "" : alerts.front()["generatorURL"].string();
-    const bool isShared = std::ranges::all_of(alerts, [&](const JsonValue &alert) { return alert["generatorURL"].string() == first; });
+    const bool isShared = std::ranges::all_of(alerts, [&](const JsonValue &alert) {
+        return alert["generatorURL"].string() == first && alert["annotations"]["grafana_state_reason"].string() != "RuleDeleted";
+    });
     return isShared && isHttpUrl(first) ? std::string(first) : message.link();
 }
 
