@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "base/json.h"
 #include "features/alerting/routing/notificationconfig.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
 
 namespace mdash {
 namespace {
@@ -168,7 +169,9 @@ std::vector<MetricUse> metricUsesOf(const AlertQuery &query)
     const auto model = JsonDocument::parse(query.model);
     if (!model)
         return {};
-    std::vector<MetricUse> uses = metricUsesOf(model->root()["expr"].string());
+    const Millis step = std::max(Millis(QByteArrayView(model->root()["intervalMs"].json()).toInt()), promQlLookBack);
+    const TimeRange range{TimePoint() - query.from, TimePoint() - query.to};
+    std::vector<MetricUse> uses = metricUsesOf(replacePromMacros(model->root()["expr"].string(), range, step, step));
     const bool isInstant = asBoolean(model->root()["instant"]).value_or(false) && !asBoolean(model->root()["range"]).value_or(false);
     for (MetricUse &use : uses)
         use.lookBack += isInstant ? query.to : query.from;
