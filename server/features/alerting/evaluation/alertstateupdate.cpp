@@ -249,8 +249,6 @@ private:
                 enterAfter(one, AlertState::Alerting, {*since, m_rule.rule.pendingFor}, {}, &texts);
             else
                 enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
-        } else if (policy == FailurePolicy::OwnState) {
-            enterAfter(one, AlertState::NoData, {activeSince(one), m_rule.rule.pendingFor}, "NoData", &texts);
         } else {
             enter(one, applyFailurePolicy(one, policy), "NoData", &texts);
         }
@@ -435,7 +433,7 @@ private:
     {
         const bool hasValues = texts && !texts->values.empty();
         const bool hasTexts = one.annotations.size() > one.annotations.count(stateReasonAnnotation) || hasPrometheusIdentity(one);
-        if (!hasValues && hasTexts)
+        if (!hasValues && (hasTexts || (one.state != AlertState::Normal && !one.value.empty())))
             return false;
         Labels annotations = texts ? std::move(texts->annotations) : expanded(one.labels, {}, {}).value_or(Labels());
         if (const auto reason = one.annotations.find(stateReasonAnnotation); reason != one.annotations.end())
@@ -504,7 +502,8 @@ void markSucceeded(const PreparedRule &rule, AlertInstances &before, const Alert
     const Successors successors(rule, created, outcome.tick);
     for (auto &[hash, one] : before) {
         const AlertInstance *successor = one.isFiring() && !created.contains(hash) && !isOfSource(one) ? successors.of(one) : nullptr;
-        if (successor && !before.contains(successor->labelsHash))
+        const auto known = successor ? before.find(successor->labelsHash) : before.end(); // from an earlier edit
+        if (successor && (known == before.end() || hasOutdatedLabels(rule, one) || known->second.since > one.startsAt))
             one.reason = "Updated";
     }
 }
@@ -518,8 +517,8 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
         returned.insert(series.labelsHash);
     const bool hasOtherSeries =
         !returned.empty() && std::ranges::none_of(before, [&](const auto &each) { return returned.contains(each.first); });
-    const bool isUnknown =
-        (outcome.error && outcome.error->isError) || !std::ranges::all_of(outcome.servers, &AlertOutcome::Server::isKnown);
+    const bool isUnknown = (outcome.error && (outcome.error->isError || rule.rule.noDataState == NoDataState::KeepLast)) ||
+                           !std::ranges::all_of(outcome.servers, &AlertOutcome::Server::isKnown);
     AlertInstances replaced;
     for (auto it = before.begin(); it != before.end();) {
         const auto &[hash, one] = *it++;

@@ -29,10 +29,9 @@ int shardOfDeleted(const AlertRuleState &state)
     return EvaluationSchedule::of(rule).shard;
 }
 
-void handOverUnstored(Database &database, RuleRegistry &registry)
+void handOverUnstored(Database &database, const RuleRegistry::Rules &rules)
 {
-    const auto rules = registry.rules();
-    for (const auto &rule : *rules) {
+    for (const auto &rule : rules) {
         const auto handover = rule->isHeld() ? rule->handOver() : std::nullopt;
         if (!handover)
             continue;
@@ -45,6 +44,14 @@ void handOverUnstored(Database &database, RuleRegistry &registry)
         if (stored.error().code == ErrorCode::Unavailable)
             return;
     }
+}
+
+/// The former owner of a moved rule reports it as unstored until it has handed it over, unless that node has failed.
+bool awaitsHandover(const AlertRule &rule, const AlertClusterSnapshot &snapshot)
+{
+    const auto isSame = [&](const UnstoredRule &each) { return each.orgId == rule.orgId.value && each.uid == rule.uid; };
+    return std::chrono::abs(snapshot.now - rule.updatedAt) < std::chrono::seconds(15) &&
+           std::ranges::any_of(snapshot.unstoredRules, isSame);
 }
 
 } // namespace
@@ -62,7 +69,7 @@ Result<AlertClusterSnapshot> ShardCoordinator::sync(EvaluationContext &context, 
             unstored.set(static_cast<std::size_t>(rule->shard()));
     }
     if (!mayHold && m_caches.shards.heldCount() > 0) // the shards are released next
-        handOverUnstored(*context.database, m_caches.ruleRegistry);
+        handOverUnstored(*context.database, *m_caches.ruleRegistry.rules());
     auto snapshot = TRY(m_caches.shards.run(*context.database, mayHold, unstored));
     m_caches.time.set(snapshot.now, requested);
     TRY(syncRules(context, snapshot));
@@ -112,7 +119,7 @@ bool ShardCoordinator::mayOnlyRead() const
 
 void ShardCoordinator::leave(Database &database)
 {
-    handOverUnstored(database, m_caches.ruleRegistry);
+    handOverUnstored(database, *m_caches.ruleRegistry.rules());
     static_cast<void>(m_caches.shards.releaseAll(database));
 }
 
@@ -201,9 +208,14 @@ Result<void> ShardCoordinator::syncRules(EvaluationContext &context, const Alert
     if (areOld)
         m_rulesChange = -1;
     TRY(requireRules(context));
+    RuleRegistry::Rules moved = *m_caches.ruleRegistry.rules(); // in another shard, a rule is tracked anew
     m_hasAllRules = TRY(m_caches.ruleRegistry.update(
         *context.database, shards, [&] { return keepLeases(context); },
         std::bind_front(&ShardCoordinator::loadInputsOf, this, std::ref(context))));
+    std::erase_if(moved, [&](const std::shared_ptr<TrackedRule> &each) {
+        return m_caches.ruleRegistry.find(each->rule()->rule.orgId, each->rule()->rule.uid) == each;
+    });
+    handOverUnstored(*context.database, moved);
     m_loadedShards = shards;
     if (std::exchange(m_rulesChange, snapshot.rulesChange) != snapshot.rulesChange) {
         m_areStatesVerified = false; // a repair from the delivery journal announces itself as a change of the rules
@@ -280,7 +292,7 @@ Result<void> ShardCoordinator::syncShards(EvaluationContext &context, const Aler
         rule->setShardEvaluatedTo(storedToOf(*rule, snapshot));
         if (!isMine)
             rule->release();
-        if (isMine ? !rule->isHeld() : mayHold && evaluatesAll && rule->needsStoredState())
+        if (isMine ? !rule->isHeld() && !awaitsHandover(rule->rule()->rule, snapshot) : mayHold && evaluatesAll && rule->needsStoredState())
             needed[rule->rule()->rule.orgId].append(rule->rule()->rule.uid);
         else if (!isMine && !evaluatesAll)
             rule->clear();

@@ -327,6 +327,25 @@ private Q_SLOTS:
         QCOMPARE(m_instances.at(earlier).reason, "Updated");
     }
 
+    void aMovedAlert_waitsForItsSuccessor_throughFurtherEdits()
+    {
+        at(10, {"a"});
+        const std::string earlier = instanceOf("host", "a")->labelsHash;
+        m_rule.title = QStringLiteral("Renamed");
+        m_rule.pendingFor = 1min;
+        m_rule.noDataState = NoDataState::KeepLast;
+        follow(advanceChanged(PreparedRule(m_rule), m_instances, foundNoData(fromEpochMillis(20'000))));
+        at(30, {"a"});
+        m_rule.pendingFor = 30s;
+        const PreparedRule edited(m_rule);
+        follow(advanceChanged(edited, m_instances, found(edited, fromEpochMillis(40'000), {"a"}, {})));
+        at(50, {"a"});
+        QCOMPARE(m_instances.at(earlier).state, AlertState::Alerting);
+        at(60, {"a"});
+        QCOMPARE(m_instances.at(earlier).state, AlertState::Normal);
+        QCOMPARE(m_instances.at(earlier).reason, "Updated");
+    }
+
     void changedRule_neverEndsOrRestartsAnAlertWhoseConditionHolds()
     {
         for (quint32 seed = 1; seed <= 50; ++seed) {
