@@ -106,8 +106,9 @@ void AlertScheduler::handleOutcome(const EvaluationRun::Rule &rule, AlertOutcome
     const TimePoint tick = outcome.tick;
     reportReplicas(*m_caches.shared.queries.replicas(), *rule.rule, outcome);
     askLateServers(rule, outcome);
-    if (rule.rule->settings.recording && rule.tracked->replicas.lacksSeries(outcome))
-        outcome.keepsAlerts |= !SeriesWriter(m_caches.shared, rule.tracked, rule.rule).writesToItsSource();
+    if (rule.rule->settings.recording && !outcome.servers.empty() &&
+        !SeriesWriter(m_caches.shared, rule.tracked, rule.rule).writesToItsSource())
+        rule.tracked->replicas.noteSoleSeries(outcome);
     // this server's own database, so not a failure of the rule
     if (error && error->messageId == QLatin1StringView("database.unavailable"))
         skip(rule, Skip::Database);

@@ -1,6 +1,10 @@
 #include "features/alerting/evaluation/replicaoutcome.h"
 
+#include "base/commontexts.h"
+
 #include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -50,36 +54,44 @@ void ReplicaMemory::end(ServerId server, std::shared_ptr<const ServerOutcome> ou
         data().late[server] = std::move(outcome);
 }
 
-bool ReplicaMemory::lacksSeries(const AlertOutcome &outcome)
+void ReplicaMemory::recall(const std::string &storedError)
 {
-    if (outcome.servers.empty())
-        return false;
+    const std::lock_guard lock(m_mutex);
+    data().storedError = storedError;
+}
+
+void ReplicaMemory::noteSoleSeries(AlertOutcome &outcome)
+{
     using enum AlertOutcome::Verdict;
     const std::lock_guard lock(m_mutex);
-    bool lacksSome = std::ranges::none_of(outcome.servers, &AlertOutcome::Server::isKnown);
+    const std::string storedError = std::exchange(data().storedError, {});
+    outcome.keepsAlerts |= std::ranges::none_of(outcome.servers, &AlertOutcome::Server::isKnown);
     for (std::size_t i = 0; i < outcome.servers.size(); ++i) {
         std::set<std::string> &sole = data().soleSeries[outcome.servers[i].id];
+        const UserText notice = userText("evaluation.soleReplica", u"Only server %1 has some series"_s, outcome.servers[i].position + 1);
         const bool isKnown = outcome.servers[i].isKnown;
         if (isKnown)
             sole.clear();
+        else if (sole.empty() && storedError.contains(notice.toStdString()))
+            sole.emplace(); // which series is not stored, so only this server can end the gap
         for (const AlertOutcome::Series &series : outcome.series) {
             if (!isKnown)
                 sole.erase(series.labelsHash);
             else if (series.verdicts[i] != Absent && std::ranges::count(series.verdicts, Absent) + 1 == std::ssize(series.verdicts))
                 sole.insert(series.labelsHash);
         }
-        lacksSome |= !isKnown && !sole.empty();
+        if (sole.empty())
+            continue;
+        outcome.keepsAlerts |= !isKnown;
+        outcome.notices = outcome.notices.isEmpty() ? notice : joinTexts({outcome.notices, notice}, u"; "_s);
     }
-    return lacksSome;
 }
 
 void ReplicaMemory::dropOutcomes()
 {
     const std::lock_guard lock(m_mutex);
-    if (!m_data)
-        return;
-    m_data->late.clear();
-    m_data->soleSeries.clear();
+    if (m_data)
+        m_data->late.clear();
 }
 
 } // namespace mdash

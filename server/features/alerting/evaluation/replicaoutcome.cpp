@@ -1,8 +1,11 @@
 #include "features/alerting/evaluation/replicaoutcome.h"
 
 #include "base/commontexts.h"
+#include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/replicarequest.h"
 #include "features/datasources/queries/replicatedbackend.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -60,7 +63,7 @@ ServerFailure serverFailureOf(const AlertOutcome &outcome, const QueryResults &d
         return ServerFailure::Refused;
     if (error->messageId == slowReplicaId)
         return ServerFailure::Slow;
-    return error->messageId == "query.upstream"_L1 ? ServerFailure::Overloaded : ServerFailure::Unanswered;
+    return error->messageId == "query.upstream"_L1 && proxyStatusOf(*error) == 0 ? ServerFailure::Overloaded : ServerFailure::Unanswered;
 }
 
 AlertOutcome::Verdict verdictOfSeries(const AlertOutcome::Series &series)
@@ -88,6 +91,12 @@ bool isAwaited(const ServerOutcome &each)
 bool hasFailedForGood(const ServerOutcome &each)
 {
     return each.failure != ServerFailure::None && !each.server.isDown && !isAwaited(each);
+}
+
+/// Such a server is running, and may have data that the others lack.
+bool hasRespondedWithError(const ServerOutcome &each)
+{
+    return hasFailedForGood(each) && each.failure != ServerFailure::Unanswered;
 }
 
 /// The error of one server must then not silence the missing data of another.
@@ -124,7 +133,7 @@ public:
         for (ServerOutcome &each : m_all) {
             each.server.isDown |= hasResult && earlier.leftOut.contains(each.server.id);
             // Rules still read a server that responds, and must know that it lacks these samples.
-            m_joined.keepsAlerts |= m_rule.settings.recording && hasFailedForGood(each) && each.failure != ServerFailure::Unanswered;
+            m_joined.keepsAlerts |= m_rule.settings.recording && hasRespondedWithError(each);
         }
         if (m_joined.series.empty())
             explainEmptiness();
@@ -198,11 +207,11 @@ private:
     void explainEmptiness()
     {
         const auto known = std::ranges::find(m_all, ServerFailure::None, &ServerOutcome::failure);
-        const auto failed = std::ranges::find_if(m_all, hasFailedForGood);
+        const auto failed = std::ranges::find_if(m_all, known == m_all.end() ? hasFailedForGood : hasRespondedWithError);
         const bool isResult = known != m_all.end() && (!known->outcome.error || m_rule.settings.recording); // as in Prometheus
         if (isResult) {
             m_joined.error = known->outcome.error;
-            if (failed != m_all.end() && !m_rule.settings.recording) // that server may be the only one with data
+            if (std::ranges::any_of(m_all, hasFailedForGood) && !m_rule.settings.recording) // that server may be the only one with data
                 m_joined.warning = std::exchange(m_joined.notices, {}).toStdString();
         } else if (std::ranges::any_of(m_all, isAwaited)) {
             m_joined.warning =
@@ -221,6 +230,32 @@ private:
     std::map<std::string, std::size_t> m_positions; // in m_joined.series, by hash
 };
 
+/// The constants that the queries of @p rule, or else its expressions, compare values with.
+std::vector<double> thresholdsOf(const AlertRule &rule, bool ofQueries)
+{
+    static const QRegularExpression comparison(uR"([<>]=?\s*(-?[\d.]+(e[+-]?\d+)?))"_s);
+    std::vector<double> all;
+    for (const AlertQuery &query : rule.data) {
+        const JsonDocument model = jsonOrEmpty(query.model);
+        for (const QRegularExpressionMatch &match : comparison.globalMatch(model.root()[ofQueries ? "expr" : "expression"].text()))
+            all.push_back(match.captured(1).toDouble());
+        for (const JsonValue &condition : ofQueries ? std::vector<JsonValue>() : model.root()["conditions"].elements()) {
+            for (const JsonValue &number : condition["evaluator"]["params"].elements())
+                all.push_back(QByteArrayView(number.json()).toDouble());
+        }
+    }
+    return all;
+}
+
+/// Healthy servers sample at different times, so they can differ on such a value for long. Counts and flags do not drift.
+bool isNearThreshold(const AlertValues &values, const std::vector<double> &thresholds)
+{
+    return std::ranges::any_of(values, [&](const AlertValue &each) {
+        const auto isNear = [&](double limit) { return *each.value != limit && std::abs(*each.value - limit) <= 0.05 * std::abs(limit); };
+        return each.value.value_or(1) != 1 && std::ranges::any_of(thresholds, isNear);
+    });
+}
+
 ReplicaMonitor::RuleResult ruleResultOf(const PreparedRule &rule, const AlertOutcome &outcome, std::size_t index)
 {
     using enum AlertOutcome::Verdict;
@@ -229,13 +264,18 @@ ReplicaMonitor::RuleResult ruleResultOf(const PreparedRule &rule, const AlertOut
     if (!server.isKnown || outcome.series.empty() || rule.isHeartbeat())
         return result;
     result.lacks.emplace();
+    std::map<bool, std::vector<double>> thresholds; // read when needed
     for (const AlertOutcome::Series &series : outcome.series) {
         const AlertOutcome::Verdict own = series.verdicts[index];
-        if (own != Absent)
+        const bool lacksAlert = own < Unrecovered && std::ranges::max(series.verdicts) == True && !rule.settings.recording;
+        const bool isHidden = own == Absent; // by a threshold in the query
+        if (lacksAlert && !thresholds.contains(isHidden))
+            thresholds[isHidden] = thresholdsOf(rule.rule, isHidden);
+        const bool isClose = lacksAlert && isNearThreshold(series.values, thresholds[isHidden]);
+        if (own != Absent || isClose)
             result.lacks.erase(std::string());
         result.agrees |= own != Absent && std::ranges::count(series.verdicts, own) > 1;
-        if (constexpr std::size_t enough = 100;
-            own < Unrecovered && std::ranges::max(series.verdicts) == True && !rule.settings.recording && result.lacks.size() < enough)
+        if (constexpr std::size_t enough = 100; lacksAlert && !isClose && result.lacks.size() < enough)
             result.lacks.insert(series.labelsHash);
     }
     return result;

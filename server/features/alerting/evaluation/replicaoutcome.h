@@ -41,8 +41,11 @@ public:
     [[nodiscard]] std::vector<ServerId> follow(const AlertOutcome &outcome);
     /// @p outcome may be null.
     void end(ServerId server, std::shared_ptr<const ServerOutcome> outcome);
-    /// Whether @p outcome may lack series only because their server has no result. Call for each outcome of a recording rule.
-    [[nodiscard]] bool lacksSeries(const AlertOutcome &outcome);
+    /// For a rule that records into another data source. Sets `keepsAlerts` if the only server with some series has no result, and names
+    /// each such server in the notices, which are stored.
+    void noteSoleSeries(AlertOutcome &outcome);
+    /// Continues from those notices.
+    void recall(const std::string &storedError);
     /// Call when the rule has changed.
     void dropOutcomes();
 
@@ -52,6 +55,7 @@ private:
         std::set<ServerId> asked;
         std::map<ServerId, TimePoint> knownTo; // the time of its last result that was not late
         std::map<ServerId, std::set<std::string>> soleSeries; // that only it had, at its last result
+        std::string storedError; // until the next outcome
     };
     Data &data();
 

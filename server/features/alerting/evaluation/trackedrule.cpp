@@ -216,6 +216,8 @@ void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluat
                 m_activity.incompleteSource = each.query.datasourceUid;
         }
     }
+    if (state && !state->lastError.empty() && rule()->settings.recording)
+        replicas.recall(state->lastError);
     follow(std::move(state), evaluatedTo);
     const std::lock_guard lock(m_stateMutex);
     m_isHeld = m_state && !m_mayDiffer && !m_isWriting;

@@ -1,5 +1,7 @@
 #include "features/datasources/queries/replicamonitor.h"
 
+#include "features/datasources/queries/replicatedbackend.h"
+
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
@@ -162,7 +164,7 @@ bool ReplicaMonitor::reportRule(const QueriedServer &server, const QString &rule
     return false;
 }
 
-/// The probe waits in the server's queue like any query, so only a failed connection shows that the server is down.
+/// The probe waits in the server's queue like any query, so only a failed connection, or a proxy's, shows that the server is down.
 void ReplicaMonitor::followProbe(State &state, const DataSourceSettings &source, std::size_t position, const Probe &probe) const
 {
     if (!state.probe) {
@@ -181,7 +183,9 @@ void ReplicaMonitor::followProbe(State &state, const DataSourceSettings &source,
     const Result<UserText> health = state.probe->resultCount() > 0 ? state.probe->result() : UserText();
     state.probe.reset();
     const bool hasResponded = !health && health.error().messageId == "query.upstream"_L1;
-    if (health || !isConnectivityError(health.error()) || (hasResponded && source.forwardsOAuth)) // a probe has no user's token
+    if (const int status = health ? 0 : proxyStatusOf(health.error()); status == 502 || status == 503)
+        state.health = Health::Down;
+    else if (health || !isConnectivityError(health.error()) || (hasResponded && source.forwardsOAuth)) // a probe has no user's token
         state.health = Health::Well;
     else
         state.health = hasResponded || health.error().code == ErrorCode::Timeout ? Health::Busy : Health::Down;
@@ -203,7 +207,7 @@ void ReplicaMonitor::addFindings(State &state, const DataSourceSettings &source,
         add(m_findings.reached);
     if (std::ranges::any_of(state.unknown, [](const auto &each) { return each.second.last - each.second.since >= patienceWithUnknown; }))
         add(m_findings.failingRules);
-    // A value near its threshold can differ for minutes. A server that agrees on nothing has lost its data.
+    // A server that agrees on nothing has lost its data.
     const auto differsForLong = [&](const auto &each) {
         const Streak &streak = each.second;
         return streak.count >= 3 && streak.last - streak.since >= (state.agreedAt < streak.since ? 1min : 5min);

@@ -205,6 +205,13 @@ UserText replicaFailure(std::size_t position, const UserText &error)
     return userText("queries.replicaFailed", u"Server %1 of the data source has failed: %2"_s, position + 1, error);
 }
 
+int proxyStatusOf(const Error &error)
+{
+    const bool isNotOfApi = error.detail.id() == "prometheus.errorStatus"_L1 || error.detail.id() == "queries.errorStatusWithBody"_L1;
+    const int status = isNotOfApi ? error.detail.arguments().value(0).toInt() : 0;
+    return status >= 502 && status <= 504 ? status : 0;
+}
+
 std::shared_ptr<DataSourceBackend> withReplicas(std::shared_ptr<DataSourceBackend> backend, std::shared_ptr<ReplicaMonitor> monitor)
 {
     return std::make_shared<ReplicatedBackend>(std::move(backend), std::move(monitor));

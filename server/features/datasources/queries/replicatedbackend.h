@@ -11,4 +11,7 @@ namespace mdash {
 /// Position 0 is the data source's URL.
 [[nodiscard]] UserText replicaFailure(std::size_t position, const UserText &error);
 
+/// The status 502, 503 or 504 if @p error is a proxy's response in the place of its server's. Otherwise 0.
+[[nodiscard]] int proxyStatusOf(const Error &error);
+
 } // namespace mdash
