@@ -7,6 +7,7 @@
 #include <QRandomGenerator>
 
 #include <array>
+#include <future>
 #include <poll.h>
 #include <pthread.h>
 
@@ -25,6 +26,7 @@ constexpr auto toldFor = 1'000ms;        // the word of who asks anyway
 constexpr auto betweenLooks = 50ms;      // many commits, one look
 constexpr auto echoPatience = 1'000ms;   // of LISTEN, heard on one connection what another says
 constexpr auto betweenEchoes = 60'000ms; // where none came: the pooler may be gone, or the machine was only slow
+constexpr auto startPatience = 3 * echoPatience;
 const QString channel = u"md"_s;
 
 qint64 steadyMs()
@@ -62,10 +64,21 @@ void EventBus::stop()
 void EventBus::start()
 {
     m_caughtUpAt = steadyMs();
-    m_thread = std::thread([this] {
+    // What the node reads after this call must not be older than the first event that it gets.
+    const auto waitEnd = std::chrono::steady_clock::now() + startPatience;
+    std::promise<void> firstLook;
+    const std::future<void> hasLooked = firstLook.get_future();
+    m_thread = std::thread([this, waitEnd, firstLook = std::move(firstLook)]() mutable {
         pthread_setname_np(pthread_self(), "events");
+        const bool isInTime = look() && std::chrono::steady_clock::now() < waitEnd;
+        firstLook.set_value();
+        while (!isInTime && !m_isStopping && !look())
+            waitForBell();
+        if (!isInTime && !m_isStopping)
+            apply({.lostPlace = true});
         run();
     });
+    hasLooked.wait_until(waitEnd);
 }
 
 void EventBus::announce(qint64 id)

@@ -215,6 +215,15 @@ private Q_SLOTS:
         VERIFY_WITHIN(took, 200);
     }
 
+    void eventRightAfterTheStart_isNotMissed()
+    {
+        TEST_DATABASE(database);
+        Listener listener(database.options());
+        publish(database, u"dashboard"_s, u"first"_s);
+        listener.bus.wake();
+        QTRY_VERIFY(listener.payloads() == QStringList(u"first"_s) || listener.resyncs > 0);
+    }
+
     void lostHistory_isTold()
     {
         TEST_DATABASE(database);

@@ -47,6 +47,7 @@ LicenceNode::LicenceNode(NodeBase &node)
 void LicenceNode::follow(EventBus &bus)
 {
     bus.subscribe(licenceTopic, [this](const ReceivedEvent &) { m_ticksUntilCheck = 0; });
+    bus.onResync([this] { m_ticksUntilCheck = 0; });
 }
 
 void LicenceNode::report(JsonWriter &heartbeat) const
@@ -69,8 +70,10 @@ void LicenceNode::tick()
         const auto done = qScopeGuard([this] { m_isPolling = false; });
         checkLicence(worker);
     };
-    if (!m_post(pollOnce))
-        m_isPolling = false;
+    if (m_post(pollOnce))
+        return;
+    m_isPolling = false;
+    m_ticksUntilCheck = 0;
 }
 
 void LicenceNode::checkLicence(Worker &worker)
