@@ -133,6 +133,8 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     origins.lastTick = step.tick;
     record.tick = step.tick;
     record.transitions = std::move(step.transitions);
+    for (AlertTransition &transition : record.transitions) // a flush compares it with the notifications of the outage
+        transition.tick = postedAt.value_or(step.tick);
     record.isRegrouped = std::exchange(origins.configVersion, config.version) != config.version;
     for (AlertInstance &instance : step.instances) {
         instance.orgId = orgId;
