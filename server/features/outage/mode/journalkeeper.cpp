@@ -123,8 +123,9 @@ void JournalKeeper::followLostCommits()
             .selectOne(u"SELECT commits_lost_at FROM database_timeline"_s, {}, [](const Row &row) { return row.integer(0); })
             .map([](std::optional<qint64> time) { return time.value_or(0); });
     };
-    const auto lostAt = m_lossCheck.poll(m_context.workers, read, 0ms);
-    if (lostAt)
+    // An open journal may have silences, which must be back before the alerts that were lost with them are flushed.
+    const auto lostAt = m_lossCheck.poll(m_context.workers, read, m_journal ? WorkerCall<qint64>::usualPatience : 0ms);
+    if (lostAt && !m_journal)
         m_lossCheckDueAt = now + timers::reconnection;
     if (!lostAt || lostAt->value_or(0) == 0 || *lostAt == m_commitsLostAt || !open(m_clusterId) || !m_stored.moveTo(*m_journal))
         return;
