@@ -30,6 +30,10 @@ void DatabaseWatch::probeTables(const Hints &hints)
         const bool wasCut = !problem && lacksConnection(problem.error()) && clock.now() >= slowAt && worker.database.ping();
         return wasCut ? TableProblem{problem.error().detail} : problem;
     });
+    if (const auto hanging = work->failure(WorkMonitor::Work::Probe); !probed && hanging && m_lacksWorkers) {
+        m_tables.text = hanging->cause; // so that worker has a connection
+        countWorker(true, hanging->age);
+    }
     if (!probed)
         return;
     const Millis beganAt = std::exchange(m_probeAt, now() + probePause);
