@@ -4,6 +4,7 @@
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/outbox/duegroups.h"
 #include "features/alerting/outbox/notificationlogstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/tabledeclaration.h"
@@ -182,6 +183,18 @@ Result<void> AlertGrouping::touch(TimePoint tick)
     return {};
 }
 
+/// A retry that lists an alert could arrive after what the alert's new group sends. The next flush notifies what is still owed.
+static Result<void> withdrawQueued(Database &database, const std::string &groupId, NotificationLogEntry &entry, quint64 instance)
+{
+    const bool isQueued = entry.last && entry.last->state == NotificationState::Queued;
+    if (!isQueued || !(entry.notified.has(instance) || entry.last->notifiedSet.has(instance)))
+        return {};
+    entry.last->state = NotificationState::Superseded;
+    TRY(OutboxStore(database).supersedePending(groupId, entry.integrationUid));
+    return database.defer(u"UPDATE alert_group SET next_flush_at = DBNOW, slot_at = 0 WHERE group_id = ? AND next_flush_at > DBNOW"_s,
+                          {SqlValue::text(groupId)});
+}
+
 /// An instance that has an incident in its group stays there with a Departure.
 Result<void> AlertGrouping::leave()
 {
@@ -190,17 +203,15 @@ Result<void> AlertGrouping::leave()
         return m_database.execute(change + u" WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s, values);
     };
     const QString setDeparture = u"UPDATE alert_group_member SET missed_stored_at = ?"_s;
-    std::map<std::string, std::vector<NotificationLogEntry>> incidents; // by group
+    std::map<std::string, std::vector<NotificationLogEntry>> logs; // by group
     for (const auto &[member, integrations] : m_leaving) {
-        if (!incidents.contains(member.groupId)) {
-            auto entries = TRY(NotificationLogStore(m_database).of(member.groupId));
-            std::erase_if(entries, [this](const NotificationLogEntry &each) { return !hasIncidents(each.integrationUid); });
-            incidents[member.groupId] = std::move(entries);
-        }
+        if (!logs.contains(member.groupId))
+            logs[member.groupId] = TRY(NotificationLogStore(m_database).of(member.groupId));
         std::optional<Departure> departure;
         const quint64 hash = instanceHashOf(member.ruleUid, member.labelsHash);
-        for (const NotificationLogEntry &entry : incidents[member.groupId]) {
-            if (entry.mayHold(hash) && departure != Departure::KeepsIncident)
+        for (NotificationLogEntry &entry : logs[member.groupId]) {
+            TRY(withdrawQueued(m_database, member.groupId, entry, hash));
+            if (hasIncidents(entry.integrationUid) && entry.mayHold(hash) && departure != Departure::KeepsIncident)
                 departure = integrations.contains(entry.integrationUid) ? Departure::KeepsIncident : Departure::ClosesIncident;
         }
         TRY(departure ? write(setDeparture, {static_cast<qint64>(*departure)}, member)

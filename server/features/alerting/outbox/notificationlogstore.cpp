@@ -1,6 +1,7 @@
 #include "features/alerting/outbox/notificationlogstore.h"
 
 #include "base/try.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -81,14 +82,19 @@ Result<void> NotificationLogStore::move(const std::string &from, const std::stri
             continue;
         const auto there = std::ranges::find(present, known.integrationUid, &NotificationLogEntry::integrationUid);
         const bool isNew = there == present.end();
-        if (!isNew && there->last && !there->isNotified())
-            continue; // a pending notification does not include these instances
-        NotifiedSet notified = isNew ? NotifiedSet() : there->activeAlerts();
-        const NotifiedSet active = known.activeAlerts(), previous = notified;
-        for (const quint64 instance : instances) {
-            if (active.has(instance))
-                notified.add(instance, active.isConfirmed(instance));
+        const auto withMoved = [&, active = known.activeAlerts()](NotifiedSet held) {
+            for (const quint64 instance : instances) {
+                if (active.has(instance))
+                    held.add(instance, active.isConfirmed(instance));
+            }
+            return held;
+        };
+        if (!isNew && there->last && !there->isNotified()) { // if that notification is delivered, its set replaces the stored one
+            TRY(OutboxStore(m_database).setNotifiedSet(there->last->idempotencyKey, withMoved(there->last->notifiedSet)));
+            TRY(write(to, known.integrationUid, there->seq, withMoved(there->notified), there->notifiedAt, there->last->idempotencyKey));
+            continue;
         }
+        const NotifiedSet previous = isNew ? NotifiedSet() : there->activeAlerts(), notified = withMoved(previous);
         // The new group waits for an in-flight notification, as the old one would have.
         const std::string underWay = isNew && known.isInFlight() ? known.last->idempotencyKey : std::string();
         if (notified == previous && underWay.empty())
