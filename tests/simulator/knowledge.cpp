@@ -34,7 +34,8 @@ void Knowledge::forget(const Fault &fault)
 void Knowledge::spread(Delivery &delivery, int learner, int from)
 {
     const auto known = delivery.knownTo.find(from);
-    if (known == delivery.knownTo.end() || delivery.knownTo.contains(learner))
+    const bool isOfRetiredCluster = delivery.forgottenBy && delivery.forgottenBy->how == u"migrate";
+    if (known == delivery.knownTo.end() || delivery.knownTo.contains(learner) || (isOfRetiredCluster && learner == sharedDatabase))
         return;
     // A node exchanges journals only in outage mode, and writes them back at its end.
     const Millis connection = from == sharedDatabase ? 2 * timers::copyInterval : timers::maxPeerWait;
@@ -47,6 +48,12 @@ void Knowledge::step()
 {
     for (; m_faults < m_world.faults.size(); ++m_faults)
         forget(m_world.faults[m_faults]);
+    const Fault *migration =
+        m_world.findFault([](const Fault &fault) { return fault.kind == Fault::Kind::Older && fault.how == u"migrate"; });
+    for (Delivery &delivery : m_world.deliveries) { // the copies of a retired cluster send until their nodes join the new one
+        if (migration && delivery.clusterId != m_world.database->usersCluster && delivery.name != databaseAlert && !delivery.forgottenBy)
+            delivery.forgottenBy = migration;
+    }
     for (int learner = sharedDatabase; learner < std::ssize(m_world.nodes); ++learner) {
         for (int from = sharedDatabase; from < std::ssize(m_world.nodes); ++from) {
             if (learner == from || !canLearn(learner, from) || !m_apartAt.contains({learner, from})) {
