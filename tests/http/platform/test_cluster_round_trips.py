@@ -5,6 +5,7 @@ import statistics
 
 import pytest
 from cluster import Cluster
+from ports import wait_until
 from proxies.faultproxy import FaultProxy
 
 NUMBERS = itertools.count()
@@ -18,12 +19,13 @@ def proxy(database_server):
 
 @pytest.fixture(scope="module")
 def cluster(database_server, proxy):
-    """Without a local copy, whose connection is the busiest while it is being filled."""
+    """Without a local copy, whose connection is the busiest while it is being filled. The same holds for the schema's backfill."""
     with Cluster(database_server, 1, None, {"server.worker_threads": "4", "database.outage_mode": "false"}, proxy.port) as one:
         admin = one.person()
         admin.request("POST", "/api/folders", json={"uid": "f", "title": "F"})
         editor = admin.request("POST", "/api/admin/users", json={"login": "editor", "password": "of the editor"}).body["id"]
         admin.request("PATCH", f"/api/org/users/{editor}", json={"role": "Editor"})
+        wait_until(lambda: not one.sql("SELECT 1 FROM cluster_job WHERE name LIKE 'schema-backfill-%'"), 30, "the backfill ends", 0.2)
         yield one
 
 
