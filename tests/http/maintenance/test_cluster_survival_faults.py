@@ -19,6 +19,7 @@ def test_the_connection_limit_of_the_database_user_counts(make_cluster):
     cluster.sql(f"{limit} 3")
     advice = wait_for_check(node, "connections", "bad", "0 of 3")["advice"]
     assert ("CONNECTION LIMIT" if is_postgres else "MAX_USER_CONNECTIONS") in advice
+    cluster.sql(f"{limit} {0 if is_postgres else -1}")  # none, however many the node holds at this moment
     refusal = node.run("check-config", "--connect")
     assert refusal.returncode == 1 and "connections" in refusal.stderr
 
