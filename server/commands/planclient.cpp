@@ -48,7 +48,7 @@ QString plannedAlertText(const PlannedAlert &alert)
     QStringList labels;
     for (const auto &[name, value] : alert.labels)
         labels.append(fromUtf8(name + '=' + jsonOf(value)));
-    const auto listed = [](const QStringList &recipients) { return recipients.isEmpty() ? u"nobody"_s : recipients.join(u", "_s); };
+    const auto listed = [](const QStringList &recipients) { return recipients.isEmpty() ? u"no recipient"_s : recipients.join(u", "_s); };
     return u"{%1} would reach %2 instead of %3"_s.arg(labels.join(u", "_s), listed(alert.after), listed(alert.before));
 }
 

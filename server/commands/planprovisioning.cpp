@@ -1,6 +1,7 @@
 #include "commands/planprovisioning.h"
 
 #include "base/try.h"
+#include "base/utf8.h"
 #include "commands/commandnode.h"
 #include "commands/plancopy.h"
 #include "commands/planstate.h"
@@ -61,20 +62,28 @@ Result<SourcesByOrganisation> allDataSources(Database &copy)
     return all;
 }
 
-/// Names what still refers to a data source of @p before that has gone, or whose new name makes a variable choose otherwise.
-Result<QStringList> brokenSourceReferences(Database &copy, const SourcesByOrganisation &before)
+/// Names what is affected by a data source of @p before that has gone, has another uid or name, or has lost a former name.
+Result<QStringList> brokenSourceReferences(const References &references, const SourcesByOrganisation &before)
 {
     QStringList warnings;
-    SourceUsageStore store(copy);
-    SourcesByOrganisation after = TRY(allDataSources(copy));
+    SourceUsageStore store(references.database());
+    SourcesByOrganisation after = TRY(allDataSources(references.database()));
     for (const auto &[orgId, sources] : before) {
+        const std::vector<DataSource> &present = after[orgId];
         for (const DataSource &source : sources) {
-            const auto now = std::ranges::find(after[orgId], source.uid, &DataSource::uid);
-            const QString newName = now == after[orgId].end() ? QString() : now->name;
-            const SourceUsage usage = TRY(newName == source.name ? SourceUsage() : usageOfSource(store, orgId, source, sources, newName));
+            const auto now = std::ranges::find(present, source.uid, &DataSource::uid);
+            const auto isTaken = [&](const auto &name) { return std::ranges::count(present, fromUtf8(name), &DataSource::name) > 0; };
+            if (now != present.end() && now->name == source.name && std::ranges::none_of(source.formerNames, isTaken))
+                continue;
+            const SourceUsage usage = TRY(usageOfSource(store, orgId, source, sources, present));
+            const auto byUid = ReferenceTargets::one(orgId, Referent::DataSource, 0, {source.uid, source.name});
+            DependantsReport others = TRY(now == present.end() ? references.dependantsOf(provisioner(orgId), byUid) : DependantsReport());
+            std::ranges::copy(usage.uses, std::back_inserter(others.uses));
             QStringList users;
             for (const std::vector<SourceUser> *kind : {&usage.rules, &usage.dashboards, &usage.libraryPanels})
                 std::ranges::transform(*kind, std::back_inserter(users), &SourceUser::title);
+            for (const Dependants &kind : others.uses)
+                users.append(u"%1 (%2)"_s.arg(kind.label, QStringList(kind.titles.begin(), kind.titles.end()).join(u", "_s)));
             if (usage.more)
                 users.append(u"possibly others"_s);
             if (!users.isEmpty())
@@ -86,10 +95,10 @@ Result<QStringList> brokenSourceReferences(Database &copy, const SourcesByOrgani
 }
 
 /// A misspelt PATH would otherwise give a plan without the changes in that directory.
-Result<void> requireUsedStandIns(const PlanArguments &arguments, const StandIns &standIns, const Settings &settings)
+Result<void> requireUsedOverrides(const PlanArguments &arguments, const PathOverrides &overrides, const Settings &settings)
 {
     UnreadItems unread;
-    const auto providers = readDashboardProviders(arguments.directories.at({}), settings.environment(), unread, standIns);
+    const auto providers = readDashboardProviders(arguments.directories.at({}), settings.environment(), unread, overrides);
     for (const auto &[onNode, local] : arguments.directories) {
         const auto readsIt = [directory = QString(local + u'/')](const DashboardProvider &each) {
             return (each.path + u'/').startsWith(directory);
@@ -100,13 +109,13 @@ Result<void> requireUsedStandIns(const PlanArguments &arguments, const StandIns 
     return {};
 }
 
-Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, const StandIns &standIns, const Settings &settings)
+Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, const PathOverrides &overrides, const Settings &settings)
 {
     constexpr int maxPasses = 3; // a node tries again what it could not save, and an earlier pass may have made way for it
     QStringList mistakes, warnings;
     std::set<PlanState::Key> edited;
     const auto addTo = [&](QStringList &texts) {
-        return [&](const QString &text) { texts.append(standIns.withNodePaths(text.section(u", got \""_s, 0, 0))); }; // it may be a secret
+        return [&](const QString &text) { texts.append(overrides.withNodePaths(text.section(u", got \""_s, 0, 0))); }; // it may be a secret
     };
     const ProvisioningRules rules{.mayDeleteAll = true,
                                   .publish = addTo(warnings),
@@ -116,7 +125,7 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
                                   .noteEdit = [&](const char *kind, OrgId orgId,
                                                   const QString &key) { edited.emplace(orgId.value, QString::fromLatin1(kind), key); }};
     ProvisioningService &service = parts.get<ProvisioningWorker>().service;
-    service.use(standIns);
+    service.use(overrides);
     const PlanState before = TRY(PlanState::read(parts, copy));
     const SourcesByOrganisation sources = TRY(allDataSources(copy));
     bool isComplete = false;
@@ -126,7 +135,7 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
     }
     const PlanState after = TRY(PlanState::read(parts, copy, &before));
     ProvisioningPlan plan = after.since(before, edited);
-    warnings += TRY(brokenSourceReferences(copy, sources));
+    warnings += TRY(brokenSourceReferences(parts.get<ReferencesWorker>().references, sources));
     mistakes.removeDuplicates();
     warnings.removeDuplicates();
     std::tie(plan.mistakes, plan.warnings) = std::tie(mistakes, warnings);
@@ -139,11 +148,11 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
 Result<ProvisioningPlan> planProvisioning(const NodeOptions &options, const PlanArguments &arguments)
 {
     QLoggingCategory::setFilterRules(u"*=false"_s); // the log would say that things were deleted
-    StandIns standIns;
+    PathOverrides overrides;
     for (const auto &[onNode, local] : arguments.directories)
-        standIns.directories[QDir(onNode.isEmpty() ? options.settings->path(u"paths"_s, u"provisioning"_s) : onNode).absolutePath()] =
+        overrides.directories[QDir(onNode.isEmpty() ? options.settings->path(u"paths"_s, u"provisioning"_s) : onNode).absolutePath()] =
             local;
-    TRY(requireUsedStandIns(arguments, standIns, *options.settings));
+    TRY(requireUsedOverrides(arguments, overrides, *options.settings));
     NodeOptions live = options;
     live.database.onlyLooks = true;
     live.database.statementTimeout = PlanRunner::timeout; // a table is read in one statement
@@ -157,7 +166,7 @@ Result<ProvisioningPlan> planProvisioning(const NodeOptions &options, const Plan
     TRY(copyForPlan(*source, onCopy.database));
     ProvisioningPlan plan;
     TRY(runOnCommandNode(onCopy, {}, [&](WorkerFeatureParts &parts, Database &copy) -> Result<void> {
-        plan = TRY(planOnCopy(parts, copy, standIns, *options.settings));
+        plan = TRY(planOnCopy(parts, copy, overrides, *options.settings));
         return {};
     }));
     return plan;

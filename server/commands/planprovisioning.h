@@ -8,7 +8,7 @@ namespace mdash {
 /// The arguments of `plan-provisioning`.
 struct PlanArguments
 {
-    std::map<QString, QString> directories; // absolute, by the node's path that each stands in for; empty: `[paths] provisioning`
+    std::map<QString, QString> directories; // absolute, by the node's path that each replaces; empty: `[paths] provisioning`
     QString url; // of a node that makes the plan
 };
 

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// What a plan compares: the objects that provisioning can change, who has access to them, and who is told of the firing alerts.
+/// What a plan compares: the objects that provisioning can change, who has access to them, and who receives the firing alerts.
 struct PlanState
 {
     using Key = std::tuple<qint64, QString, QString>; // organisation, kind and key

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// A directory that stands in for one of the node's.
+/// A directory that is read in place of one of the node's.
 struct PlannedDirectory
 {
     QString path; // on the node; empty: `[paths] provisioning`

@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(files.front().content["groups"].list()->front()["name"].text().value(), u"cpu"_s);
         QVERIFY(readProvisioningFiles(folder.filePath(u"alerting"_s), {u"contactPoints"_s}, {}, unread).empty());
         QVERIFY2(reports.value(0).contains(u"expected the key contactPoints, got only groups"_s), qPrintable(reports.value(0)));
-        QVERIFY(unread.mayInclude(u"anything"_s));
+        QVERIFY(unread.names({}));
     }
 
     void aFaultySource_isNamed_andTheOthersAreRead()
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(reports, QStringList(folder.filePath(u"datasources/a.yaml"_s) +
                                       uR"(: datasources[0] "bad" was not applied: datasources[0].isDefault: expected true or false,)"
                                       uR"x( got "perhaps" (line 1))x"_s));
-        QVERIFY(unread.mayInclude(u"bad"_s) && !unread.mayInclude(u"other"_s));
+        QVERIFY(unread.names(u"bad"_s) && !unread.names(u"other"_s) && !unread.names({}));
     }
 
     void sources_keepWhatYamlSays()

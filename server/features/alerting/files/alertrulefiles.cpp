@@ -55,37 +55,48 @@ struct AlertRuleFiles::Group
 class AlertRuleFiles::Reader
 {
 public:
-    Reader(AlertGroupsService *service, UnreadItems &unread, const ProvisioningRules &rules)
-        : m_service(service), m_unread(unread), m_rules(rules)
-    {}
-
-    void read(const ProvisioningFile &file)
+    Reader(AlertGroupsService *service, UnreadItems &unread, const std::vector<ProvisioningFile> &files)
+        : m_service(service), m_unread(unread)
     {
-        for (const YamlValue &each : m_unread.list(file.path, file.content["deleteRules"])) {
-            YamlFields fields(each);
-            const RuleName name{OrgId{fields.orgId()}, fields.required("uid")};
-            if (m_unread.take(fields.finish(true), file.path, each, "uid"))
-                deleted.insert(name);
+        for (const ProvisioningFile &file : files) {
+            for (const YamlValue &each : m_unread.list(file.path, file.content["deleteRules"])) {
+                YamlFields fields(each);
+                const RuleName name{OrgId{fields.orgId()}, fields.required("uid")};
+                if (m_unread.take(fields.finish(true), file.path, each, "uid"))
+                    deleted[name.first].append(name.second);
+            }
+            for (const YamlValue &each : m_unread.list(file.path, file.content["groups"])) {
+                if (auto group = m_unread.take(readHead(file.path, each), file.path, each, "name"))
+                    readRules(*std::move(group), each);
+            }
+            for (const QString &section : sections())
+                m_unread.warnAboutKeys(file.path, file.content[qPrintable(section)]);
         }
-        for (const YamlValue &each : m_unread.list(file.path, file.content["groups"])) {
-            if (auto group = m_unread.take(readHead(file.path, each), file.path, each, "name"))
-                readRules(*std::move(group), each);
-            else
-                hasUnreadGroup = true;
-        }
-        for (const QString &section : sections())
-            m_unread.warnAboutKeys(file.path, file.content[qPrintable(section)]);
     }
 
     /// Files often delete a rule and provide it again. Such a rule is kept.
-    [[nodiscard]] bool deletes(const RuleName &name) const
+    [[nodiscard]] QStringList deletedIn(OrgId orgId) const
     {
-        return deleted.contains(name) && !provided.contains(name) && !m_unread.mayInclude(name.second) && !hasUnreadGroup;
+        QStringList uids = deleted.value(orgId);
+        uids.removeIf([&](const QString &uid) { return provided.contains({orgId, uid}); });
+        return uids;
+    }
+
+    /// Any entry that is refused may be meant to replace @p gone. One that is created in spite of a mistake counts if it resembles it.
+    [[nodiscard]] bool mayLackReplacement(const AlertRule &gone, const NotificationDocument &document) const
+    {
+        const auto isFaulty = [&](const Group &group) {
+            return !checkAlertGroup(group.group) || std::ranges::any_of(group.group.rules, [&](const AlertRule &rule) {
+                return group.orgId == gone.orgId && (rule.title == gone.title || rule.group == gone.group) &&
+                       !(group.ruleOrigins[rule.uid].doubt.isEmpty() && problemOfNewRoutes(rule, {}, document).isEmpty());
+            });
+        };
+        return !m_unread.isEmpty() || std::ranges::any_of(groups, isFaulty);
     }
 
     std::vector<Group> groups;
-    std::set<RuleName> deleted, provided;
-    bool hasUnreadGroup = false; // an unreadable group may provide any rule
+    QMap<OrgId, QStringList> deleted;
+    std::set<RuleName> provided;
 
 private:
     [[nodiscard]] Result<Group> readHead(const QString &path, const YamlValue &yaml) const
@@ -120,9 +131,9 @@ private:
                 group.ruleOrigins.insert(rule->uid, EntryOrigin::of(group.path, each));
                 group.group.rules.push_back(*std::move(rule));
             } else if (rule) {
-                m_rules.report(withLabel(group.path, userText("provisioning.duplicateRuleUid",
-                                                              u"%1 was not applied: an earlier rule already has the uid %2"_s, each.field(),
-                                                              rule->uid)));
+                m_unread.addRest(withLabel(group.path, userText("provisioning.duplicateRuleUid",
+                                                                u"%1 was not applied: an earlier rule already has the uid %2"_s,
+                                                                each.field(), rule->uid)));
             }
         }
         const auto identity = [](const Group &one) { return std::tie(one.orgId, one.folder, one.folderUid, one.group.name); };
@@ -137,14 +148,11 @@ private:
 
     AlertGroupsService *m_service; // null without a database
     UnreadItems &m_unread;
-    const ProvisioningRules &m_rules;
 };
 
 std::map<OrgId, std::vector<AlertRule>> AlertRuleFiles::check(const std::vector<ProvisioningFile> &files, UnreadItems &unread)
 {
-    Reader reader(nullptr, unread, unread.rules());
-    for (const ProvisioningFile &file : files)
-        reader.read(file);
+    Reader reader(nullptr, unread, files);
     std::map<OrgId, std::vector<AlertRule>> rules;
     for (Group &group : reader.groups)
         std::ranges::move(group.group.rules, std::back_inserter(rules[group.orgId]));
@@ -158,9 +166,7 @@ Result<bool> AlertRuleFiles::hasProvisioned()
 
 Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
-    Reader wanted(&m_groups, unread, rules);
-    for (const ProvisioningFile &file : files)
-        wanted.read(file);
+    Reader wanted(&m_groups, unread, files);
     TRY(adoptFolders(wanted.groups));
     m_folders.beginPass();
     bool isComplete = true;
@@ -169,14 +175,21 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, U
             rules.report(origin.notApplied(what, done.error()));
         isComplete = isComplete && done;
     };
-    for (const auto &[orgId, uid] : wanted.deleted) {
-        if (wanted.deletes({orgId, uid}))
-            note(uid, m_rules.remove(provisioner(orgId), uid, ChangedBy::File));
-    }
+    bool hasRefusedGroup = false;
     for (const Group &group : wanted.groups) {
         if (!rules.continuesOnError())
             return false;
-        note(userText("provisioning.ruleGroup", u"rule group %1"_s, group.group.name), applyGroup(group, rules), group.origin);
+        const auto done = applyGroup(group, rules);
+        note(userText("provisioning.ruleGroup", u"rule group %1"_s, group.group.name), done, group.origin);
+        hasRefusedGroup |= !done && done.error().messageId != "quota.reached"_L1; // a deletion makes room for the next attempt
+    }
+    for (const OrgId orgId : wanted.deleted.keys()) {
+        const auto deleted = TRY(m_store.findEach(orgId, wanted.deletedIn(orgId)));
+        const NotificationDocument document = m_configs.document(orgId).value_or(NotificationDocument());
+        for (const AlertRule &rule : deleted) {
+            if (!unread.holdsDeletion(rule.uid, hasRefusedGroup || wanted.mayLackReplacement(rule, document)))
+                note(rule.uid, m_rules.remove(provisioner(orgId), rule.uid, ChangedBy::File));
+        }
     }
     if (rules.mayDelete && unread.isEmpty())
         note(userText("provisioning.ruleCleanup", u"the cleanup of rules that are no longer in any file"_s),
@@ -190,9 +203,7 @@ Result<void> AlertRuleFiles::adopt(const std::vector<ProvisioningFile> &files)
     if (!hasRules)
         return {};
     UnreadItems unread;
-    Reader wanted(nullptr, unread, unread.rules());
-    for (const ProvisioningFile &file : files)
-        wanted.read(file);
+    Reader wanted(nullptr, unread, files);
     return adoptFolders(wanted.groups);
 }
 
@@ -216,9 +227,7 @@ Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<Prov
                                              const NotificationDocument &document)
 {
     UnreadItems unread;
-    Reader reader(nullptr, unread, unread.rules());
-    for (const ProvisioningFile &file : files)
-        reader.read(file);
+    Reader reader(&m_groups, unread, files);
     const auto routesOf = [](const AlertRule &rule) {
         RawMembers members;
         for (const char *name : {"notification_settings", "notification_routes"}) {
@@ -240,20 +249,17 @@ Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<Prov
         const AlertRule &next = wanted[rule.uid];
         return routesOf(rule) == routesOf(next) || !chosenTreeOf(rule).isEmpty() || !problemOfNewRoutes(next, rule, document).isEmpty();
     });
-    QStringList deleted;
-    for (const RuleName &name : reader.deleted) {
-        if (name.first == orgId && reader.deletes(name) && !others.mayMention(name.second))
-            deleted.append(name.second);
-    }
-    if (stored.empty() && deleted.isEmpty())
+    auto deleted = TRY(m_store.findEach(orgId, reader.deletedIn(orgId)));
+    std::erase_if(deleted, [&](const AlertRule &rule) { return !others.isEmpty() || reader.mayLackReplacement(rule, document); });
+    if (stored.empty() && deleted.empty())
         return {};
     const qint64 change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     for (AlertRule &rule : stored) {
         rule.otherSettings = withMembersOfObject(rule.otherSettings, routesOf(wanted[rule.uid]));
         TRY(m_store.update(rule, change, {}));
     }
-    for (const QString &uid : std::as_const(deleted))
-        TRY(m_store.remove(orgId, uid));
+    for (const AlertRule &rule : deleted)
+        TRY(m_store.remove(orgId, rule.uid));
     return {};
 }
 

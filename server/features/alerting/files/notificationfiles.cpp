@@ -84,16 +84,17 @@ Result<UserTextList> NotificationFiles::applyTo(OrgId orgId, FileNotifications w
     const Principal caller = provisioner(orgId);
     TRY(prepareIntegrations(orgId, wanted, unread.rules()));
     UserTextList faults;
-    std::string before;
+    NotificationDocument before;
     const auto update = [&](NotificationDocument &document) {
-        before = notificationsText(document);
+        before = document;
         NotificationsUpdate attempt{m_notifications, document, wanted, caller, unread, m_fromFiles};
         attempt.run();
         faults = attempt.faults;
         return Result<void>();
     };
     const auto updateRules = [&](const NotificationDocument &document) {
-        return notificationsText(document) == before ? Result<void>() : m_ruleFiles.applyReferences(orgId, files, unread, document);
+        return notificationsText(document) == notificationsText(before) ? Result<void>()
+                                                                        : m_ruleFiles.applyReferences(orgId, files, unread, document);
     };
     const OnCorruption onCorruption = wanted.policies || wanted.resetsPolicies ? OnCorruption::Salvage : OnCorruption::Fail;
     if (const auto done = m_notifications.changeTogether(caller, update, updateRules, onCorruption); !done) {
@@ -105,6 +106,10 @@ Result<UserTextList> NotificationFiles::applyTo(OrgId orgId, FileNotifications w
         faults.append(EntryOrigin().notApplied(deleted, done.error()));
     }
     NotificationDocument stored = TRY(m_notifications.document(orgId));
+    const auto isKeptPoint = [&](const StoredContactPoint &each) { return stored.contactPoint(each.name) != nullptr; };
+    const auto isKeptTiming = [&](const auto &each) { return std::ranges::count(stored.muteTimings, each.name, &MuteTiming::name) > 0; };
+    if (!std::ranges::all_of(before.contactPoints, isKeptPoint) || !std::ranges::all_of(before.muteTimings, isKeptTiming))
+        unread.rules().noteLostName();
     for (const FileIntegration &each : wanted.integrations) {
         if (stored.integration(each.draft.integration.uid).second)
             TRY(m_fromFiles.put({orgId, each.draft.integration.uid}, {}));

@@ -71,19 +71,34 @@ void NotificationsUpdate::run()
     // First add what the policies refer to, and last remove what they no longer use.
     putMuteTimingsAndTemplates();
     putInhibitRules();
-    followRenames();
-    const NotificationDocument before = document;
+    NotificationDocument before = document;
     const UserTextList earlier = faults;
+    QStringList notices = followRenames(Departures::Allowed);
     const bool addsIntegration = std::ranges::any_of(wanted.integrations, [&](const FileIntegration &entry) {
         const StoredContactPoint *holder = document.integration(entry.draft.integration.uid).first;
         return !holder || holder->name != entry.point;
     });
     putContactPoints(Departures::Allowed);
-    if (!putTrees() && addsIntegration) { // the refused routes may be what would have reached an integration in its new place
+    const bool silencesOne = std::ranges::any_of(before.contactPoints, [&](const StoredContactPoint &point) {
+        const StoredContactPoint *now = document.contactPoint(point.name);
+        return now && whyNobodyIsNotified(point).isEmpty() && !whyNobodyIsNotified(*now).isEmpty();
+    });
+    // The refused routes may be what would have reached an integration in its new place.
+    if (silencesOne || (!putTrees() && addsIntegration)) {
         document = before;
         faults = earlier;
+        notices = followRenames(Departures::Held);
         putContactPoints(Departures::Held);
         putTrees();
+    }
+    std::ranges::for_each(notices, unread.rules().publish);
+    // A new contact point without a valid entry exists only if a policy or a fallback needs it.
+    for (const QString &name : wanted.sendingContactPoints) {
+        const auto isRefused = [&](const StoredContactPoint &each) { return each.name == name && each.integrations.empty(); };
+        if (before.contactPoint(name) || std::ranges::none_of(document.contactPoints, isRefused))
+            continue;
+        if (NotificationDocument next = document; std::erase_if(next.contactPoints, isRefused) > 0 && checkNotifications(next))
+            document = std::move(next);
     }
     removeDeleted();
     if (unread.rules().mayDelete && unread.isEmpty() && faults.isEmpty())
@@ -126,23 +141,37 @@ bool NotificationsUpdate::mayBeUnread(const QString &pointName) const
     return unread.mayMention(pointName) || wanted.unplacedContactPoints.contains(pointName);
 }
 
-/// A contact point that has left the files, while one of its integrations is there under another name, has been renamed or merged.
-void NotificationsUpdate::followRenames()
+/// Renames and merges all at once, because one contact point may take the name of another. Returns a notice for each such name.
+QStringList NotificationsUpdate::followRenames(Departures departures)
 {
-    QHash<QString, const FileIntegration *> entries;
+    QHash<QString, QString> places;
     for (const FileIntegration &entry : wanted.integrations)
-        entries.insert(entry.draft.integration.uid, &entry);
-    for (const StoredContactPoint &point : std::vector(document.contactPoints)) {
-        const FileIntegration *successor = nullptr;
-        for (const StoredIntegration &each : point.integrations)
-            successor = entries.value(each.uid, successor);
-        if (!successor || successor->point == point.name || wanted.contactPoints.contains(point.name) || mayBeUnread(point.name))
+        places.insert(entry.draft.integration.uid, entry.point);
+    QMap<QString, QString> names = newContactPointNames(document, places);
+    for (const QString &name : names.keys()) {
+        const auto entry = std::ranges::find(wanted.integrations, names.value(name), &FileIntegration::point);
+        const bool isReused =
+            departures == Departures::Allowed && !wanted.faultyContactPoints.contains(name) && !places.key(name).isEmpty();
+        if (names.contains(name) && (isReused || !wanted.contactPoints.contains(name)) && !mayBeUnread(name) &&
+            note(entry->origin, provisionedPointName(entry->point), entry->origin.requireNoDoubt()))
             continue;
-        attempt(successor->origin, provisionedPointName(successor->point), [&](NotificationDocument &next) {
-            return successor->origin.requireNoDoubt().map(
-                [&] { renameOrMergeContactPoint(next, *next.contactPoint(point.name), successor->point); });
-        });
+        for (QString kept = name; names.remove(kept) > 0;) // what wants a name that is kept waits too
+            kept = names.key(kept);
     }
+    QStringList notices;
+    attempt({}, userText("provisioning.contactPoints", u"contact points"_s), [&](NotificationDocument &next) {
+        const QString temporary = u"\u0001"_s; // no real name starts with a control character
+        for (const QString &name : names.keys())
+            renameContactPoint(next, *next.contactPoint(name), temporary + name);
+        for (const QString &name : names.keys()) {
+            renameOrMergeContactPoint(next, *next.contactPoint(temporary + name), names[name]);
+            if (wanted.contactPoints.contains(name))
+                notices.append(u"the contact point %1 is renamed to %2, and another one takes its name: references in the files mean the "
+                               "other one, and all others follow to %2"_s.arg(name, names[name]));
+        }
+        return Result<void>();
+    });
+    return notices;
 }
 
 void NotificationsUpdate::putContactPoints(Departures departures)
@@ -157,7 +186,11 @@ void NotificationsUpdate::putContactPoints(Departures departures)
         positions.insert(entry.draft.integration.uid, position++);
         const QString &uid = entry.draft.integration.uid;
         const StoredContactPoint *holder = document.integration(uid).first;
-        if (holder && holder->name != entry.point && (departures == Departures::Held || mayBeUnread(holder->name))) {
+        const auto mayLeave = [&](const QString &name) { // one that has left the files has a rename that waits
+            return departures == Departures::Allowed && wanted.contactPoints.contains(name) && !wanted.faultyContactPoints.contains(name) &&
+                   !mayBeUnread(name);
+        };
+        if (holder && holder->name != entry.point && !mayLeave(holder->name)) {
             faults.append(heldIntegrationText(uid, holder->name));
             continue;
         }
@@ -197,7 +230,7 @@ bool NotificationsUpdate::isTakenOut(const StoredIntegration &integration, const
     return false;
 }
 
-/// Their names tell them from those of users, also while they are editable.
+/// Their names distinguish them from those of users, also while they are editable.
 void NotificationsUpdate::putInhibitRules()
 {
     const QString prefix = u"file-"_s;
@@ -231,7 +264,7 @@ bool NotificationsUpdate::putTrees()
         };
         isWhole &= attempt(tree.origin, userText("routing.namedTree", u"policy tree \"%1\""_s, name), put);
     }
-    if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
+    if (wanted.policies || (wanted.resetsPolicies && isWhole && !unread.names({})))
         isWhole &= note(wanted.policies ? wanted.policies->origin : EntryOrigin(), u"policies"_s, putPolicies());
     return isWhole;
 }
@@ -272,10 +305,18 @@ Result<void> NotificationsUpdate::putPolicies()
 
 void NotificationsUpdate::removeDeleted()
 {
+    const bool hasMistake = !faults.isEmpty() || std::ranges::any_of(wanted.integrations, [&](const FileIntegration &entry) {
+        const StoredIntegration *stored = document.integration(entry.draft.integration.uid).second;
+        return !stored || !whyNobodyIsNotified({{}, {*stored}}).isEmpty();
+    });
     const ProvisionedNotifications kept = provided();
+    const auto exists = [&](const QString &name) {
+        return document.integration(name).second || std::ranges::count(document.muteTimings, name, &MuteTiming::name) > 0 ||
+               std::ranges::count(document.templates, name, &NotificationTemplate::name) > 0;
+    };
     const auto remove = [&](const QStringList &deleted, const QStringList &listed, const auto &removeOne) {
         for (const QString &name : deleted) {
-            if (!listed.contains(name) && !unread.mayInclude(name))
+            if (!listed.contains(name) && exists(name) && !unread.holdsDeletion(name, hasMistake))
                 note({}, name, removeOne(name));
         }
     };

@@ -27,9 +27,9 @@ private:
     bool note(const EntryOrigin &origin, const UserText &what, const Result<void> &done);
     void putMuteTimingsAndTemplates();
     [[nodiscard]] bool mayBeUnread(const QString &pointName) const;
-    void followRenames();
     /// Whether integrations may leave their contact points.
     enum class Departures { Allowed, Held };
+    QStringList followRenames(Departures departures);
     void putContactPoints(Departures departures);
     bool isTakenOut(const StoredIntegration &integration, const QString &pointName, bool isHeld);
     void putInhibitRules();

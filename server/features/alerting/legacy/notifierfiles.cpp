@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/files/filenotifications.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/operations/provisioning/yamlfields.h"
 
 #include <map>
@@ -168,15 +169,18 @@ Result<bool> NotifierFiles::apply(const std::vector<ProvisioningFile> &files, Un
     std::map<std::pair<OrgId, QString>, const Entry *> last; // of several entries for one channel, this one counts
     for (const Entry &entry : entries)
         last[{organisations.emplace_back(organisationOf(entry)).value_or(OrgId()), entry.uid}] = &entry;
+    const bool hasSilentEntry = std::ranges::any_of(entries, [](const Entry &each) {
+        return each.draft && !whyNobodyIsNotified({{}, {withoutSecretValues(each.draft->integration)}}).isEmpty();
+    });
     bool isComplete = true;
     for (std::size_t i = 0; const Entry &entry : entries) {
         const auto done = organisations[i++].and_then([&](OrgId orgId) {
-            const bool counts = last.at({orgId, entry.uid}) == &entry && (entry.draft || !unread.mayInclude(entry.uid));
+            const bool deletes = !entry.draft && storedChannel(orgId, entry.uid).value_or(std::nullopt);
+            const bool counts = last.at({orgId, entry.uid}) == &entry && !(deletes && unread.holdsDeletion(entry.uid, hasSilentEntry));
             return counts ? applyEntry(orgId, entry, rules).and_then([&] { return record(orgId, entry); }) : Result<void>();
         });
         if (!done)
-            rules.report(
-                withLabel(entry.path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, entry.uid, done.error().detail)));
+            rules.report(withLabel(entry.path, EntryOrigin().notApplied(entry.uid, done.error())));
         isComplete = isComplete && done;
     }
     return isComplete;

@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 
+#include <QSet>
+
 #include <functional>
 
 namespace mdash {
@@ -45,6 +47,23 @@ void renameOrMergeContactPoint(NotificationDocument &document, StoredContactPoin
         return;
     std::ranges::move(point.integrations, std::back_inserter(other->integrations));
     document.contactPoints.erase(document.contactPoints.begin() + (&point - document.contactPoints.data()));
+}
+
+QMap<QString, QString> newContactPointNames(const NotificationDocument &before, const QHash<QString, QString> &places)
+{
+    QMap<QString, QString> names;
+    QSet<QString> kept;
+    for (const StoredContactPoint &point : before.contactPoints) {
+        QString name;
+        for (const StoredIntegration &each : point.integrations)
+            name = name == point.name ? name : places.value(each.uid, name);
+        if (!name.isEmpty() && name != point.name)
+            names.insert(point.name, name);
+        else if (!point.integrations.empty())
+            kept.insert(point.name);
+    }
+    names.removeIf([&](QMap<QString, QString>::iterator each) { return kept.contains(each.value()) && !places.key(each.key()).isEmpty(); });
+    return names;
 }
 
 void renameMuteTiming(NotificationDocument &document, MuteTiming &muteTiming, const QString &name)

@@ -6,6 +6,7 @@
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
+#include "features/alerting/routing/renaming.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/rules/ruleversionsstore.h"
 
@@ -66,12 +67,12 @@ struct NameSuccessors
             for (const StoredIntegration &each : point.integrations)
                 pointOfIntegration.insert(each.uid, point.name);
         }
-        for (const StoredContactPoint &point : before.contactPoints) {
-            if (present.points.contains(point.name))
-                continue;
-            QString &name = points[point.name];
-            for (const StoredIntegration &each : point.integrations)
-                name = pointOfIntegration.value(each.uid, name);
+        const QMap<QString, QString> newNames = newContactPointNames(before, pointOfIntegration);
+        for (const QString &name : previous.points) {
+            if (!present.points.contains(name))
+                points.insert(name, newNames.value(name));
+            else if (newNames.contains(name) && !pointOfIntegration.key(name).isEmpty())
+                reusedPoints.insert(name, newNames.value(name));
         }
         std::map<std::string, QString> newMuteTimings;
         for (const MuteTiming &each : after.muteTimings) {
@@ -86,13 +87,15 @@ struct NameSuccessors
     }
 
     /// Returns whether @p route changed. Fails with Conflict that names the deleted object that the route uses.
-    Result<bool> rename(NotificationPolicy &route) const
+    Result<bool> rename(NotificationPolicy &route, bool isFromFile) const
     {
-        bool isChanged = points.contains(route.receiver);
-        if (isChanged && points[route.receiver].isEmpty())
+        const QString receiver =
+            points.value(route.receiver, isFromFile ? route.receiver : reusedPoints.value(route.receiver, route.receiver));
+        bool isChanged = receiver != route.receiver;
+        if (isChanged && receiver.isEmpty())
             return fail(ErrorCode::Conflict, userText("routing.namedContactPoint", u"contact point \"%1\""_s, route.receiver),
                         u"alerting.contactPointInUse"_s);
-        route.receiver = points.value(route.receiver, route.receiver);
+        route.receiver = receiver;
         for (std::vector<std::string> *list : {&route.muteTimings, &route.activeTimings}) {
             for (std::string &muteTiming : *list) {
                 const QString name = fromUtf8(muteTiming);
@@ -117,7 +120,7 @@ struct NameSuccessors
         bool isChanged = false;
         QByteArrayList texts;
         for (NotificationPolicy &route : routesNamedBy(rule)) {
-            auto renamed = TRY(rename(route));
+            auto renamed = TRY(rename(route, rule.provenance == provenanceOf(ChangedBy::File)));
             isChanged = isChanged || renamed;
             texts.append(QByteArray::fromStdString(policyText(route)));
         }
@@ -132,6 +135,7 @@ struct NameSuccessors
     }
 
     QMap<QString, QString> points, muteTimings;
+    QMap<QString, QString> reusedPoints; // another contact point has the old name now, and a file that uses it means that one
     QStringList deletedTrees;
 };
 
@@ -210,7 +214,8 @@ Result<void> RuleReceivers::rejectRemoval(const Principal &caller, const Error &
 Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after)
 {
     const NameSuccessors successors(before, after);
-    if (successors.points.isEmpty() && successors.muteTimings.isEmpty() && successors.deletedTrees.isEmpty())
+    if (successors.points.isEmpty() && successors.reusedPoints.isEmpty() && successors.muteTimings.isEmpty() &&
+        successors.deletedTrees.isEmpty())
         return {};
     const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     auto rules = TRY(m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}));

@@ -44,6 +44,15 @@ std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &v
     return std::move(elements).value_or(std::vector<YamlValue>());
 }
 
+bool UnreadItems::holdsDeletion(const QString &name, bool hasFaultyItem) const
+{
+    const bool isHeld = hasFaultyItem || !isEmpty();
+    if (isHeld && !names(name))
+        m_rules.report(
+            userText("provisioning.deletionWaits", u"%1 is not deleted while an entry that may replace it has a mistake"_s, name));
+    return isHeld;
+}
+
 bool UnreadItems::mayMention(const QString &word) const
 {
     return std::ranges::any_of(m_fileTexts, [&](const QString &text) { return text.isEmpty() || text.contains(word); });

@@ -28,6 +28,8 @@ struct ProvisioningRules
     std::function<void(const QString &)> reportDirectory = [](const QString &) {};
     /// Takes the audit kind and the key of an object that a user has edited since its entry was applied.
     std::function<void(const char *, OrgId, const QString &)> noteEdit = [](const char *, OrgId, const QString &) {};
+    /// Call if an object has lost its name, which unchanged files may still use. The following kinds then get all their files.
+    std::function<void()> noteLostName = [] {};
     /// If set, the files with these paths have changed or gone, and all others have been applied without a fault.
     std::optional<QSet<QString>> changedFiles{};
     /// Whether a file that is not passed to ProvisionedKind::apply() has this subject.
@@ -64,8 +66,9 @@ public:
     [[nodiscard]] const ProvisioningRules &rules() const { return m_rules; }
 
     [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
-    /// Whether an item with that name or uid may be unread.
-    [[nodiscard]] bool mayInclude(const QString &name) const { return m_names.contains(name) || m_names.contains(QString()); }
+    /// Whether the object @p name of a delete list stays, because an unread or another faulty item may be its replacement. Reports that.
+    [[nodiscard]] bool holdsDeletion(const QString &name, bool hasFaultyItem) const;
+    /// Whether the item with that name or uid is unread. An empty @p name means any whose name is unknown.
     [[nodiscard]] bool names(const QString &name) const { return m_names.contains(name); }
     /// Whether a file that could not be read at all may contain @p word.
     [[nodiscard]] bool mayMention(const QString &word) const;

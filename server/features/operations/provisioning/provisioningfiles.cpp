@@ -50,7 +50,7 @@ Result<ProvisionedSource> readSource(const YamlValue &value, const QString &path
     return requireVariables(value).and_then([&] { return fields.finish(std::move(provisioned)); });
 }
 
-Result<DashboardProvider> readProvider(const YamlValue &value, const QString &file, const StandIns &standIns)
+Result<DashboardProvider> readProvider(const YamlValue &value, const QString &file, const PathOverrides &overrides)
 {
     TRY(requireVariables(value, NeededVariables::All));
     YamlFields fields(value);
@@ -71,7 +71,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     const bool isOldFile = !value["options"]["path"].exists() && value["options"]["folder"].exists();
     const QString path = options.required(isOldFile ? "folder" : "path");
     provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
-    provider.path = standIns.localPath(QDir::cleanPath(QFileInfo(standIns.withNodePaths(file)).dir().absoluteFilePath(path)));
+    provider.path = overrides.localPath(QDir::cleanPath(QFileInfo(overrides.withNodePaths(file)).dir().absoluteFilePath(path)));
     provider.origin = EntryOrigin::of(file, value);
     auto checked = options.finish(std::move(provider));
     return checked ? fields.finish(std::move(*checked)) : checked;
@@ -193,7 +193,7 @@ std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap
 }
 
 std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread,
-                                                      const StandIns &standIns)
+                                                      const PathOverrides &overrides)
 {
     std::vector<DashboardProvider> providers;
     for (const QString &path : yamlFilesIn(root + u"/dashboards"_s)) {
@@ -201,7 +201,7 @@ std::vector<DashboardProvider> readDashboardProviders(const QString &root, const
             continue;
         const auto document = readDocumentWith({u"providers"_s}, path, environment, unread);
         for (const YamlValue &each : document ? unread.list(path, (*document)["providers"]) : std::vector<YamlValue>()) {
-            if (auto provider = unread.take(readProvider(each, path, standIns), path, each, "name"))
+            if (auto provider = unread.take(readProvider(each, path, overrides), path, each, "name"))
                 providers.push_back(*std::move(provider));
         }
         if (document)
@@ -278,7 +278,7 @@ QString hashOfFiles(const std::vector<ScannedFile> &files)
     return QString::fromLatin1(sha256Hex(all));
 }
 
-QString StandIns::localPath(const QString &path) const
+QString PathOverrides::localPath(const QString &path) const
 {
     for (const auto &[onNode, local] : directories) {
         if (path == onNode || path.startsWith(onNode + u'/'))
@@ -287,7 +287,7 @@ QString StandIns::localPath(const QString &path) const
     return path;
 }
 
-QString StandIns::withNodePaths(QString text) const
+QString PathOverrides::withNodePaths(QString text) const
 {
     for (const auto &[onNode, local] : directories)
         text.replace(local + u'/', onNode + u'/');

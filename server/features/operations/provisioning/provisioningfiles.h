@@ -55,7 +55,7 @@ struct DashboardProvider
 };
 
 /// For a plan: directories that are read in place of the node's.
-struct StandIns
+struct PathOverrides
 {
     std::map<QString, QString, std::greater<>> directories; // absolute, by the node's path; a subdirectory comes before its parent
 
@@ -69,7 +69,7 @@ struct StandIns
 [[nodiscard]] std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment,
                                                                UnreadItems &unread);
 [[nodiscard]] std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment,
-                                                                    UnreadItems &unread, const StandIns &standIns = {});
+                                                                    UnreadItems &unread, const PathOverrides &overrides = {});
 
 /// The dashboard files of a provider, sorted; relative to its path, so that they are called alike on all nodes.
 [[nodiscard]] QStringList dashboardFilesOf(const DashboardProvider &provider);

@@ -19,11 +19,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString notApplied(const QString &what, const Error &error)
-{
-    return userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, error.detail);
-}
-
 /// For a @p directory that is not readable. One that is missing and has provisioned nothing is simply not in use.
 Result<bool> keepObjectsOf(const QString &directory, const Result<bool> &hasProvisioned, const ProvisioningRules &rules)
 {
@@ -69,10 +64,10 @@ ProvisioningService::ProvisioningService(Database &database, SourceFiles &source
       m_environment(std::move(environment))
 {}
 
-void ProvisioningService::use(StandIns standIns)
+void ProvisioningService::use(PathOverrides overrides)
 {
-    m_standIns = std::move(standIns);
-    m_root = m_standIns.localPath(QDir(m_root).absolutePath());
+    m_overrides = std::move(overrides);
+    m_root = m_overrides.localPath(QDir(m_root).absolutePath());
 }
 
 std::vector<ScannedFile> ProvisioningService::scan() const
@@ -114,9 +109,11 @@ Result<bool> ProvisioningService::apply(const Rules &rules)
     bool isComplete = TRY(applyDataSources(rules));
     const bool hasDashboards = TRY(applyDashboards(ofDashboards));
     if (!ofDashboards.changedFiles)
-        std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others), m_standIns), rules.publish);
+        std::ranges::for_each(unusedFileWarnings(m_root, m_environment, foldersOf(m_others), m_overrides), rules.publish);
+    Rules ofOthers = rules;
+    ofOthers.noteLostName = [&] { ofOthers.changedFiles.reset(); };
     for (ProvisionedKind *kind : m_others) {
-        const bool isApplied = TRY(applyKind(*kind, rules));
+        const bool isApplied = TRY(applyKind(*kind, ofOthers));
         isComplete = isComplete && isApplied;
     }
     return isComplete && hasDashboards;
@@ -168,7 +165,7 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     if (const QString directory = m_root + u"/dashboards"_s; !isReadableDirectory(directory))
         return keepObjectsOf(directory, m_dashboardsStore.providers().map([](const auto &known) { return !known.empty(); }), rules);
     UnreadItems unread(rules);
-    const auto providers = readDashboardProviders(m_root, m_environment, unread, m_standIns);
+    const auto providers = readDashboardProviders(m_root, m_environment, unread, m_overrides);
     m_places.beginPass(providers);
     for (const DashboardProvider &provider : providers)
         TRY(m_places.adopt(provider));
@@ -201,6 +198,9 @@ Result<bool> ProvisioningService::applyProvider(const DashboardProvider &provide
                     withLabel(u"options.path"_s, userText("provisioning.folderNotFound", u"there is no folder %1"_s, provider.path)));
     if (!isReadableDirectory(provider.path))
         return keepObjectsOf(provider.path, true, rules);
+    const QSet<QString> changed = rules.changedFiles.value_or(QSet<QString>()); // also empty in a pass for deletions that are due
+    if (!changed.isEmpty() && std::ranges::none_of(changed, [&](const QString &path) { return path.startsWith(provider.path); }))
+        return true;
     if (!rules.changedFiles)
         TRY(ProvisioningStore(m_database).allowChanges(provider.orgId, provider.name, provider.allowsUiUpdates));
     const QStringList named = dashboardFilesOf(provider);
@@ -264,7 +264,7 @@ Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, 
             return false;
         const auto done = readFile(provider, path).and_then([&](const File &file) { return applyFile(provider, file, *known); });
         if (!done)
-            rules.report(notApplied(QDir(provider.path).filePath(path), done.error()));
+            rules.report(EntryOrigin().notApplied(QDir(provider.path).filePath(path), done.error()));
         isComplete = isComplete && done;
     }
     return isComplete;

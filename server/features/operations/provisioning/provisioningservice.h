@@ -20,7 +20,7 @@ public:
                         QString root, QMap<QString, QString> environment);
 
     /// For a plan: apply() reads other directories than the node's.
-    void use(StandIns standIns);
+    void use(PathOverrides overrides);
     [[nodiscard]] std::vector<ScannedFile> scan() const;
     [[nodiscard]] FormerFilesHash formerHashOf(const std::vector<ScannedFile> &files) const;
     [[nodiscard]] QString yamlHash() const;
@@ -62,7 +62,7 @@ private:
     MissingFiles &m_missingFiles;
     const ProvisionedKinds &m_others;
     RelatedFiles &m_related;
-    StandIns m_standIns;
+    PathOverrides m_overrides;
     QString m_root;
     QMap<QString, QString> m_environment;
 };

@@ -3,6 +3,7 @@
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/datasources/datasourcecheck.h"
 #include "platform/crypto/digest.h"
 
 #include <QFileInfo>
@@ -22,13 +23,9 @@ QString uidOfName(const QString &name)
     return u"P"_s + QString::fromLatin1(sha256Hex(name.toUtf8())).left(16).toUpper();
 }
 
-/// Files often delete a name and provide it again: then it stays, with its id.
-bool isProvided(const std::vector<DataSourcesFile> &files, const DeletedSource &gone)
+bool hasSourceEntry(const std::vector<DataSourcesFile> &files, const std::function<bool(const ProvisionedSource &)> &matches)
 {
-    return std::ranges::any_of(files, [&](const DataSourcesFile &file) {
-        return std::ranges::any_of(
-            file.sources, [&](const ProvisionedSource &each) { return each.orgId == gone.orgId && each.draft.source.name == gone.name; });
-    });
+    return std::ranges::any_of(files, [&](const DataSourcesFile &file) { return std::ranges::any_of(file.sources, matches); });
 }
 
 /// Of several defaults in one organisation the first is one; else each start would change them in turn.
@@ -84,9 +81,13 @@ Result<bool> SourceFiles::apply(Files files, const UnreadItems &unread)
     std::vector<const ProvisionedSource *> failed;
     for (const DataSourcesFile &file : files) {
         for (const DeletedSource &gone : file.deleted) {
-            if (isProvided(files, gone) || unread.mayInclude(gone.name))
-                continue;
-            if (const auto source = m_sources.byName(gone.orgId, gone.name))
+            if (hasSourceEntry(files, [&](const auto &each) { return each.orgId == gone.orgId && each.draft.source.name == gone.name; }))
+                continue; // files often delete a name and provide it again: then it stays, with its id
+            const auto source = m_sources.byName(gone.orgId, gone.name);
+            const auto isFaulty = [&](const ProvisionedSource &each) {
+                return !checkDataSource(each.draft.source) || (!each.origin.doubt.isEmpty() && each.draft.source.type == source->type);
+            };
+            if (source && !unread.holdsDeletion(gone.name, hasSourceEntry(files, isFaulty)))
                 note({}, gone.name, m_sources.remove(gone.orgId, *source, true));
         }
         for (const ProvisionedSource &each : file.sources) {
@@ -104,7 +105,8 @@ Result<bool> SourceFiles::apply(Files files, const UnreadItems &unread)
     }
     for (const auto &[each, source] : applied) // now that their targets exist
         note(each->origin, source.name, m_correlations.provision(each->orgId, source, each->correlations));
-    note({}, u"prune"_s, prune(files, rules.mayDelete && unread.isEmpty()));
+    const bool hasInvalid = hasSourceEntry(files, [](const auto &each) { return !checkDataSource(each.draft.source); });
+    note({}, u"prune"_s, prune(files, rules.mayDelete && unread.isEmpty() && !hasInvalid));
     return isComplete;
 }
 
@@ -169,10 +171,8 @@ Result<std::optional<DataSource>> SourceFiles::meantSource(const ProvisionedSour
 {
     const DataSource &source = wanted.draft.source;
     const auto hasOther = [&](const auto &means) {
-        return std::ranges::any_of(files, [&](const DataSourcesFile &file) {
-            return std::ranges::any_of(file.sources, [&](const ProvisionedSource &each) {
-                return each.orgId == wanted.orgId && each.draft.source.name != source.name && means(each.draft.source);
-            });
+        return hasSourceEntry(files, [&](const ProvisionedSource &each) {
+            return each.orgId == wanted.orgId && each.draft.source.name != source.name && means(each.draft.source);
         });
     };
     const auto orNone = [](const Result<DataSource> &found) -> Result<std::optional<DataSource>> {

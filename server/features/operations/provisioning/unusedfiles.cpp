@@ -64,7 +64,7 @@ QString whyUnused(const QFileInfo &entry, const QDir &root, const QStringList &f
 } // namespace
 
 QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders,
-                               const StandIns &standIns)
+                               const PathOverrides &overrides)
 {
     const QDir directory(root);
     const QStringList folders = QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders;
@@ -75,7 +75,7 @@ QStringList unusedFileWarnings(const QString &root, const QMap<QString, QString>
             used.addWithReferences(path);
     }
     UnreadItems unreported;
-    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unreported, standIns)) {
+    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unreported, overrides)) {
         for (const QString &path : dashboardFilesOf(provider))
             used.add(QDir(provider.path).filePath(path));
     }

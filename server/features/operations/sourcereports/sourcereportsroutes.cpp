@@ -57,7 +57,13 @@ Result<Response> SourceReportsRoutes::usage(const Request &request, const Princi
         return fail(ErrorCode::NotFound, userText("datasources.notFound", u"Data source not found"_s), u"datasources.notFound"_s);
     const DataSource &source = *listed;
     const QString newName = request.query("newName").value_or(QString());
-    SourceUsage found = TRY(usageOfSource(store, caller.orgId, source, all, newName));
+    std::vector<DataSource> after = all;
+    const auto changed = after.begin() + (listed - all.begin());
+    changed->formerNames.push_back(source.name.toStdString());
+    changed->name = newName;
+    if (newName.isEmpty())
+        after.erase(changed);
+    SourceUsage found = TRY(usageOfSource(store, caller.orgId, source, all, after));
     if (!newName.isEmpty()) // all other kinds refer to its uid
         return Response::json(jsonOf(found));
     auto targets = ReferenceTargets::one(caller.orgId, Referent::DataSource, source.id.value, {source.uid, source.name});

@@ -51,14 +51,15 @@ std::vector<std::string> sourcesOfVariable(const VariableModel &variable, const 
     return uids;
 }
 
+/// Has an empty uid for each reference that leads nowhere.
 std::vector<std::string> sourcesUsedBy(const DashboardModel &model, const std::string &choices, DataSourceList sources)
 {
     const std::vector<NamedSource> named = namedSources(model);
     addSubstitutes(sources, named, {readResponse<SourceChoiceList>(choices).value_or(SourceChoiceList()).choices});
     std::vector<std::string> uids;
     for (const NamedSource &each : named) {
-        if (const DataSourceEntry *meant = sources.find(each.ref))
-            uids.push_back(meant->uid);
+        const DataSourceEntry *meant = sources.find(each.ref);
+        uids.push_back(meant ? meant->uid : std::string());
     }
     for (const VariableModel &variable : model.variables) {
         if (variable.kind == VariableKind::DataSource)
@@ -69,26 +70,31 @@ std::vector<std::string> sourcesUsedBy(const DashboardModel &model, const std::s
 
 using IsSourceUser = std::function<bool(const SourceUsageStore::Candidate &)>;
 
-IsSourceUser sourceUserTest(const DataSource &source, const std::vector<DataSource> &all, const QString &newName)
+DataSourceList sourceListOf(const std::vector<DataSource> &all)
 {
     std::vector<DataSourceEntry> entries;
     for (const DataSource &each : all)
         entries.push_back(
             {each.uid.toStdString(), each.name.toStdString(), each.type.toStdString(), each.isDefault, {}, 0, 0, 0, each.formerNames});
-    const DataSourceList before(entries);
+    return DataSourceList(entries);
+}
+
+/// @p newUid is the one that @p source has in @p after, or empty if it has gone.
+IsSourceUser sourceUserTest(const DataSource &source, const std::string &newUid, const DataSourceList &before, const DataSourceList &after)
+{
     const std::string uid = source.uid.toStdString();
-    const auto entry = std::ranges::find(entries, uid, &DataSourceEntry::uid);
-    const QRegularExpression sign = newName.isEmpty() ? signOfSource(source, before) : QRegularExpression(u"^"_s);
-    entry->formerNames.push_back(entry->name);
-    entry->name = newName.toStdString();
-    return [=, after = DataSourceList(entries)](const SourceUsageStore::Candidate &candidate) {
+    const QRegularExpression sign = newUid == uid ? QRegularExpression(u"^"_s) : signOfSource(source, before);
+    const auto isUnharmed = [=](const std::string &was, const std::string &is) {
+        return was.empty() || was == is || (was == uid && is == newUid && !is.empty());
+    };
+    return [=](const SourceUsageStore::Candidate &candidate) {
         if (candidate.choices.empty() && !fromUtf8(candidate.json).contains(sign))
             return false;
         const auto model = upgradeDashboard(candidate.json);
         if (!model)
             return false;
-        const std::vector<std::string> used = sourcesUsedBy(**model, candidate.choices, before);
-        return newName.isEmpty() ? std::ranges::count(used, uid) > 0 : used != sourcesUsedBy(**model, candidate.choices, after);
+        const auto was = sourcesUsedBy(**model, candidate.choices, before), is = sourcesUsedBy(**model, candidate.choices, after);
+        return std::ranges::count(was, uid) + std::ranges::count(is, uid) > 0 && !std::ranges::equal(was, is, isUnharmed);
     };
 }
 
@@ -112,17 +118,20 @@ Result<bool> findSourceUsers(std::vector<SourceUser> &users, SourceUsageStore &s
 
 } // namespace
 
-Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const DataSource &source, const std::vector<DataSource> &all,
-                                  const QString &newName)
+Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const DataSource &source, const std::vector<DataSource> &before,
+                                  const std::vector<DataSource> &after)
 {
     using enum SourceUsageStore::Place;
     SourceUsage usage;
     std::vector<SourceUser> trashed;
-    if (newName.isEmpty()) {
+    auto now = std::ranges::find(after, source.uid, &DataSource::uid);
+    if (now == after.end()) {
+        now = std::ranges::find(after, source.id, &DataSource::id);
         usage.rules = TRY(store.rules(orgId, source.uid, maxSourceUsers + 1));
         trashed = TRY(store.trashedRules(orgId, source.uid));
     }
-    const IsSourceUser isUser = sourceUserTest(source, all, newName);
+    const IsSourceUser isUser =
+        sourceUserTest(source, now == after.end() ? "" : now->uid.toStdString(), sourceListOf(before), sourceListOf(after));
     for (const auto &[users, place] : {std::pair{&usage.dashboards, Dashboards}, std::pair{&usage.libraryPanels, LibraryPanels},
                                        std::pair{&trashed, TrashedDashboards}, std::pair{&trashed, TrashedLibraryPanels}}) {
         const auto isComplete = TRY(findSourceUsers(*users, store, orgId, place, isUser));
