@@ -81,8 +81,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const bool isDone = !again && (applied->hash == kept || isSettled);
     if (isDone && !isSettled)
         m_hash.setFaults({});
-    if (applied->hash == kept && applied->hasDeleted)
-        m_hash.settle(kept);
+    if (applied->hash == kept && applied->hasDeleted && m_hash.caughtUp == ProvisioningHash::CaughtUp::No)
+        m_hash.settle(kept); // catchUp() reads all files; later, what another node has applied must stay due for reading here
     if (isDone && applied->hasDeleted && !*isDeletionDue)
         return catchUp();
     const auto votes = this->votes(print);
