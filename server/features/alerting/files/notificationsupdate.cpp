@@ -148,7 +148,8 @@ QStringList NotificationsUpdate::followRenames(Departures departures)
     for (const FileIntegration &entry : wanted.integrations)
         places.insert(entry.draft.integration.uid, entry.point);
     QMap<QString, QString> names = newContactPointNames(document, places);
-    for (const QString &name : names.keys()) {
+    awaitedNames = names.keys();
+    for (const QString &name : std::as_const(awaitedNames)) {
         const auto entry = std::ranges::find(wanted.integrations, names.value(name), &FileIntegration::point);
         const bool isReused =
             departures == Departures::Allowed && !wanted.faultyContactPoints.contains(name) && !places.key(name).isEmpty();
@@ -158,6 +159,7 @@ QStringList NotificationsUpdate::followRenames(Departures departures)
         for (QString kept = name; names.remove(kept) > 0;) // what wants a name that is kept waits too
             kept = names.key(kept);
     }
+    awaitedNames.removeIf([&](const QString &name) { return names.contains(name); });
     QStringList notices;
     attempt({}, userText("provisioning.contactPoints", u"contact points"_s), [&](NotificationDocument &next) {
         const QString temporary = u"\u0001"_s; // no real name starts with a control character
@@ -176,7 +178,7 @@ QStringList NotificationsUpdate::followRenames(Departures departures)
 
 void NotificationsUpdate::putContactPoints(Departures departures)
 {
-    QStringList faulty = wanted.faultyContactPoints;
+    QStringList faulty = wanted.faultyContactPoints + awaitedNames;
     QHash<QString, std::size_t> positions; // by uid
     attempt({}, userText("provisioning.contactPoints", u"contact points"_s), [&](NotificationDocument &next) {
         wanted.putEmptyContactPoints(next);
@@ -194,6 +196,8 @@ void NotificationsUpdate::putContactPoints(Departures departures)
             faults.append(heldIntegrationText(uid, holder->name));
             continue;
         }
+        if (awaitedNames.contains(entry.point))
+            continue;
         const bool isPut =
             attempt(entry.origin, provisionedPointName(entry.point), [&](auto &next) { return putFileIntegration(next, entry); });
         const bool isSound =

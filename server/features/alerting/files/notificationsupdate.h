@@ -18,6 +18,7 @@ struct NotificationsUpdate
     const AppliedEntries &fromFiles; // the integrations that a file has ever had
 
     UserTextList faults{};
+    QStringList awaitedNames{}; // of contact points whose rename waits, so that what takes their names waits too
 
     void run();
 
