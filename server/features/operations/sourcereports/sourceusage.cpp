@@ -84,9 +84,6 @@ IsSourceUser sourceUserTest(const DataSource &source, const std::string &newUid,
 {
     const std::string uid = source.uid.toStdString();
     const QRegularExpression sign = newUid == uid ? QRegularExpression(u"^"_s) : signOfSource(source, before);
-    const auto isUnharmed = [=](const std::string &was, const std::string &is) {
-        return was.empty() || was == is || (was == uid && is == newUid && !is.empty());
-    };
     return [=](const SourceUsageStore::Candidate &candidate) {
         if (candidate.choices.empty() && !fromUtf8(candidate.json).contains(sign))
             return false;
@@ -94,6 +91,8 @@ IsSourceUser sourceUserTest(const DataSource &source, const std::string &newUid,
         if (!model)
             return false;
         const auto was = sourcesUsedBy(**model, candidate.choices, before), is = sourcesUsedBy(**model, candidate.choices, after);
+        const bool follows = !newUid.empty() && !candidate.json.contains('"' + uid + '"'); // a mere substitute for the old uid is reported
+        const auto isUnharmed = [&](const auto &a, const auto &b) { return a.empty() || a == b || (follows && a == uid && b == newUid); };
         return std::ranges::count(was, uid) + std::ranges::count(is, uid) > 0 && !std::ranges::equal(was, is, isUnharmed);
     };
 }
