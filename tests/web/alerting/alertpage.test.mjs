@@ -81,6 +81,22 @@ it('shows the graph of a rule, and acknowledges a percentage so that it can stil
   await page.getByRole('link', { name: 'Acknowledged by admin' }).waitFor()
 })
 
+it('leads from a changed alert to its successor, and offers no link to a deleted rule', async () => {
+  const [rule] = await api('GET', 'v1/provisioning/alert-rules')
+  const path = `v1/provisioning/alert-rules/${rule.uid}`
+  await api('PUT', path, { ...rule, title: 'Disk nearly full', labels: { ...rule.labels, severity: 'warning' } })
+  await page.goto(...(await links['Disk full']))
+  await page.getByText('Rule changed or moved').waitFor({ timeout: 60_000 })
+  await page.getByRole('link', { name: 'Superseded → Disk nearly full' }).waitFor()
+  await picture(page, 'alert-page-changed')
+  await page.getByRole('link', { name: 'Superseded' }).click()
+  await page.getByRole('heading', { name: 'Disk nearly full' }).waitFor()
+  assert.ok((await page.request.delete(`${node.url}/api/${path}`)).ok())
+  await page.goto(...(await links['Disk full']))
+  await page.getByRole('link', { name: 'Superseded' }).or(page.getByText('Rule changed or moved')).first().waitFor()
+  await page.getByRole('link', { name: 'Open the rule' }).waitFor({ state: 'detached' })
+})
+
 it('says so if there is no such alert', async () => {
   await page.goto(`${node.url}/alerting/alert/0123456789abcdef`)
   await page.getByText('no longer firing').waitFor()

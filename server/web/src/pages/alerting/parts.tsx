@@ -96,12 +96,12 @@ export function Labels({ of, without = [] }: { of: Record<string, string>; witho
 }
 
 /** The name and folder of an alert, as a link if a rule created the alert. */
-export function AlertName({ of }: { of: { ruleUid: string; labels: Record<string, string> } }): JSX.Element {
+export function AlertName({ of }: { of: { ruleUid: string; labels: Record<string, string>; reason?: string } }): JSX.Element {
   const { alertname = t('alerting.alert'), grafana_folder: folder } = of.labels
   return (
     <span>
       {folder && <span class="muted">{folder} › </span>}
-      {hasRule(of) ? (
+      {hasRule(of) && of.reason !== 'RuleDeleted' ? (
         <a class="strong" href={ruleUrl(of.ruleUid)}>
           {alertname}
         </a>

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { explainAlert } from '../../../api/alerthistory'
+import { explainAlert, listTransitions, type AlertExplanation } from '../../../api/alerthistory'
 import { findFiring, listFiring, saveSilence, type ActiveAlert } from '../../../api/alerting'
-import { getRule } from '../../../api/alertrules'
+import { getRule, type Rule } from '../../../api/alertrules'
 import { ok } from '../../../api/result'
 import { place } from '../../../app/router'
 import { may, user } from '../../../app/session'
@@ -14,7 +14,7 @@ import { t } from '../../../ui/i18n'
 import { FormError, useSending } from '../../../ui/saving'
 import { Blank } from '../../../ui/states'
 import { toast } from '../../../ui/toast'
-import { useData } from '../../../ui/usedata'
+import { useData, type Data } from '../../../ui/usedata'
 import { QueryChart } from '../editor/querychart'
 import { isExpression } from '../editor/steps'
 import { hasRule, instanceText, RULE_LABELS, shownLabels } from '../labelsets'
@@ -44,10 +44,9 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
   const past = explained.value?.[0]
   const labels = alert?.labels ?? past?.labels
   const reason = past?.reason ?? ''
-  const isReplaced = !alert && reason === 'Updated' // by an alert that may have another name or folder
-  const filter = silencedLabels(ruleUid, labels ?? {})
-    .filter(([name]) => !isReplaced || !RULE_LABELS.includes(name))
-    .map(([name, value]) => matcherText(matcherOf([name, '=', value])))
+  const stored = useData(ruleUid, (signal) => (hasRule({ ruleUid }) ? getRule(ruleUid, signal) : Promise.resolve(ok(undefined))))
+  const isRuleGone = reason === 'RuleDeleted' || stored.error?.kind === 'missing'
+  const filter = silencedLabels(ruleUid, labels ?? {}).map(([name, value]) => matcherText(matcherOf([name, '=', value])))
   const covered =
     usePolled((signal) => (labels ? listFiring(signal, filter) : Promise.resolve(ok([]))), POLL_INTERVAL_MS, filter.join()).value ?? []
   // Once it has resolved, an alert whose rule has chosen another policy tree gets another fingerprint.
@@ -78,6 +77,7 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
           </span>
           {alert && <SuppressionBadges alert={alert} />}
         </div>
+        {!alert && past?.reason === 'Updated' && <Successor of={past} rule={stored.value?.rule} />}
         {alert && <Problem alert={alert} />}
         {!hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
         {alert?.canSilence && <Actions alert={alert} onChanged={firing.again} />}
@@ -85,13 +85,23 @@ export function AlertPage({ uid, onReady }: SubpageProps & { uid: string }): JSX
           <p class="soft">{t('alerting.silenceCoversOthers', String(covered.length - 1))}</p>
         )}
         <RequestState to={explained}>{() => past && <ExplainedReceivers of={past} />}</RequestState>
-        {reason !== 'RuleDeleted' && <Links ruleUid={ruleUid} alert={alert} />}
+        {!isRuleGone && <Links ruleUid={ruleUid} alert={alert} />}
         {hasManyLabels && <Labels of={labels} without={RULE_LABELS} />}
       </section>
-      {hasRule({ ruleUid }) && reason !== 'RuleDeleted' && may('datasources:query') && <Graphs ruleUid={ruleUid} labels={labels} />}
+      {hasRule({ ruleUid }) && !isRuleGone && may('datasources:query') && <Graphs stored={stored} labels={labels} />}
       {alert && <Annotations alert={alert} />}
     </div>
   )
+}
+
+/** The alert that the edited rule makes of the same series. Its change of state has ended this one. */
+function Successor({ of, rule }: { of: AlertExplanation; rule: Rule | undefined }): JSX.Element | undefined {
+  const changes = useData(String(of.since), (signal) => listTransitions({ rule: of.ruleUid, from: of.since - 1, to: of.since + 1 }, signal))
+  const ofRule = [...RULE_LABELS, ...Object.keys(rule?.labels ?? {})]
+  const next = changes.value?.find(
+    (one) => one.reason !== 'Updated' && shownLabels(one.labels, ofRule).every(([name, value]) => of.labels[name] === value),
+  )
+  return next && <a href={alertUrl(next)}>{`${t('alerting.replaced')} → ${next.labels['alertname']}`}</a>
 }
 
 function Problem({ alert: { annotations, measured } }: { alert: ActiveAlert }): JSX.Element {
@@ -160,15 +170,14 @@ function Links({ ruleUid, alert }: { ruleUid: string; alert: ActiveAlert | undef
   )
 }
 
-function Graphs({ ruleUid, labels }: { ruleUid: string; labels: Record<string, string> }): JSX.Element {
-  const stored = useData(ruleUid, (signal) => getRule(ruleUid, signal))
+function Graphs({ stored, labels }: { stored: Data<{ rule: Rule } | undefined>; labels: Record<string, string> }): JSX.Element {
   return (
     <section class="card card-body stack">
       <RequestState to={stored}>
-        {({ rule }) =>
-          rule.data
+        {(found) =>
+          found?.rule.data
             .filter((step) => !isExpression(step))
-            .map((step) => <QueryChart key={step.refId} rule={rule} step={step} only={labels} />)
+            .map((step) => <QueryChart key={step.refId} rule={found.rule} step={step} only={labels} />)
         }
       </RequestState>
     </section>
