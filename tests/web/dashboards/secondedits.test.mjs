@@ -218,11 +218,13 @@ describe('a small form asks before it drops an edit', () => {
   })
 
   it('when another annotation is chosen', async () => {
-    await save('noted', { panels: [{ id: 1, type: 'timeseries', title: 'Load', gridPos: { x: 0, y: 0, w: 12, h: 8 } }] })
+    await api('POST', 'datasources', { name: 'test', type: 'testdata', access: 'proxy', isDefault: true })
+    await save('noted', { panels: [{ id: 1, type: 'timeseries', title: 'Load', targets: [{ scenarioId: 'random_walk' }] }] })
     const { id } = await api('POST', 'annotations', { dashboardUID: 'noted', text: 'Stored', time: Date.now() - 60_000 })
     await go('d/noted')
+    await page.locator('.u-over').waitFor()
     await page.locator('.p-head [aria-haspopup]').click()
-    await page.getByRole('menuitem', { name: /annotation/i }).click()
+    await page.getByRole('menuitem', { name: 'Annotate' }).click()
     const [which, input] = [dialog().getByRole('combobox'), dialog().locator('textarea')]
     await input.fill('Mine')
     await which.selectOption(String(id))
@@ -241,10 +243,10 @@ describe('a small form asks before it drops an edit', () => {
   ]) {
     it(`when a link leaves ${path}`, async () => {
       await go(path)
-      await fill(page, { [label]: 'Draft' })
+      await fill(page, { [label]: '{' })
       await page.locator('a[href$="/dashboards"]:visible').first().click()
       await answer('Cancel')
-      assert.equal(await field(page, label).inputValue(), 'Draft')
+      assert.equal(await field(page, label).inputValue(), '{')
     })
   }
 })
