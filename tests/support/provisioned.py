@@ -105,3 +105,29 @@ def stories(receiver):
     for body in (each["body"] for each in receiver.requests()):
         told.setdefault((body["title"], body["commonLabels"]["alertname"]), []).append(body["status"])
     return told
+
+
+class Site:
+    """A node with the example files, which a test edits and applies."""
+
+    def __init__(self, node, receiver):
+        self.node, self.receiver, self.api, self.files = node, receiver, node.api(), example_files(receiver.url)
+        self.points = self.files["alerting/points.yaml"]["contactPoints"]
+        self.policy = self.files["alerting/policies.yaml"]["policies"][0]
+        self.rules = self.files["alerting/rules.yaml"]["groups"][0]["rules"]
+        self.source = self.files["datasources/all.yaml"]["datasources"][0]
+        node.environment = {"SECRET": "a-working-password"}
+        write_files(node.folder / "provisioning", self.files)
+
+    def apply(self):
+        write_files(self.node.folder / "provisioning", self.files)
+        return reload(self.node)
+
+    def get(self, path):
+        return self.api("GET", path).json()
+
+    def members(self, name):
+        return [each["settings"]["title"] for each in self.get(f"{V1}/contact-points?name={name}")]
+
+    def versions(self):
+        return len(self.get("/api/alertmanager/grafana/config/history"))

@@ -4,6 +4,7 @@ import json
 import pytest
 
 from ports import wait_until
+from provisioned import V1, reload, rule, write_files
 
 PROVIDER = """
 providers:
@@ -83,3 +84,30 @@ def test_a_node_without_files_deletes_nothing(nodes):
     wait_until(lambda: findings(three) == {}, 20, "alone")
     assert three.api()("POST", "/api/admin/provisioning/dashboards/reload").status_code == 200
     assert titles(three) == {"alpha", "beta"}, "an empty folder is rather one that was not mounted"
+
+
+@pytest.mark.once_on("postgres")
+def test_a_node_releases_no_rule_that_another_node_has_applied_from_a_file(make_cluster):
+    def give(node, **groups):
+        files = {f"alerting/{name}.yaml": {"groups": [{"name": name, "folder": "Rules", "rules": [rule(uid) for uid in uids]}]}
+                 for name, uids in groups.items()}
+        provider = {"name": "files", "updateIntervalSeconds": 1, "options": {"path": "../boards"}}
+        files |= {"dashboards/files.yaml": {"providers": [provider]}, "boards/home.json": {"uid": "home", "title": "Home"}}
+        write_files(node.folder / "provisioning", files)
+
+    def provenances():
+        return [each.get("provenance") for each in one.api()("GET", f"{V1}/alert-rules").json()]
+
+    cluster = make_cluster(2, balancer=None, start=False, settings={"dashboards.missing_file_grace_period": "0s"})
+    for node in cluster.nodes:
+        give(node, a=["a1"], b=["b1"])
+    one, two = cluster.start().nodes
+    cluster.sql("UPDATE schema_state SET contracted = expanded")  # during an upgrade, each node reads all files after a change
+    assert reload(one) == []
+    give(one, a=["a1", "a2"], b=["b1"])
+    wait_until(lambda: "provisioning-differs" in findings(two), 30, "the first node waits for the second")
+    give(two, a=["a1", "a2"], b=["b1"])
+    wait_until(lambda: len(provenances()) == 3 and "provisioning-differs" not in findings(one), 30, "the second node applies the files")
+    two.stop()
+    give(one, a=["a1", "a2"], b=["b1", "b2"])
+    assert reload(one) == [] and provenances() == ["file"] * 4

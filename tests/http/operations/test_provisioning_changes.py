@@ -4,34 +4,10 @@ import json
 import pytest
 
 from ports import wait_until
-from provisioned import V1, example_files, hook, objects_of, plan, reload, rule, run_plan, stories, write_files
+from provisioned import V1, Site, hook, objects_of, plan, reload, rule, run_plan, stories, write_files
 from receiver import Receiver
 
 pytestmark = pytest.mark.once_on("sqlite")
-
-
-class Site:
-    def __init__(self, node, receiver):
-        self.node, self.receiver, self.api, self.files = node, receiver, node.api(), example_files(receiver.url)
-        self.points = self.files["alerting/points.yaml"]["contactPoints"]
-        self.policy = self.files["alerting/policies.yaml"]["policies"][0]
-        self.rules = self.files["alerting/rules.yaml"]["groups"][0]["rules"]
-        self.source = self.files["datasources/all.yaml"]["datasources"][0]
-        node.environment = {"SECRET": "a-working-password"}
-        write_files(node.folder / "provisioning", self.files)
-
-    def apply(self):
-        write_files(self.node.folder / "provisioning", self.files)
-        return reload(self.node)
-
-    def get(self, path):
-        return self.api("GET", path).json()
-
-    def members(self, name):
-        return [each["settings"]["title"] for each in self.get(f"{V1}/contact-points?name={name}")]
-
-    def versions(self):
-        return len(self.get("/api/alertmanager/grafana/config/history"))
 
 
 @pytest.fixture
@@ -262,7 +238,7 @@ def test_the_plan_names_changes_access_and_rerouted_alerts_and_changes_nothing(s
     for line in ('change alert-rule "direct": isPaused', 'change data-source "Metrics" (metrics): secureJsonData',
                  'delete contact-point "ops" (phone)', 'delete dashboard "Home" (home)',
                  '"New" (new): role Editor: Edit, role Viewer: View',
-                 'create mute-timing "$SECRET"', "would reach nobody instead of chat (webhook room)",
+                 'create mute-timing "$SECRET"', "would reach no recipient instead of chat (webhook room)",
                  "would reach ops (webhook pager) instead of ops (webhook pager), ops (webhook phone)"):
         assert line in done.stdout, done.stdout
     site.policy["receiver"] = "nobody"
@@ -270,7 +246,7 @@ def test_the_plan_names_changes_access_and_rerouted_alerts_and_changes_nothing(s
     assert done.returncode == 3 and f"{site.node.folder}/provisioning/alerting/policies.yaml" in done.stdout
 
 
-def test_the_plan_reads_a_stand_in_for_a_directory_elsewhere_on_the_node(site, tmp_path):
+def test_the_plan_reads_a_local_directory_in_place_of_one_elsewhere_on_the_node(site, tmp_path):
     site.files["dashboards/all.yaml"]["providers"].append({"name": "more", "options": {"path": "/nowhere/boards"}})
     write_files(tmp_path / "boards", {"far.json": {"uid": "far", "title": "Far"}})
     assert "there is no folder /nowhere/boards" in run_plan(site.node, site.files).stdout
