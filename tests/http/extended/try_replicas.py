@@ -22,6 +22,7 @@ from sidebyside import publicrules
 from sidebyside.run import ALERTMANAGER, program
 
 RULES, PERIOD, PENDING = 200, 50, 10  # seconds for each fault, and for the pending period
+INTERVAL = 10  # seconds
 TOLERANCE = 15  # seconds: the evaluations of the two systems fall on different seconds of the interval
 OWN_RULES = [{"expr": expr} for expr in ("node_load1 > 99", "node_load_one > 99", "node_memory_MemFree_bytes > node_memory_MemTotal_bytes")]
 
@@ -75,7 +76,7 @@ def watch_panel(scenario, failures, stop):
 
 
 def test_a_pair_notifies_as_with_alertmanager_while_each_server_is_killed_frozen_and_emptied(make_node, tmp_path):
-    firing, failures, stop = set(), [], threading.Event()
+    firing, failures, stop, thawed = set(), [], threading.Event(), {}
     rules = {"groups": [{"name": "all", "interval": "10s", "rules": [
         {"alert": f"rule{number}", "expr": f'value{{number="{number}"}} > 0', "for": f"{PENDING}s"} for number in range(RULES)]}]}
     (tmp_path / "rules.yml").write_text(json.dumps(rules))
@@ -98,14 +99,21 @@ def test_a_pair_notifies_as_with_alertmanager_while_each_server_is_killed_frozen
             with failing(server, fault):
                 firing = {number for number in range(RULES) if step < 5 and number % 4 in (step, step - 1)}
                 time.sleep(PERIOD)
+                if fault == "frozen":
+                    thawed |= {f"rule{number}": time.monotonic() for number in range(RULES) if number % 4 == step - 2}
         got, expected = stories(ours), stories(theirs)
     assert not failures
     assert {name: [status for status, _ in story] for name, story in got.items()} == {
         f"rule{number}": ["firing", "resolved"] for number in range(RULES)}
-    delays = [own[1] - reference[1] for name, story in got.items() for own, reference in zip(story, expected[name], strict=False)]
+    delays = [own[1] - reference[1] for name, story in got.items() for own, reference in zip(story, expected[name], strict=False)
+              if own[0] == "firing" or name not in thawed]
+    # A missing response is unknown for five minutes, and unknown ends no alert. So what recovers during a freeze ends after the thaw,
+    # at most one interval later than with that server alone.
+    waits = [got[name][1][1] - at for name, at in thawed.items()]
     print(f"{len(delays)} notifications, {min(delays):.1f} s to {max(delays):.1f} s after Alertmanager's, which sent",
-          sum(map(len, expected.values())))
-    assert len(delays) == 2 * RULES and max(map(abs, delays)) < TOLERANCE
+          sum(map(len, expected.values())), f"and {len(waits)} resolutions {min(waits):.1f} s to {max(waits):.1f} s after a thaw")
+    assert len(delays) + len(waits) == 2 * RULES and max(map(abs, delays)) < TOLERANCE
+    assert min(waits) > 0 and max(waits) < TOLERANCE + INTERVAL
 
 
 def test_an_overloaded_server_keeps_its_alert_and_delays_none_of_the_other(make_node, tmp_path):
