@@ -116,29 +116,30 @@ def incident(node, services):
 
 @pytest.mark.on_each_database
 @pytest.mark.parametrize("kind, read, expected", [
-    ("webhook", lambda body: body["title"], ["[FIRING:1] (Load alerts)", "[RESOLVED] (Load alerts)"]),
+    ("webhook", lambda body: body["title"], ["[FIRING:1] (Load alerts)", "[RULE CHANGED] (Load alerts)"]),
     ("slack", lambda body: body["attachments"][0]["color"], ["#D63232", "#36a64f"]),
     ("discord", lambda body: body["embeds"][0]["color"], [0xD63232, 0x36A64F]),
     ("teams", lambda body: body["attachments"][0]["content"]["body"][0]["color"], ["attention", "good"]),
     ("pagerduty", lambda body: body["event_action"], ["trigger", "resolve"]),
     ("victorops", lambda body: body["message_type"], ["CRITICAL", "RECOVERY"]),
-    ("telegram", lambda body: body["text"].split()[0], ["**Firing**", "**Resolved**"]),
-    ("pushover", lambda body: body["title"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
-    ("googlechat", lambda body: body["fallbackText"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
+    ("telegram", lambda body: body["text"].splitlines()[0], ["**Firing**", "**Rule changed**"]),
+    ("pushover", lambda body: body["title"].split(" (")[0], ["[FIRING:1]", "[RULE CHANGED]"]),
+    ("googlechat", lambda body: body["fallbackText"].split(" (")[0], ["[FIRING:1]", "[RULE CHANGED]"]),
     ("oncall", lambda body: body["state"], ["alerting", "ok"]),
     ("incidentio", lambda body: body["status"], ["firing", "resolved"]),
-    ("webex", lambda body: "Resolved" in body["markdown"], [False, True]),
+    ("webex", lambda body: "**Rule changed**" in body["markdown"], [False, True]),
     ("mattermost", lambda body: body["attachments"][0]["color"], ["danger", "good"]),
     ("rocketchat", lambda body: body["attachments"][0]["color"], ["red", "green"]),
-    ("sns", lambda body: body["Subject"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
-    ("dingding", lambda body: body["link"]["title"].split()[0], ["[FIRING:1]", "[RESOLVED]"]),
-    ("wecom", lambda body: "RESOLVED" in body["markdown"]["content"], [False, True]),
-    ("wechat", lambda body: body and "Resolved" in body["text"]["content"], [None, False, None, True]),  # a token for each process
+    ("sns", lambda body: body["Subject"].split(" (")[0], ["[FIRING:1]", "[RULE CHANGED]"]),
+    ("dingding", lambda body: body["link"]["title"].split(" (")[0], ["[FIRING:1]", "[RULE CHANGED]"]),
+    ("wecom", lambda body: "[RULE CHANGED]" in body["markdown"]["content"], [False, True]),
+    ("wechat", lambda body: body and "**Rule changed**" in body["text"]["content"], [None, False, None, True]),  # a token for each process
     ("kafka", lambda body: body["records"][0]["value"]["alert_state"], ["alerting", "ok"]),
     ("sensugo", lambda body: body["check"]["status"], [2, 0]),
-    ("threema", lambda body: body["text"].split()[1], ["[FIRING:1]", "[RESOLVED]"]),
+    ("threema", lambda body: body["text"].split(" (")[0].split(" ", 1)[1], ["[FIRING:1]", "[RULE CHANGED]"]),
 ])
 def test_each_service_gets_one_firing_and_one_resolved_notification(incident, kind, read, expected):
+    """An edit of its rule ends the alert. The texts say so, and the fields that a service acts on say "resolved"."""
     assert [read(call.body) for call in incident[kind]] == expected
 
 

@@ -103,6 +103,59 @@ def test_an_alert_is_notified_once_through_the_loss_of_a_replica(scenario, pair)
     scenario.call("DELETE", "/api/v1/provisioning/alert-rules/load")
 
 
+def rule_status(scenario, uid):
+    return scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid=uid)["data"]["groups"][0]["rules"][0]
+
+
+@pytest.mark.parametrize("status", [502, 503, 504])
+def test_a_replica_that_its_proxy_cannot_reach_turns_no_empty_result_into_an_error(scenario, status):
+    uid = f"proxied-{status}"
+    with ScriptedPrometheus() as healthy, HttpMock(lambda _: (status, "<html>No upstream</html>")) as proxy:
+        add_source(scenario, uid, healthy.url, proxy.url).raise_for_status()
+        scenario.put_rules([threshold_rule(uid, uid, noDataState="OK", execErrState="Error")])
+        wait_until(lambda: rule_status(scenario, uid)["health"] == "nodata", 60, "the healthy server's result", 0.3)
+        assert not scenario.notified("DatasourceError", rulename=uid)
+        scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{uid}")
+        scenario.call("DELETE", f"/api/datasources/uid/{uid}")
+
+
+def test_a_replica_that_is_added_during_a_failure_ends_no_alert_that_it_has_not_seen(scenario, pair):
+    def set_replicas(replicas):
+        scenario.call("PUT", f"/api/datasources/uid/{pair.uid}", source | {"version": 0, "jsonData": {"replicas": replicas}})
+
+    source = scenario.call("GET", f"/api/datasources/uid/{pair.uid}")
+    pair.servers[0].set(added=9), pair.servers[1].set(added=0)
+    set_replicas([])
+    scenario.put_rules([threshold_rule("added", pair.uid, execErrState="KeepLast")])
+    scenario.notified("added", 1)
+    pair.links[0].down()
+    wait_until(lambda: rule_status(scenario, "added")["health"] == "error", 60, "the failure", 0.3)
+    set_replicas(source["jsonData"]["replicas"])
+    wait_until(lambda: rule_status(scenario, "added")["health"] == "ok", 60, "the replica's result", 0.3)
+    assert rule_status(scenario, "added")["state"] == "firing"
+    scenario.call("DELETE", "/api/v1/provisioning/alert-rules/added")
+
+
+def test_replicas_do_not_differ_by_a_value_near_its_threshold(scenario, pair):
+    def differing():
+        return " ".join(each["text"] for each in scenario.call("GET", "/api/cluster")["findings"] if each["kind"].endswith("-differ"))
+
+    with ScriptedPrometheus() as emptied:
+        add_source(scenario, "emptied", pair.servers[0].url, emptied.url).raise_for_status()
+        pair.servers[0].set(**{"near": 5.1, "filtered > 90": 90.5, "far": 9}), pair.servers[1].set(near=4.9)
+        filtered = threshold_rule("filtered", pair.uid)
+        filtered["data"][0]["model"]["expr"] = "filtered > 90"
+        near = [threshold_rule("near", pair.uid), filtered]
+        scenario.put_rules(near)
+        scenario.notified("near", 1), scenario.notified("filtered", 1)
+        scenario.put_rules([*near, threshold_rule("far", "emptied")])
+        wait_until(lambda: "emptied" in differing(), 150, "the warning about a later difference", 1)
+        assert pair.uid not in differing()
+        for uid in "near", "filtered", "far":
+            scenario.call("DELETE", f"/api/v1/provisioning/alert-rules/{uid}")
+        scenario.call("DELETE", "/api/datasources/uid/emptied")
+
+
 def test_an_incomplete_result_of_one_replica_resolves_nothing(scenario, pair):
     pair.servers[0].set(disk=9), pair.servers[1].set(disk=0)
     scenario.put_rules([threshold_rule("disk", pair.uid)])
@@ -188,7 +241,8 @@ def test_a_recording_rule_writes_to_each_replica_its_own_result(scenario, tmp_pa
         assert [[each["value"][1] for each in query(url, "twice")] for url in (first, second)] == [["2"], ["4"]]
 
 
-def test_series_that_only_a_failed_replica_has_leave_a_gap_in_another_target(scenario, pair):
+@pytest.mark.parametrize("restarts", [False, True])
+def test_series_that_only_a_failed_replica_has_leave_a_gap_in_another_target(scenario, pair, restarts):
     def error():
         [group] = scenario.call("GET", "/api/prometheus/grafana/api/v1/rules", rule_uid="sole")["data"]["groups"]
         return group["rules"][0].get("lastError", "")
@@ -199,7 +253,12 @@ def test_series_that_only_a_failed_replica_has_leave_a_gap_in_another_target(sce
         rule = threshold_rule("sole", pair.uid, record={"metric": "copy", "from": "A", "target_datasource_uid": "elsewhere"})
         scenario.put_rules([rule | {"data": rule["data"][:1], "condition": ""}])
         wait_until(lambda: target.requests, 60, "a write", 0.3)
+        if restarts:
+            wait_until(lambda: "Only server 1" in error(), 90, "the server is stored", 0.3)
+            scenario.node.stop()
         pair.links[0].down()
+        if restarts:
+            scenario.node.start()
         wait_until(lambda: "Partial response" in error(), 60, "the gap", 0.3)
         scenario.call("DELETE", "/api/v1/provisioning/alert-rules/sole")
         scenario.call("DELETE", "/api/datasources/uid/elsewhere")

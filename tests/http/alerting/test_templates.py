@@ -19,12 +19,25 @@ def api(node):
     return node.api()
 
 
-def expand(api, text):
+def expand(api, text, alerts=ALERTS):
     """The result, or the error."""
-    body = {"name": "file", "template": '{{ define "t" }}' + text + "{{ end }}", "alerts": ALERTS}
+    body = {"name": "file", "template": '{{ define "t" }}' + text + "{{ end }}", "alerts": alerts}
     response = api("POST", "/api/alertmanager/grafana/config/api/v1/templates/test", json=body).json()
     [one] = response["results"] + response.get("errors", [])
     return one
+
+
+@pytest.mark.parametrize("reasons, title, heading", [
+    ([""], "[RESOLVED]", "**Resolved**"), (["MissingSeries"], "[RESOLVED]", "**Resolved**"),
+    (["Paused", "Paused"], "[RULE PAUSED]", "**Rule paused**"), (["RuleDeleted"], "[RULE DELETED]", "**Rule deleted**"),
+    ([None, "Updated"], "[FIRING:1, RULE CHANGED:1]", "**Rule changed**"), (["", "Paused", ""], "[ENDED]", "**Ended**")])
+def test_the_default_texts_say_resolved_only_of_alerts_that_have_recovered(api, reasons, title, heading):
+    alerts = [ALERTS[reason is not None] | {"labels": {**COMMON, "host": str(number)}, "generatorURL": "http://rule",
+                                            "annotations": {"grafana_state_reason": reason} if reason else {}}
+              for number, reason in enumerate(reasons)]
+    text = expand(api, '{{ template "default.title" . }}{{ template "default.message" . }}', alerts)["text"]
+    assert text.startswith(f"{title} Load") and heading in text
+    assert ("Source: " in text) == (reasons != ["RuleDeleted"])
 
 
 def test_a_provisioned_template_is_not_changed_with_the_whole_configuration(api):

@@ -63,6 +63,17 @@ def test_the_report_the_list_and_the_page_name_the_metrics_that_a_rule_needs(sce
 
 
 @pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("macro", ["$__range", "${__range_s}s"])
+def test_a_metric_is_checked_over_the_range_that_a_macro_stands_for(scenario, macro):
+    def warning(seconds):
+        rule = threshold_rule(f"max_over_time(old_total[{macro}]) > 5", uid="new")
+        rule["data"][0]["relativeTimeRange"]["from"] = seconds
+        return scenario.call("POST", "/api/alerting/preview", {"rule": rule}).get("warning", "")
+
+    assert (warning(7200), "gone since" in warning(600)) == ("", True)
+
+
+@pytest.mark.only_on("sqlite")
 def test_a_preview_names_an_unknown_metric_unless_the_source_cannot_tell(scenario):
     def warning(metric, source):
         return scenario.call("POST", "/api/alerting/preview", {"rule": threshold_rule(metric, source, uid="new")}).get("warning", "")

@@ -170,6 +170,28 @@ def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_restarts_of_the_only
     assert outage.statuses("locked") == ["firing", "resolved"]
 
 
+@pytest.mark.once_on("postgres")
+@pytest.mark.parametrize("count", [1, 2])
+def test_an_alert_that_fires_and_ends_under_a_lock_outlasts_moves_of_its_rule(make_outage, count):
+    outage = make_outage(count=count, rules=("locked", "other", "idle"), has_links=False)
+    outage.wait_for_states(3)
+    path = "/api/v1/provisioning/alert-rules/locked"
+
+    def wait_for_evaluations():
+        before = len(outage.source.asked)
+        wait_until(lambda: sum(each["query"] == "locked" for each in outage.source.asked[before:]) > 2 * count, 60, "evaluations", 0.5)
+
+    with locked_states(outage, ["locked"]):
+        outage.source.set(locked=9)
+        wait_until(lambda: "alert-states-unstored" in outage.warnings(), 60, "the warning", 1)
+        outage.source.set(locked=0)
+        wait_for_evaluations()
+        for group in "second", "third":
+            outage.scenario.call("PUT", path, outage.scenario.call("GET", path) | {"ruleGroup": group})
+            wait_for_evaluations()
+    assert outage.statuses("locked", 2) == ["firing", "resolved"]
+
+
 def test_locked_rows_hold_back_only_their_own_rules(make_outage):
     locked, others = [f"locked-{number}" for number in range(3)], [f"other-{number}" for number in range(7)]
     outage = make_outage(count=1, rules=locked + others, has_links=False)
