@@ -138,6 +138,8 @@ describe('routing', () => {
   })
 
   it('previews routing with unsaved policies, and keeps them if another user saved first', async () => {
+    await follow(page, 'Templates') // so that Back stays in this document
+    await page.locator('a[href$="alerting/routes"]:visible').first().click()
     await press(page, 'Add policy')
     await fill(page, { Label: 'team', Value: 'web' })
     await field(page, 'Contact point').selectOption('ops')
