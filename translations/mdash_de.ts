@@ -10585,10 +10585,6 @@
         <source>Test notification sent, but a template has a problem</source>
         <translation>Testbenachrichtigung gesendet, aber eine Vorlage hat ein Problem</translation>
     </message>
-    <message id="alerting.backToPolicies">
-        <source>Back to policies</source>
-        <translation>Zurück zu den Richtlinien</translation>
-    </message>
     <message id="alerting.leave">
         <source>Leave</source>
         <translation>Verlassen</translation>
@@ -21752,16 +21748,6 @@ Browser: %3</translation>
         <translation>vorbei, bevor eine Benachrichtigung zugestellt wurde</translation>
     </message>
     <message>
-        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
-        <comment>history.resolvedDisabled</comment>
-        <translation>Gemeldet, dass er ausgelöst, aber nicht, dass er behoben ist: Entwarnungen sind für diese Integration ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
-        <comment>history.resolvedMuted</comment>
-        <translation>Noch nicht gemeldet, dass er behoben ist: Der Zeitplan „%1“ unterdrückt Benachrichtigungen</translation>
-    </message>
-    <message>
         <source>Not notified: the policies route it to %1, not to %2.</source>
         <comment>history.routedElsewhere</comment>
         <translation>Nicht gemeldet: Die Richtlinien leiten ihn an %1, nicht an %2.</translation>
@@ -21792,19 +21778,9 @@ Browser: %3</translation>
         <translation>Nicht gemeldet: Er ist %1</translation>
     </message>
     <message>
-        <source>Not notified: it was %1, and resolved at %2</source>
-        <comment>history.suppressedUntilResolved</comment>
-        <translation>Nicht gemeldet: Er war %1 und wurde am %2 behoben</translation>
-    </message>
-    <message>
         <source>that it is firing</source>
         <comment>history.thatItFires</comment>
         <translation>Meldung „ausgelöst“</translation>
-    </message>
-    <message>
-        <source>that it resolved</source>
-        <comment>history.thatItResolved</comment>
-        <translation>Meldung „behoben“</translation>
     </message>
     <message>
         <source>%1, and unchanged since</source>
@@ -23105,11 +23081,6 @@ Browser: %3</translation>
         <source>the receiver returned %1: %2</source>
         <comment>integrations.receiverStatusWithBody</comment>
         <translation>der Empfänger antwortete mit %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 resolved</source>
-        <comment>integrations.resolvedCount</comment>
-        <translation>%1 behoben</translation>
     </message>
     <message>
         <source>expected a Slack webhook URL, or a token and a recipient</source>
@@ -33051,6 +33022,46 @@ Browser: %3</translation>
         <comment>provisioning.removalWaits</comment>
         <translation>die Integration %1 bleibt im Kontaktpunkt %2, bis die Dateien keinen Fehler mehr enthalten</translation>
     </message>
+    <message>
+        <source>Only server %1 has some series</source>
+        <comment>evaluation.soleReplica</comment>
+        <translation>Nur Server %1 hat einige Reihen</translation>
+    </message>
+    <message>
+        <source>Notified that it fired, but not that it ended: resolved notifications are disabled for this integration</source>
+        <comment>history.resolvedDisabled</comment>
+        <translation>Gemeldet, dass er ausgelöst, aber nicht, dass er beendet ist: Entwarnungen sind für diese Integration ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Not yet notified that it ended: the time interval &quot;%1&quot; suppresses notifications</source>
+        <comment>history.resolvedMuted</comment>
+        <translation>Noch nicht gemeldet, dass er beendet ist: Der Zeitplan „%1“ unterdrückt Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Not notified: it was %1, and ended at %2</source>
+        <comment>history.suppressedUntilResolved</comment>
+        <translation>Nicht gemeldet: Er war %1 und endete am %2</translation>
+    </message>
+    <message>
+        <source>that it ended</source>
+        <comment>history.thatItResolved</comment>
+        <translation>Meldung „beendet“</translation>
+    </message>
+    <message>
+        <source>the forwarding of alerts to the external Alertmanager &quot;%1&quot;</source>
+        <comment>import.lacksForwarding</comment>
+        <translation>die Weiterleitung von Alarmen an den externen Alertmanager „%1“</translation>
+    </message>
+    <message>
+        <source>the shadow mode that keeps &quot;%1&quot; from sending notifications</source>
+        <comment>import.lacksShadowMode</comment>
+        <translation>der Schattenmodus, in dem „%1“ keine Benachrichtigungen sendet</translation>
+    </message>
+    <message>
+        <source>%1 is not deleted while an entry that may replace it has a mistake</source>
+        <comment>provisioning.deletionWaits</comment>
+        <translation>%1 wird nicht gelöscht, solange ein möglicher Ersatz einen Fehler enthält</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -34808,14 +34819,6 @@ Browser: %3</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Your changes are not saved.</source>
-        <translation>Ihre Änderungen sind nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>Änderungen verwerfen</translation>
     </message>
     <message>
         <source>Line %1 is not valid JSON: %2</source>
@@ -40765,14 +40768,6 @@ Browser: %3</translation>
         <source>Overwrite</source>
         <translation>Überschreiben</translation>
     </message>
-    <message>
-        <source>Your changes are not saved.</source>
-        <translation>Ihre Änderungen sind nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>Änderungen verwerfen</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::RoutingForm</name>
@@ -41535,6 +41530,22 @@ Browser: %3</translation>
     <message>
         <source>The address has changed. Enter %1 again, so that it goes only where you intend.</source>
         <translation>Die Adresse hat sich geändert. Geben Sie %1 erneut ein, damit es nur dorthin gelangt, wohin es soll.</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Wird getestet …</translation>
+    </message>
+    <message>
+        <source>Test passed.</source>
+        <translation>Test erfolgreich.</translation>
+    </message>
+    <message>
+        <source>Test failed.</source>
+        <translation>Test fehlgeschlagen.</translation>
     </message>
 </context>
 <context>

@@ -10524,10 +10524,6 @@
         <source>Test notification sent, but a template has a problem</source>
         <translation>测试通知已发送，但模板存在问题</translation>
     </message>
-    <message id="alerting.backToPolicies">
-        <source>Back to policies</source>
-        <translation>返回策略</translation>
-    </message>
     <message id="alerting.leave">
         <source>Leave</source>
         <translation>离开</translation>
@@ -21686,16 +21682,6 @@ IP 地址：%2
         <translation>在通知送达之前就已结束</translation>
     </message>
     <message>
-        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
-        <comment>history.resolvedDisabled</comment>
-        <translation>已通知触发，但未通知恢复：此集成已禁用恢复通知</translation>
-    </message>
-    <message>
-        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
-        <comment>history.resolvedMuted</comment>
-        <translation>尚未通知恢复：时间表“%1”抑制了通知</translation>
-    </message>
-    <message>
         <source>Not notified: the policies route it to %1, not to %2.</source>
         <comment>history.routedElsewhere</comment>
         <translation>未通知：策略将其路由到 %1，而不是 %2。</translation>
@@ -21726,19 +21712,9 @@ IP 地址：%2
         <translation>未通知：该告警%1</translation>
     </message>
     <message>
-        <source>Not notified: it was %1, and resolved at %2</source>
-        <comment>history.suppressedUntilResolved</comment>
-        <translation>未通知：该告警当时%1，并于 %2 恢复</translation>
-    </message>
-    <message>
         <source>that it is firing</source>
         <comment>history.thatItFires</comment>
         <translation>触发通知</translation>
-    </message>
-    <message>
-        <source>that it resolved</source>
-        <comment>history.thatItResolved</comment>
-        <translation>恢复通知</translation>
     </message>
     <message>
         <source>%1, and unchanged since</source>
@@ -23039,11 +23015,6 @@ IP 地址：%2
         <source>the receiver returned %1: %2</source>
         <comment>integrations.receiverStatusWithBody</comment>
         <translation>接收方返回 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 resolved</source>
-        <comment>integrations.resolvedCount</comment>
-        <translation>%1 个已恢复</translation>
     </message>
     <message>
         <source>expected a Slack webhook URL, or a token and a recipient</source>
@@ -32985,6 +32956,46 @@ IP 地址：%2
         <comment>provisioning.removalWaits</comment>
         <translation>集成 %1 会保留在联络点 %2 中，直到文件不再有错误</translation>
     </message>
+    <message>
+        <source>Only server %1 has some series</source>
+        <comment>evaluation.soleReplica</comment>
+        <translation>某些序列仅存在于服务器 %1</translation>
+    </message>
+    <message>
+        <source>Notified that it fired, but not that it ended: resolved notifications are disabled for this integration</source>
+        <comment>history.resolvedDisabled</comment>
+        <translation>已通知触发，但未通知结束：此集成已禁用恢复通知</translation>
+    </message>
+    <message>
+        <source>Not yet notified that it ended: the time interval &quot;%1&quot; suppresses notifications</source>
+        <comment>history.resolvedMuted</comment>
+        <translation>尚未通知结束：时间表“%1”抑制了通知</translation>
+    </message>
+    <message>
+        <source>Not notified: it was %1, and ended at %2</source>
+        <comment>history.suppressedUntilResolved</comment>
+        <translation>未通知：该告警当时%1，并于 %2 结束</translation>
+    </message>
+    <message>
+        <source>that it ended</source>
+        <comment>history.thatItResolved</comment>
+        <translation>结束通知</translation>
+    </message>
+    <message>
+        <source>the forwarding of alerts to the external Alertmanager &quot;%1&quot;</source>
+        <comment>import.lacksForwarding</comment>
+        <translation>向外部 Alertmanager“%1”转发告警</translation>
+    </message>
+    <message>
+        <source>the shadow mode that keeps &quot;%1&quot; from sending notifications</source>
+        <comment>import.lacksShadowMode</comment>
+        <translation>使“%1”不发送通知的影子模式</translation>
+    </message>
+    <message>
+        <source>%1 is not deleted while an entry that may replace it has a mistake</source>
+        <comment>provisioning.deletionWaits</comment>
+        <translation>可能取代 %1 的条目有错误，因此暂不删除它</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -34742,14 +34753,6 @@ IP 地址：%2
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Your changes are not saved.</source>
-        <translation>您的更改尚未保存。</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>放弃更改</translation>
     </message>
     <message>
         <source>Line %1 is not valid JSON: %2</source>
@@ -40699,14 +40702,6 @@ IP 地址：%2
         <source>Overwrite</source>
         <translation>覆盖</translation>
     </message>
-    <message>
-        <source>Your changes are not saved.</source>
-        <translation>您的更改尚未保存。</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>放弃更改</translation>
-    </message>
 </context>
 <context>
     <name>mdash::console::RoutingForm</name>
@@ -41469,6 +41464,22 @@ IP 地址：%2
     <message>
         <source>The address has changed. Enter %1 again, so that it goes only where you intend.</source>
         <translation>地址已更改。请重新输入 %1，以确保它只发送到您指定的位置。</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>正在测试…</translation>
+    </message>
+    <message>
+        <source>Test passed.</source>
+        <translation>测试通过。</translation>
+    </message>
+    <message>
+        <source>Test failed.</source>
+        <translation>测试失败。</translation>
     </message>
 </context>
 <context>
