@@ -525,7 +525,7 @@ AlertInstances takeReplaced(const PreparedRule &rule, AlertInstances &before, co
         if (created.contains(hash) || returned.contains(hash))
             continue;
         const bool isOutdated = hasOutdatedLabels(rule, one);
-        const bool awaitsSuccessor = one.isFiring() && (one.reason == "Updated" || (isOutdated && isUnknown));
+        const bool awaitsSuccessor = one.isFiring() && (one.reason == "Updated" || ((isOutdated || hasOtherSeries) && isUnknown));
         if (rule.settings.recording || isOfSource(one) || (!awaitsSuccessor && (hasOtherSeries || isOutdated)))
             replaced.insert(before.extract(hash));
     }

@@ -346,6 +346,21 @@ private Q_SLOTS:
         QCOMPARE(m_instances.at(earlier).reason, "Updated");
     }
 
+    void anAlertThatLosesALabel_staysWhileAReplicaIsUnknown()
+    {
+        m_rule.labels["team"] = "db";
+        at(10, {"a"});
+        const std::string earlier = instanceOf("host", "a")->labelsHash;
+        m_rule.labels.erase("team");
+        const PreparedRule edited(m_rule);
+        AlertOutcome outcome = found(edited, fromEpochMillis(20'000), {"b"}, {});
+        outcome.servers.resize(2);
+        outcome.servers.back().isKnown = true;
+        outcome.series.front().verdicts = {AlertOutcome::Verdict::Absent, AlertOutcome::Verdict::True};
+        follow(advanceChanged(edited, m_instances, outcome));
+        QCOMPARE(m_instances.at(earlier).state, AlertState::Alerting);
+    }
+
     void changedRule_neverEndsOrRestartsAnAlertWhoseConditionHolds()
     {
         for (quint32 seed = 1; seed <= 50; ++seed) {
