@@ -179,7 +179,11 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
     const NotificationRoute removed{.uid = group.routeUid, .groupInterval = std::min<Millis>(config.root.groupInterval, 30s)};
     // The owner of a rule moves its active alerts. The others are still owed to the integrations that hold them.
     const auto hasLeft = [&](const AlertInstance &each) { return !each.isFiring() || group.departed.contains(instanceHashOf(each)); };
-    if (!route && !group.instances.empty() && std::ranges::all_of(group.instances, hasLeft))
+    const auto isPending = [](const NotificationLogEntry &each) {
+        return each.isInFlight() || (each.last && each.last->state == NotificationState::Queued);
+    };
+    const bool hasWork = !group.instances.empty() || std::ranges::any_of(group.logEntries, isPending);
+    if (!route && hasWork && std::ranges::all_of(group.instances, hasLeft))
         route = &removed;
     if (!route) {
         writer.addWithoutRoute(group);

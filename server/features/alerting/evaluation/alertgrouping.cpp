@@ -183,14 +183,17 @@ Result<void> AlertGrouping::touch(TimePoint tick)
     return {};
 }
 
-/// A retry that lists an alert could arrive after what the alert's new group sends. The next flush notifies what is still owed.
+/// A retry that lists an alert could arrive after what the alert's new group sends. The next flush notifies what is still owed, and
+/// withdraws a notification that is in flight now and fails.
 static Result<void> withdrawQueued(Database &database, const std::string &groupId, NotificationLogEntry &entry, quint64 instance)
 {
     const bool isQueued = entry.last && entry.last->state == NotificationState::Queued;
-    if (!isQueued || !(entry.notified.has(instance) || entry.last->notifiedSet.has(instance)))
+    if (!(isQueued || entry.isInFlight()) || !(entry.notified.has(instance) || entry.last->notifiedSet.has(instance)))
         return {};
-    entry.last->state = NotificationState::Superseded;
-    TRY(OutboxStore(database).supersedePending(groupId, entry.integrationUid));
+    if (isQueued) {
+        entry.last->state = NotificationState::Superseded;
+        TRY(OutboxStore(database).supersedePending(groupId, entry.integrationUid));
+    }
     return database.defer(u"UPDATE alert_group SET next_flush_at = DBNOW, slot_at = 0 WHERE group_id = ? AND next_flush_at > DBNOW"_s,
                           {SqlValue::text(groupId)});
 }

@@ -4,6 +4,7 @@
 #include "base/timestamp.h"
 #include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/outbox/equalalerts.h"
+#include "features/alerting/routing/integrationsettings.h"
 
 #include <algorithm>
 #include <array>
@@ -81,6 +82,7 @@ struct RecipientRole
 //    |--------------|------------------------------|--------------------------------------------------------|
 //    | yes          | has the same firing alerts   | it is kept and no new one is written; reason InFlight  |
 //    | yes          | has other firing alerts      | the new one supersedes it                              |
+//    | no           | lists an alert that has left | it is superseded without a successor                   |
 //    | no           | had an ambiguous attempt     | it is retried until that is resolved; reason InFlight  |
 //    | no           | had none                     | it is superseded without a successor                   |
 //
@@ -88,7 +90,8 @@ struct RecipientRole
 // has been undelivered for the fallback delay. Between scheduled flushes, only active fallbacks are decided.
 //
 // An integration that the route no longer uses gets one notification that resolves all it holds (reason Rerouted), if resolved
-// notifications are on. A resolved alert leaves the group once no integration holds it or is about to.
+// notifications are on. That waits while an alert fires, if it would close the incident of an integration that the route uses now. A
+// resolved alert leaves the group once no integration holds it or is about to.
 //
 // An alert that is routed elsewhere, see Departure, exists only for integrations with incidents. It is listed only if they hold it, is
 // never new or a reason to repeat, and leaves the group once none holds it.
@@ -131,7 +134,7 @@ public:
 
     [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const NotificationLogEntry &logEntry,
                                              const RecipientRole &role);
-    [[nodiscard]] IntegrationFlush retract(const Integration &integration, const NotificationLogEntry &logEntry);
+    [[nodiscard]] IntegrationFlush retract(const Integration &integration, const NotificationLogEntry &logEntry, bool sharesIncident);
     [[nodiscard]] std::vector<std::size_t> removable() const;
 
 private:
@@ -273,7 +276,7 @@ void FlushPlanner::write(IntegrationFlush &flush, const NotificationLogEntry &lo
     const bool isQueued = logEntry.last && logEntry.last->state == NotificationState::Queued;
     keep(receiverState.active);
     keep(content.notifiedSet);
-    if (isQueued && logEntry.last->notifiedSet == content.notifiedSet) {
+    if (isQueued && logEntry.last->notifiedSet == content.notifiedSet && !logEntry.last->isOfOtherGroup) {
         flush.reason = FlushReason::InFlight;
         return;
     }
@@ -289,7 +292,9 @@ void FlushPlanner::skipNotification(IntegrationFlush &flush, const NotificationL
                                     const NotifiedSet &nextActive)
 {
     if (logEntry.last && logEntry.last->state == NotificationState::Queued) {
-        if (logEntry.last->ambiguousAttempts > 0) { // it may have arrived, so it is retried until delivery is confirmed
+        const auto hasLeft = [this](const auto &entry) { return std::ranges::count(m_hashes, entry.first) == 0; };
+        const bool isOutdated = std::ranges::any_of(logEntry.last->notifiedSet.entries(), hasLeft);
+        if (logEntry.last->ambiguousAttempts > 0 && !isOutdated) { // it may have arrived, so it is retried until delivery is confirmed
             flush.reason = FlushReason::InFlight;
             keep(receiverState.active);
             return;
@@ -374,7 +379,7 @@ IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const N
 }
 
 /// For an integration that the group's route no longer uses: resolves all alerts that it holds as firing.
-IntegrationFlush FlushPlanner::retract(const Integration &integration, const NotificationLogEntry &logEntry)
+IntegrationFlush FlushPlanner::retract(const Integration &integration, const NotificationLogEntry &logEntry, bool sharesIncident)
 {
     IntegrationFlush flush{.integrationUid = integration.uid, .reason = FlushReason::Rerouted};
     if (m_input.isIsolated) {
@@ -388,6 +393,11 @@ IntegrationFlush FlushPlanner::retract(const Integration &integration, const Not
         return flush;
     }
     const ReceiverState receiverState = receiverStateOf(integration, logEntry);
+    if (sharesIncident && std::ranges::any_of(m_input.instances, &AlertInstance::isFiring)) {
+        keep(receiverState.active);
+        flush.supersedesLast = logEntry.last && logEntry.last->state == NotificationState::Queued;
+        return flush;
+    }
     NotificationContent content;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
         if (!receiverState.compared.has(m_hashes[i]) || isHiddenFrom(integration, i))
@@ -439,6 +449,19 @@ QString fallbackReason(const Integration &integration, const NotificationLogEntr
     if (hasPendingNotification(logEntry) && timestamp - logEntry.last->waitingSince >= *integration.fallbackAfter)
         return u"not delivered for %1"_s.arg(QString::fromStdString(formatDuration(*integration.fallbackAfter)));
     return {};
+}
+
+/// Whether a resolution that @p one sends for a group may close what @p other has opened for it. Without required settings, as for SNS,
+/// the destinations cannot be compared.
+bool haveSameIncidents(const Integration &one, const Integration &other)
+{
+    const IntegrationSettings first(one), second(other);
+    const IntegrationType &type = first.type();
+    const auto isEqual = [&](const IntegrationOption &option) {
+        return !(option.isRequired || option.isUrl()) || first.text(option.name) == second.text(option.name);
+    };
+    return one.type == other.type && (type.holdsIncidents() || type.isAlertmanager) &&
+           std::ranges::any_of(type.options, &IntegrationOption::isRequired) && std::ranges::all_of(type.options, isEqual);
 }
 
 /// Adds one entry to the plan for each of @p recipients.
@@ -546,7 +569,8 @@ FlushPlan decide(const FlushInput &input)
         if (std::ranges::any_of(recipients, [&](const Recipient &each) { return each.integration.uid == other.integrationUid; }))
             continue;
         if (const Integration *integration = findIntegration(input.config, other.integrationUid).second) {
-            IntegrationFlush flush = decision.retract(*integration, other);
+            const auto isSameService = [&](const Recipient &each) { return haveSameIncidents(*integration, each.integration); };
+            IntegrationFlush flush = decision.retract(*integration, other, std::ranges::any_of(recipients, isSameService));
             if (flush.message || flush.notified || flush.supersedesLast || flush.reason == FlushReason::InFlight)
                 plan.integrations.push_back(std::move(flush));
         } else if (other.last && other.last->state == NotificationState::Queued) {

@@ -22,6 +22,7 @@ struct LastNotification
     TimePoint decidedAt{};
     NotifiedSet notifiedSet;
     TimePoint waitingSince{}; // when it was created, or the first notification that it superseded
+    bool isOfOtherGroup = false; // it was in flight when its alerts moved here; that group withdraws it if it fails
 };
 
 /// What one integration has been notified of for a group: a row of alert_told and the notification that it refers to.

@@ -13,8 +13,20 @@ const DeclaredTables notificationLogTables{{u"alert_told"_s, Copied::Writable, A
 
 Result<NotificationLogStore::ByGroup> NotificationLogStore::ofGroups(const SqlValues &groupIds)
 {
-    static constexpr Columns columns({"t.group_id", "t.integration_uid", "t.seq", "t.told", "t.told_at", "o.nkey", "o.state", "o.fence",
-                                      "o.amb", "o.config_version", "o.decided_at", "o.tells", "o.waiting_since"});
+    static constexpr Columns columns({"t.group_id",
+                                      "t.integration_uid",
+                                      "t.seq",
+                                      "t.told",
+                                      "t.told_at",
+                                      "o.nkey",
+                                      "o.state",
+                                      "o.fence",
+                                      "o.amb",
+                                      "o.config_version",
+                                      "o.decided_at",
+                                      "o.tells",
+                                      "o.waiting_since",
+                                      {"sender", "o.group_id"}});
     ByGroup entries;
     const auto read = [&](const Row &row) {
         const auto timeIn = [&](int column) { return fromEpochMillis(row.integer(column)); };
@@ -31,7 +43,8 @@ Result<NotificationLogStore::ByGroup> NotificationLogStore::ofGroups(const SqlVa
                 .configVersion = row.integer(columns["config_version"]),
                 .decidedAt = timeIn(columns["decided_at"]),
                 .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
-                .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0 ? columns["waiting_since"] : columns["decided_at"])};
+                .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0 ? columns["waiting_since"] : columns["decided_at"]),
+                .isOfOtherGroup = row.utf8(columns["sender"]) != row.utf8(columns["group_id"])};
         entries[row.utf8(columns["group_id"])].push_back(std::move(logEntry));
     };
     TRY(selectByKeys(m_database,
@@ -82,7 +95,9 @@ Result<void> NotificationLogStore::move(const std::string &from, const std::stri
             continue;
         const auto there = std::ranges::find(present, known.integrationUid, &NotificationLogEntry::integrationUid);
         const bool isNew = there == present.end();
-        const auto withMoved = [&, active = known.activeAlerts()](NotifiedSet held) {
+        const bool isInDoubt = !isNew && known.isInFlight(); // only a new group can wait for the result
+        const NotifiedSet active = isInDoubt ? known.notified.mergeUnconfirmed(known.last->notifiedSet) : known.activeAlerts();
+        const auto withMoved = [&](NotifiedSet held) {
             for (const quint64 instance : instances) {
                 if (active.has(instance))
                     held.add(instance, active.isConfirmed(instance));

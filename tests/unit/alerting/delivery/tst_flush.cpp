@@ -334,6 +334,33 @@ private Q_SLOTS:
         QCOMPARE(scenario.flush().integrations.size(), std::size_t(1));
     }
 
+    void formerReceiver_closesNoIncidentThatTheNewOneHasOpen()
+    {
+        const auto pager = [](const QString &uid, const char *key) {
+            return Integration{.uid = uid, .type = "pagerduty", .secrets = {{"integrationKey", Secret(key)}}};
+        };
+        Scenario scenario;
+        scenario.config.contactPoints = {
+            {u"team"_s, {pager(u"hook"_s, "one")}}, {u"same"_s, {pager(u"same"_s, "one")}}, {u"other"_s, {pager(u"other"_s, "two")}}};
+        scenario.fire("a");
+        scenario.notify();
+        scenario.config.root.receiver = u"other"_s;
+        QVERIFY(scenario.flush().integrations.at(1).message->isResolved());
+        scenario.config.root.receiver = u"same"_s;
+        QCOMPARE(scenario.flush().integrations.size(), std::size_t(1));
+        scenario.resolve("a");
+        QVERIFY(scenario.flush().integrations.at(1).message->isResolved());
+    }
+
+    void retry_isWithdrawnIfItsAlertHasLeftTheGroup()
+    {
+        Scenario scenario;
+        scenario.fire("a");
+        scenario.notify(NotificationState::Queued, 1);
+        scenario.instances.clear();
+        QVERIFY(scenario.decided().supersedesLast);
+    }
+
     void removedReceiver_cancelsItsQueuedNotification()
     {
         Scenario scenario;
