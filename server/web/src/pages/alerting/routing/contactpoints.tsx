@@ -4,6 +4,7 @@ import {
   getConfig,
   listDeliveries,
   listNotifiers,
+  type Config,
   type ContactPoint,
   type Deliveries,
   type Integration,
@@ -38,11 +39,18 @@ const BLANK: ContactPoint = { name: '', grafana_managed_receiver_configs: [NEW_I
 
 export const integrationsOf = (contactPoint: ContactPoint): Integration[] => contactPoint.grafana_managed_receiver_configs
 
+/** A colleague may have renamed it. */
+function presentFormOf(point: ContactPoint, { alertmanager_config: { receivers } }: Config): ContactPoint | undefined {
+  const isKept = ({ uid }: Integration): boolean => integrationsOf(point).some((one) => one.uid === uid)
+  return receivers.find((one) => one.name === point.name) ?? receivers.find((one) => point.name && integrationsOf(one).some(isKept))
+}
+
 /** Renaming also updates the policies and fallbacks that use the old name. */
-const contactPointEdit = (name: string, next: ContactPoint | undefined): ConfigEdit => ({
-  part: (config) => config.alertmanager_config.receivers.find((one) => one.name === name),
+const contactPointEdit = (point: ContactPoint, next: ContactPoint | undefined): ConfigEdit => ({
+  part: (config) => presentFormOf(point, config),
   apply: (config) => {
     const { receivers, route } = config.alertmanager_config
+    const { name } = presentFormOf(point, config) ?? point
     const all = putAt(
       receivers,
       receivers.findIndex((one) => one.name === name),
@@ -112,7 +120,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
           calls={Object.entries(config.value?.template_files ?? {}).flatMap(([name, content]) => templateCalls(name, content))}
           names={routing.receivers.map((one) => one.name)}
           notifiers={notifiers}
-          save={(next) => editConfig(config, contactPointEdit(edited.name, next))}
+          save={(next) => editConfig(config, contactPointEdit(edited, next))}
           onClose={() => setEdited(undefined)}
         />
       )}
@@ -151,7 +159,7 @@ function ContactPointCard({
           isUsed={isUsed}
           warning={warning}
           onEdit={onEdit}
-          onDelete={() => editConfig(config, contactPointEdit(name, undefined))}
+          onDelete={() => editConfig(config, contactPointEdit(contactPoint, undefined))}
         />
       }
     >
