@@ -3,6 +3,7 @@
 #include "api/codec/describedjson.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/alerting/integrationtypes/integrationtypes.h"
 #include "features/alerting/routing/affectedrouting.h"
 #include "features/alerting/routing/inhibitrules.h"
 #include "features/alerting/routing/policytrees.h"
@@ -18,11 +19,12 @@ namespace {
 
 /// Organisation, kind, key, name, fields, the uid of the folder that decides about access, and the id of a dashboard.
 const QString plannedObjectsSql = uR"(
-    SELECT org_id, 'data-source', uid, name, json_object('name', name, 'type', type, 'access', access, 'url', url, 'user', user_name,
-        'database', database_name, 'basicAuth', basic_auth, 'basicAuthUser', basic_auth_user, 'withCredentials', with_credentials,
+    SELECT org_id, 'data-source', uid, name, json_patch(json_object('name', name, 'type', type, 'access', access, 'url', url,
+        'user', user_name, 'database', database_name, 'basicAuth', basic_auth, 'basicAuthUser', basic_auth_user, 'withCredentials', with_credentials,
         'isDefault', is_default, 'jsonData', json_data, 'editable', read_only,
-        'secureJsonData', (SELECT group_concat(hex(sealed)) FROM data_source_secret WHERE data_source_id = s.id),
-        'correlations', (SELECT group_concat(uid) FROM correlation WHERE source_id = s.id)), '', 0 FROM data_source s
+        'correlations', (SELECT group_concat(uid) FROM correlation WHERE source_id = s.id)),
+        (SELECT json_group_object('secureJsonData.' || e.name, hex(e.sealed)) FROM data_source_secret e WHERE e.data_source_id = s.id)),
+        '', 0 FROM data_source s
     UNION ALL SELECT org_id, 'folder', uid, title, json_object('title', title, 'folder', parent_uid), uid, 0 FROM folder
     UNION ALL SELECT org_id, 'dashboard', uid, title, json_object('title', title, 'folder', folder_uid, 'content', version,
         'provenance', p.provider, 'allowUiUpdates', p.allows_changes, 'isEdited', p.provider IS NOT NULL AND updated_by <> 0), folder_uid, id
@@ -90,19 +92,32 @@ Labels labelsAfterEdit(Labels labels, const AlertRule &before, const AlertRule &
     return labels;
 }
 
-/// The settings that say who gets a notification, as opposed to how it looks.
+/// A setting may decide who gets a notification, unless it is known to decide only how that looks, or how it is sent.
+bool mayAddress(const IntegrationType &type, std::string_view name)
+{
+    using enum IntegrationOption::Kind;
+    static const QRegularExpression harmless(
+        u"^(.*(title|text|icon|image|thumb|avatar|author|footer|emoji|sound|priority|password|authorization).*|client(_url)?|color|fallback"
+        "|description|details|message|severity|subject|summary|username)$"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const IntegrationOption *option = type.option(name);
+    if (!option || isDeliverySetting(name) || isProxySetting(name) || fromUtf8(name).contains(harmless))
+        return false;
+    return std::ranges::count(std::array{Number, Duration, Switch, Choice, LongTemplate, TemplateJson}, option->kind) == 0 ||
+           option->isRequired;
+}
+
 QString destinationOf(const Integration &integration)
 {
-    static const QRegularExpression addressing(u"^(url|addresses|recipient|chat_?id|topic|.*(webhook|api|endpoint|broker)_?url|.*key)$"_s,
-                                               QRegularExpression::CaseInsensitiveOption);
+    const IntegrationType &type = integrationTypeOf(integration.type);
     QStringList parts{integration.uid, fromUtf8(integration.type)};
     const auto settings = JsonDocument::parse(integration.settings);
     for (const JsonMember &member : settings ? settings->root().members() : std::vector<JsonMember>()) {
-        if (fromUtf8(member.key).contains(addressing))
+        if (mayAddress(type, member.key))
             parts.append(fromUtf8(member.value.json()));
     }
     for (const auto &[name, secret] : integration.secrets) {
-        if (fromUtf8(name).contains(addressing))
+        if (mayAddress(type, name))
             parts.append(QString::fromUtf8(secret.reveal()));
     }
     return parts.join(QChar::Null);
@@ -154,7 +169,7 @@ QStringList differingFields(const std::string &before, const std::string &after)
     QStringList names;
     for (const auto &[name, sides] : values) {
         if (sides[0] != sides[1] && name != "isEdited")
-            names.append(fromUtf8(name));
+            names.append(fromUtf8(sides[1].empty() && name.starts_with("secureJsonData.") ? name + " (removed)" : name));
     }
     return names;
 }

@@ -3,6 +3,7 @@ import copy
 
 import pytest
 
+from ports import wait_until
 from provisioned import V1, Site, hook, objects_of, plan, rule
 from receiver import Receiver
 
@@ -143,3 +144,35 @@ def test_the_plan_names_what_a_new_uid_or_a_reused_name_of_a_data_source_breaks(
     assert broken_by({"name": "Old"}, successor) == ["By name"]
     site.source["name"] = "Old"
     assert site.apply() == [] and broken_by({}, successor) == ["By name"]
+
+
+@pytest.mark.parametrize("key", ["basicAuthPasword", "basicauthpassword"])
+def test_a_misspelt_secret_does_not_replace_the_working_one(site, key):
+    site.source["secureJsonData"] = {key: "$SECRET"}
+    assert any(key in each and "did you mean basicAuthPassword" in each for each in plan(site.node, site.files)["mistakes"])
+    assert site.apply() and site.get("/api/datasources/uid/metrics")["secureJsonFields"] == {"basicAuthPassword": True}
+
+
+def test_the_plan_names_a_removed_secret_and_accepts_those_of_plugins(site):
+    site.source["secureJsonData"] = {"apiKey": "a", "appKey": "b", "httpHeaderValue12": "c"}
+    planned = plan(site.node, site.files)
+    assert planned["mistakes"] == [] and "secureJsonData.basicAuthPassword (removed)" in planned["changes"][0]["fields"]
+
+
+def test_a_refused_deletion_names_its_file_and_line(site):
+    del site.points[1]
+    site.files["alerting/gone.yaml"] = {"deleteContactPoints": [{"uid": "room"}]}
+    assert [each for each in site.apply() if "gone.yaml" in each and "line 2" in each]
+
+
+@pytest.mark.parametrize("kind, settings, address, text", [
+    ("kafka", {"kafkaRestProxy": "http://127.0.0.1:9", "kafkaTopic": "a"}, "kafkaTopic", "description"),
+    ("webex", {"api_url": "http://127.0.0.1:9", "bot_token": "t", "room_id": "a"}, "room_id", "message")])
+def test_the_plan_lists_the_firing_alerts_of_a_new_address_but_not_of_a_new_text(site, kind, settings, address, text):
+    site.points[1]["receivers"] = [{"uid": "room", "type": kind, "settings": settings}]
+    assert site.apply() == []
+    wait_until(lambda: len(site.get("/api/alertmanager/grafana/api/v2/alerts")) == 2, 30, "both rules fire", 0.3)
+    site.points[1]["receivers"][0]["settings"] = settings | {text: "other"}
+    assert plan(site.node, site.files)["alerts"] == []
+    site.points[1]["receivers"][0]["settings"] = settings | {address: "other"}
+    assert [each["after"] for each in plan(site.node, site.files)["alerts"]] == [[f"chat ({kind} room) at a new address"]]

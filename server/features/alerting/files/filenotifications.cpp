@@ -37,11 +37,11 @@ public:
         for (const auto &[wanted, yaml] : items("inhibitionRules"))
             readInhibitRules(*wanted, yaml);
         for (const auto &[wanted, yaml] : items("deleteContactPoints"))
-            append(wanted->deletedIntegrations, take(yaml["uid"].text(), yaml));
+            readDeletion(*wanted, wanted->deletedIntegrations, yaml, "uid");
         for (const auto &[wanted, yaml] : items("deleteMuteTimes"))
-            append(wanted->deletedMuteTimings, take(yaml["name"].text(), yaml));
+            readDeletion(*wanted, wanted->deletedMuteTimings, yaml, "name");
         for (const auto &[wanted, yaml] : items("deleteTemplates"))
-            append(wanted->deletedTemplates, take(yaml["name"].text(), yaml));
+            readDeletion(*wanted, wanted->deletedTemplates, yaml, "name");
         for (const YamlValue &yaml : m_unread.list(m_file.path, m_file.content["resetPolicies"])) {
             if (const auto orgId = take(yaml.integer(1), yaml))
                 m_all[OrgId{*orgId}].resetsPolicies = true;
@@ -168,6 +168,14 @@ private:
                 origin.doubt = doubt;
             warnAboutFileIntegration(origin, *name, *draft, receiver, m_unread.rules());
             wanted.integrations.push_back({*name, *std::move(draft), origin, hasUid});
+        }
+    }
+
+    void readDeletion(FileNotifications &wanted, QStringList &list, const YamlValue &yaml, const char *key)
+    {
+        if (const auto name = take(yaml[key].text(), yaml)) {
+            list.append(*name);
+            wanted.deletionOrigins.insert(*name, EntryOrigin::of(m_file.path, yaml));
         }
     }
 

@@ -37,6 +37,7 @@ struct FileNotifications
     std::optional<std::vector<InhibitRule>> inhibitRules;
     bool hasUnreadInhibitRules = false;
     QStringList deletedIntegrations, deletedMuteTimings, deletedTemplates; // by uid, name, name
+    QHash<QString, EntryOrigin> deletionOrigins; // by any of those
 
     /// Creates missing contact points, even one whose integrations are all invalid, so that policies that refer to it can be applied.
     void putEmptyContactPoints(NotificationDocument &document) const;

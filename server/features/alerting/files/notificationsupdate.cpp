@@ -321,7 +321,7 @@ void NotificationsUpdate::removeDeleted()
     const auto remove = [&](const QStringList &deleted, const QStringList &listed, const auto &removeOne) {
         for (const QString &name : deleted) {
             if (!listed.contains(name) && exists(name) && !unread.holdsDeletion(name, hasMistake))
-                note({}, name, removeOne(name));
+                note(wanted.deletionOrigins.value(name), name, removeOne(name));
         }
     };
     constexpr auto file = ChangedBy::File;

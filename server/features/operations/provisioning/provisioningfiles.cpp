@@ -5,9 +5,11 @@
 #include "features/datasources/datasources/datasourcetypes.h"
 #include "features/operations/provisioning/filefacts.h"
 #include "features/operations/provisioning/yamlfields.h"
+#include "platform/config/spelling.h"
 #include "platform/crypto/digest.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <filesystem>
 
@@ -15,6 +17,16 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+/// The secret that @p name spells with at most two mistakes, or empty. Plugins have secrets of their own, so other names are valid.
+QString meantSecretName(const QString &name)
+{
+    static const QStringList known =
+        u"accessKey apiKey apiKeyValue basicAuthPassword bearerToken httpHeaderValue password secretKey "
+        "secureQueryValue sigV4AccessKey sigV4SecretKey tlsCACert tlsClientCert tlsClientKey token"_s.split(u' ');
+    const QString stem = name.left(name.lastIndexOf(QRegularExpression(u"\\D"_s)) + 1), nearest = nearestName(stem, known);
+    return !nearest.isEmpty() && editDistance(stem, nearest) <= 2 ? nearest + name.mid(stem.size()) : QString();
+}
 
 Result<ProvisionedSource> readSource(const YamlValue &value, const QString &path)
 {
@@ -44,9 +56,17 @@ Result<ProvisionedSource> readSource(const YamlValue &value, const QString &path
     if (!fields.list("correlations").empty())
         provisioned.correlations = fields.take(value["correlations"].json(), std::string());
     source.isReadOnly = !fields.boolean("editable");
-    for (const auto &[name, secret] : fields.mapping("secureJsonData"))
+    const auto secrets = fields.mapping("secureJsonData");
+    for (const auto &[name, secret] : secrets)
         provisioned.draft.secrets.insert(name, Secret(fields.take(secret.text(), QString()).toUtf8()));
     provisioned.origin = EntryOrigin::of(path, value);
+    for (const auto &[name, secret] : secrets) {
+        if (const QString meant = meantSecretName(name); !meant.isEmpty() && !provisioned.draft.secrets.contains(meant)) {
+            const UnreadKey key = secret.asUnread({meant});
+            secret.warn(key.text());
+            provisioned.origin.doubt = withLabel(key.field, key.text());
+        }
+    }
     return requireVariables(value).and_then([&] { return fields.finish(std::move(provisioned)); });
 }
 
