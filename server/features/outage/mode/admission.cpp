@@ -112,6 +112,7 @@ Result<void> DatabaseAdmission::requireWithCopy(Database &database, const CopyHe
     if (!isChosen)
         return tl::unexpected(toError(SqlFailure::Emptied));
     TRY(requireWholeCluster(database));
+    TRY(requireRowsOfStates(database)); // the copy says nothing about this cluster
     return requireResolvedAlert(database, header);
 }
 
