@@ -62,6 +62,31 @@ Result<SourcesByOrganisation> allDataSources(Database &copy)
     return all;
 }
 
+QString plannedDependantsText(const Dependants &kind)
+{
+    return u"%1 (%2)"_s.arg(kind.label, QStringList(kind.titles.begin(), kind.titles.end()).join(u", "_s));
+}
+
+/// Names what refers to a dashboard that has gone or has another uid.
+Result<QStringList> brokenDashboardReferences(const References &references, const PlanState &before, const PlanState &after)
+{
+    QStringList warnings;
+    for (const auto &[key, object] : before.objects) {
+        if (!object.dashboard.isSet() || after.objects.contains(key))
+            continue;
+        const OrgId orgId{std::get<0>(key)};
+        const QString &uid = std::get<2>(key);
+        auto targets = ReferenceTargets::one(orgId, Referent::Dashboard, object.dashboard.value, {uid, object.name});
+        targets.objects[Referent::DashboardData] = targets.of(Referent::Dashboard);
+        const DependantsReport report = TRY(references.dependantsOf(provisioner(orgId), targets));
+        QStringList users;
+        std::ranges::transform(report.uses, std::back_inserter(users), plannedDependantsText);
+        if (!users.isEmpty())
+            warnings.append(u"these refer to the dashboard \"%1\" (%2), which goes: %3"_s.arg(object.name, uid, users.join(u", "_s)));
+    }
+    return warnings;
+}
+
 /// Names what is affected by a data source of @p before that has gone, has another uid or name, or has lost a former name.
 Result<QStringList> brokenSourceReferences(const References &references, const SourcesByOrganisation &before)
 {
@@ -82,8 +107,7 @@ Result<QStringList> brokenSourceReferences(const References &references, const S
             QStringList users;
             for (const std::vector<SourceUser> *kind : {&usage.rules, &usage.dashboards, &usage.libraryPanels})
                 std::ranges::transform(*kind, std::back_inserter(users), &SourceUser::title);
-            for (const Dependants &kind : others.uses)
-                users.append(u"%1 (%2)"_s.arg(kind.label, QStringList(kind.titles.begin(), kind.titles.end()).join(u", "_s)));
+            std::ranges::transform(others.uses, std::back_inserter(users), plannedDependantsText);
             if (usage.more)
                 users.append(u"possibly others"_s);
             if (!users.isEmpty())
@@ -135,7 +159,9 @@ Result<ProvisioningPlan> planOnCopy(WorkerFeatureParts &parts, Database &copy, c
     }
     const PlanState after = TRY(PlanState::read(parts, copy, &before));
     ProvisioningPlan plan = after.since(before, edited);
-    warnings += TRY(brokenSourceReferences(parts.get<ReferencesWorker>().references, sources));
+    const References &references = parts.get<ReferencesWorker>().references;
+    warnings += TRY(brokenSourceReferences(references, sources));
+    warnings += TRY(brokenDashboardReferences(references, before, after));
     mistakes.removeDuplicates();
     warnings.removeDuplicates();
     std::tie(plan.mistakes, plan.warnings) = std::tie(mistakes, warnings);

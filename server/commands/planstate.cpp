@@ -228,8 +228,10 @@ Result<PlanState> PlanState::read(WorkerFeatureParts &parts, Database &copy, con
         Object &object = state.objects[{row.integer(0), row.text(1), row.text(2)}] = {row.text(3), row.utf8(4)};
         return std::tuple(&object, row.id<OrgId>(0), row.text(5), row.id<DashboardId>(6));
     }));
-    for (const auto &[object, orgId, folderUid, dashboard] : places)
+    for (const auto &[object, orgId, folderUid, dashboard] : places) {
+        object->dashboard = dashboard;
         object->access = TRY(plannedAccess(parts, copy, orgId, folderUid, dashboard));
+    }
     AlertingWorker &alerting = parts.get<AlertingWorker>();
     const auto rules = TRY(alerting.rulesStore.all());
     for (const AlertRule &rule : rules)

@@ -14,6 +14,7 @@ struct PlanState
         QString name;
         std::string fields; // a JSON object
         std::map<QString, Right> access{}; // by the grantee's description
+        DashboardId dashboard{};
     };
     struct Alert
     {

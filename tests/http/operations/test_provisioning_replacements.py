@@ -176,3 +176,12 @@ def test_the_plan_lists_the_firing_alerts_of_a_new_address_but_not_of_a_new_text
     assert plan(site.node, site.files)["alerts"] == []
     site.points[1]["receivers"][0]["settings"] = settings | {address: "other"}
     assert [each["after"] for each in plan(site.node, site.files)["alerts"]] == [[f"chat ({kind} room) at a new address"]]
+
+
+@pytest.mark.parametrize("boards", [{}, {"boards/home.json": {"uid": "other", "title": "Home"}}])
+def test_the_plan_names_what_refers_to_a_dashboard_that_goes(site, boards):
+    playlist = {"name": "Wall", "interval": "5m", "items": [{"type": "dashboard_by_uid", "value": "home"}]}
+    site.api("POST", "/api/playlists", json=playlist).raise_for_status()
+    del site.files["boards/home.json"]
+    [warning] = plan(site.node, site.files | {"boards/kept.json": {"uid": "kept", "title": "Kept"}} | boards)["warnings"]
+    assert 'the dashboard "Home" (home)' in warning and warning.endswith("(Wall)")
