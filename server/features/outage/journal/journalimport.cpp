@@ -115,9 +115,10 @@ Result<void> JournalImport::applyRevocation(const OutageEntry &entry, const QStr
         TRY(m_database.execute(u"DELETE FROM user_session WHERE user_id = ? AND revoked_at IS NULL"_s, {user}));
         TRY(m_database.execute(u"DELETE FROM api_token WHERE service_account_id = ?"_s, {user}));
     } else {
-        TRY(m_database.execute(
-            u"UPDATE %1 SET revoked_at = ? WHERE id = ?"_s.arg(payload.startsWith(u"token ") ? u"api_token"_s : u"user_session"_s),
-            {entry.time, payload.section(u' ', -1).toLongLong()}));
+        // The id is the database's. A session that began in the outage may have the same one here.
+        const QString table = payload.startsWith(u"token ") ? u"api_token"_s : u"user_session"_s;
+        TRY(m_database.execute(u"UPDATE %1 SET revoked_at = ? WHERE id = ? AND copy_hash IS NOT NULL"_s.arg(table),
+                               {entry.time, payload.section(u' ', -1).toLongLong()}));
     }
     return {};
 }
