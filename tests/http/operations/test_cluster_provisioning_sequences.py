@@ -72,7 +72,7 @@ class Edits:
 
 
 def fresh_objects(files):
-    node = Node(environment=ENVIRONMENT)
+    node = Node(environment=ENVIRONMENT, settings={"unified_alerting.execute_alerts": "false"})  # it has the cluster's receiver
     try:
         write_files(node.folder / "provisioning", files)
         return objects_of(node.start())
