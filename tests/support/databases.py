@@ -14,6 +14,7 @@ Debian package. --only postgres or --only mysql starts one of them. MD_TEST_POST
 directory of another PostgreSQL, and of a MySQL to use instead of MariaDB.
 """
 import argparse
+import contextlib
 import glob
 import os
 import pathlib
@@ -164,7 +165,16 @@ def serve(server, account):
         process = subprocess.Popen(server.serve(), user=account, cwd=home, env=environment(home), stdin=subprocess.DEVNULL,
                                    stdout=log, stderr=log, start_new_session=True)
     (home / "pid").write_text(str(process.pid))
+    give_priority(server, process.pid)
     return process
+
+
+def give_priority(server, pid):
+    """Linux shares the processors among sessions. PostgreSQL has one for each connection, but MariaDB one for all, so that it would miss
+    the nodes' health checks on a busy machine. Only root may do this."""
+    if server.name == "mysql":
+        with contextlib.suppress(OSError):
+            pathlib.Path(f"/proc/{pid}/autogroup").write_text("-10")
 
 
 def answers(server, process, deadline):

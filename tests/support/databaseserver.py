@@ -36,7 +36,7 @@ class DatabaseServer:
         """Also after a kill: PostgreSQL refuses while processes of the killed one are still about to end."""
         def answers():
             if not self.process.is_running:
-                self.process.start()
+                databases.give_priority(self._server, self.process.start().pid)
             return self._ask("SELECT 1").returncode == 0
         try:
             wait_until(answers, START_SECONDS, f"{self.kind} answers", 0.1)
