@@ -96,7 +96,8 @@ void LocalRuleState::rebase(const AlertRuleState &stored, TimePoint storedTo)
 }
 
 /// The two states differ at @p storedTo if nodes got different query results, or if the database has lost commits. This node's state is
-/// newer and wins, unless the node has missed evaluations or would resolve an alert only because its own timer started later.
+/// newer and wins, unless the node has missed evaluations, or would resolve an alert only because its own timer started later or its
+/// query fails.
 void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint storedTo, bool hasMissedWrites)
 {
     const std::string &hash = stored.labelsHash;
@@ -107,8 +108,8 @@ void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint store
     const auto entry = m_backlog.entries().find(hash);
     const bool hasChanged = entry != m_backlog.entries().end();
     const AlertState then = hasChanged ? entry->second.transitions.front().from : own.state;
-    const bool isStillPending = !hasChanged && own.state == AlertState::Pending;
-    if ((hasMissedWrites && (then != stored.state || then == AlertState::Pending)) || (stored.isFiring() && isStillPending)) {
+    const bool isUndecided = !hasChanged && !own.isFiring() && (own.state == AlertState::Pending || m_current.health == "error");
+    if ((hasMissedWrites && (then != stored.state || then == AlertState::Pending)) || (stored.isFiring() && isUndecided)) {
         own = stored;
         m_backlog.drop(hash);
         return;
