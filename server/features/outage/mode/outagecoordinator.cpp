@@ -177,17 +177,24 @@ void OutageCoordinator::runNormally()
         greet(std::exchange(m_ungreeted, {}));
 }
 
-/// The copies may lack the last attempts before the database failed, and the journal gets those only when outage mode begins.
+/// The copies may lack the last attempts before the database failed, and the journal gets those only when outage mode begins. The
+/// copies of peers that were cut off before lack all attempts since then.
 bool OutageCoordinator::hasNewsForPeers() const
 {
     if (m_incident && (m_node.isDelivering || m_incident->observe().isCopyDelivering))
         return true;
     const DatabaseVerdict &database = m_node.database;
     const auto isPeer = [this](const ListedNode &node) { return node.isRunning && node.id != m_node.nodeId; };
-    return m_round.status.isFinishing && database.failingSince &&
-           m_context.control.lastAttemptAt.load() > *database.failingSince - timers::maxCopyLag &&
-           !database.isFailingFor(m_context.settings.beginsAfter + timers::sendPermit) && m_node.header &&
-           std::ranges::any_of(m_node.header->cluster.nodes, isPeer);
+    if (!m_round.status.isFinishing || !database.failingSince || !m_node.header ||
+        database.isFailingFor(m_context.settings.beginsAfter + timers::sendPermit))
+        return false;
+    const Millis lastAttemptAt = m_context.control.lastAttemptAt;
+    const auto lacksAttempt = [&](const auto &caller) {
+        const qint64 copiedAt = caller.second.copiedAt;
+        return copiedAt > 0 && lastAttemptAt > database.now - (m_node.time - fromEpochMillis(copiedAt));
+    };
+    return (lastAttemptAt > *database.failingSince - timers::maxCopyLag && std::ranges::any_of(m_node.header->cluster.nodes, isPeer)) ||
+           std::ranges::any_of(m_callers, lacksAttempt);
 }
 
 /// The node's own features are steered first, because the status makes promises about them.
