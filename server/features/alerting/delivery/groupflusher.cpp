@@ -2,10 +2,12 @@
 
 #include "base/failpoint.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/outbox/missedalertsstore.h"
 #include "features/alerting/outbox/queuesql.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
+#include "features/alerting/states/transitionsql.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/work/work.h"
 
@@ -29,6 +31,23 @@ SqlValues idsWithEndedAlerts(const std::vector<LockedGroup> &groups)
             ids.push_back(SqlValue::text(group.id));
     }
     return ids;
+}
+
+/// An alert that is pending again before its end is notified has lost the reason for that end, which would then read as a recovery.
+Result<void> restoreEndReasons(Database &database, LockedGroup &group)
+{
+    // `+ 0` avoids the index on tick, which covers the history of all rules.
+    static const QString sql = u"SELECT reason FROM alert_transition t WHERE org_id = ? AND rule_uid = ? AND labels_hash = ? AND %1"
+                               " ORDER BY tick + 0 DESC LIMIT 1"_s.arg(changesFiringSql);
+    for (AlertInstance &instance : group.instances) {
+        if (instance.state != AlertState::Pending)
+            continue;
+        const SqlValues key{group.orgId, instance.ruleUid, SqlValue::text(instance.labelsHash)};
+        const auto reason = TRY(database.selectOne(sql, key, [](const Row &row) { return row.utf8(0); }));
+        if (reason == "Paused" || reason == "Updated" || reason == "RuleDeleted")
+            instance.annotations[stateReasonAnnotation] = *reason;
+    }
+    return {};
 }
 
 } // namespace
@@ -189,6 +208,7 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
         writer.addWithoutRoute(group);
         return {};
     }
+    TRY(restoreEndReasons(m_database, group));
     const Inhibitors *inhibitors = TRY(readInhibitors(group.orgId, *organisation.config));
     FlushInput input{.config = config,
                      .route = *route,
