@@ -108,7 +108,8 @@ void LocalRuleState::rebaseInstance(const AlertInstance &stored, TimePoint store
     const auto entry = m_backlog.entries().find(hash);
     const bool hasChanged = entry != m_backlog.entries().end();
     const AlertState then = hasChanged ? entry->second.transitions.front().from : own.state;
-    const bool isUndecided = !hasChanged && !own.isFiring() && (own.state == AlertState::Pending || m_current.health == "error");
+    const bool hasEnded = hasChanged && (entry->second.transitions.size() > 1 || isFiringState(then) || own.state == AlertState::Normal);
+    const bool isUndecided = !hasEnded && !own.isFiring() && (own.state == AlertState::Pending || m_current.health == "error");
     if ((hasMissedWrites && (then != stored.state || then == AlertState::Pending)) || (stored.isFiring() && isUndecided)) {
         own = stored;
         m_backlog.drop(hash);
