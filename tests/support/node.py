@@ -18,7 +18,7 @@ PASSWORD = "a-password-for-tests"
 
 # MariaDB's client library parses the bundle of certificates for each connection, even if it verifies nothing. On a busy machine, that
 # outlasts a node's health check. Nodes also read the system's directory, so they trust the same authorities.
-SMALL_BUNDLE = {"SSL_CERT_FILE": path for path in sorted(glob.glob("/etc/ssl/certs/*.pem"))[:1]}
+SMALL_BUNDLE = {"SSL_CERT_FILE": min(glob.glob("/etc/ssl/certs/*.pem"), default="")}
 
 
 class Node:

@@ -22,7 +22,8 @@ struct JoinedAlert
             ++id;
             if (letter == '-')
                 continue;
-            servers.push_back({{.id = ServerId{id}, .isDown = letter == 'D'}, letter != 'D' && letter != 'U' && letter != 'S', letter == 'S'});
+            servers.push_back(
+                {{.id = ServerId{id}, .isDown = letter == 'D'}, letter != 'D' && letter != 'U' && letter != 'S', letter == 'S'});
             verdicts.push_back(letter == 'T' ? True : letter == 'F' ? False : Absent);
         }
         const ReplicaEvidence evidence{servers, verdicts, missingEvaluations};
