@@ -53,9 +53,6 @@ Truth joinVerdicts(const AlertInstance &alert, const ReplicaEvidence &evidence)
             hasWitnessLeft[evidence.servers[i].source] |= !evidence.servers[i].isDown;
         if (evidence.servers[i].isDown)
             continue;
-        // Two slow servers can take turns for ever, so that no evaluation has both results.
-        if (!evidence.servers[i].isKnown && evidence.servers[i].isLate && isWitness && !witness.isTrue)
-            continue;
         const Truth truth = truthOfServer(alert, witness, evidence, i);
         if (truth == Truth::True)
             return Truth::True;

@@ -13,7 +13,6 @@
 //    | the server's result                                                    | value    |
 //    |------------------------------------------------------------------------|----------|
 //    | none: it is down, or has given this rule only errors for five minutes  | left out |
-//    | awaited, from a witness whose last result was false                    | false    |
 //    | an error, a partial result or no response                              | unknown  |
 //    | meets the condition, or has not reached the recovery threshold         | true     |
 //    | lacks the series that it last saw true, for fewer evaluations than     |          |

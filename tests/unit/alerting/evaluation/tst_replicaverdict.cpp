@@ -7,7 +7,7 @@ using namespace mdash;
 
 namespace {
 
-/// An alert of a rule on replicas. An evaluation has a letter for each server: True, False, Absent, Unknown, Slow, Down, or - (removed).
+/// An alert of a rule on replicas. An evaluation has a letter for each server: True, False, Absent, Unknown, Down, or - if it is removed.
 struct JoinedAlert
 {
     AlertInstance alert;
@@ -22,8 +22,7 @@ struct JoinedAlert
             ++id;
             if (letter == '-')
                 continue;
-            servers.push_back(
-                {{.id = ServerId{id}, .isDown = letter == 'D'}, letter != 'D' && letter != 'U' && letter != 'S', letter == 'S'});
+            servers.push_back({{.id = ServerId{id}, .isDown = letter == 'D'}, letter != 'D' && letter != 'U'});
             verdicts.push_back(letter == 'T' ? True : letter == 'F' ? False : Absent);
         }
         const ReplicaEvidence evidence{servers, verdicts, missingEvaluations};
@@ -50,8 +49,6 @@ private Q_SLOTS:
         QTest::newRow("unknown ends no alert") << true << "TF UF FU UU FF" << "TUUUF";
         QTest::newRow("unknown holds a pending alert that this server saw") << false << "TF UF" << "TU";
         QTest::newRow("but not one that it found false") << false << "TF FU" << "TF";
-        QTest::newRow("slow servers that take turns end it") << true << "TT FS SF" << "TUF";
-        QTest::newRow("but not one that has failed since") << true << "TT FS UF" << "TUU";
         QTest::newRow("a server that is down is left out") << true << "TT DF" << "TF";
         QTest::newRow("unless it is the only witness") << true << "TF DF DA FF" << "TUUF";
         QTest::newRow("until another one has seen the alert") << true << "TF DT DF" << "TTF";
