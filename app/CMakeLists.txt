@@ -32,7 +32,7 @@ file(CONFIGURE OUTPUT empty.cpp CONTENT "")
 add_library(mdash_console_headers STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
 target_link_libraries(mdash_console_headers PRIVATE mdash_console_widgets)
 get_target_property(headers mdash_base PRECOMPILE_HEADERS)
-mdash_precompile(mdash_console_headers OURS ${headers} <QAction> <QBoxLayout> <QCheckBox> <QComboBox> <QFormLayout> <QKeyEvent>
+mdash_precompile(mdash_console_headers ${headers} <QAction> <QBoxLayout> <QCheckBox> <QComboBox> <QFormLayout> <QKeyEvent>
     <QLabel> <QLineEdit> <QPlainTextEdit> <QPushButton> <QSplitter> <QTabWidget> <client/clusterclient.h> <models/jobs.h>
     <models/offthread.h> <models/texts.h> <models/writerequests.h> <widgets/banner.h> <widgets/buttons.h> <widgets/card.h>
     <widgets/filterbar.h> <widgets/icons.h> <widgets/page.h> <widgets/rowsview.h>)

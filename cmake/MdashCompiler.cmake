@@ -10,6 +10,7 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile source files in batches, which takes a third of the time")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 72 CACHE STRING "Source files in one batch")
+set(CMAKE_UNITY_BUILD_RELOCATABLE ON) # since CMake 4.0: batches name no absolute path, so the compiler cache serves every checkout
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and scanning would prevent unity builds
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -43,9 +44,11 @@ endfunction()
 find_program(MDASH_CCACHE ccache)
 if(MDASH_CCACHE)
     # Paths relative to the tree and tolerant of precompiled headers, so that a second checkout hits the same cache. So does a
-    # preset that only adds -Werror. Huge pages save the compiler about 5 % of its time.
+    # preset that only adds -Werror. The paths that Qt defines for QFINDTESTDATA are ignored, so tests use sourcePath() instead.
+    # Huge pages save the compiler about 5 % of its time.
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-        CCACHE_SLOPPINESS=locale,pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 CCACHE_IGNOREOPTIONS=-Werror
+        CCACHE_SLOPPINESS=locale,pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1
+        "CCACHE_IGNOREOPTIONS=-Werror -DQT_TESTCASE_*"
         GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=0x4000000:glibc.malloc.tcache_count=1000 ${MDASH_CCACHE})
 endif()
 

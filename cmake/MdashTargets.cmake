@@ -62,20 +62,17 @@ function(mdash_batches out name)
     set(${out} ${alone} ${batches} PARENT_SCOPE)
 endfunction()
 
-# mdash_precompile(<target> [OURS] <headers>…): a precompiled header that other targets share. Clang's names the folder that it was made
-# in, so each build makes its own, and the compiler cache knows it by a checksum that is equal for all. That would miss a change in a
-# header of this project, so with OURS the cache reads the precompiled header itself.
+# mdash_precompile(<target> <headers>…): a precompiled header that other targets share. Clang's names the folder that it was made in, so
+# each build makes its own, and the compiler cache knows it by a checksum that is equal for all. The cache still notices a change in one
+# of its headers, because Clang lists them among the dependencies of each source.
 function(mdash_precompile target)
-    cmake_parse_arguments(ARG "OURS" "" "" ${ARGN})
-    target_precompile_headers(${target} PRIVATE ${ARG_UNPARSED_ARGUMENTS})
+    target_precompile_headers(${target} PRIVATE ${ARGN})
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
         set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx)
         string(MD5 folder ${CMAKE_BINARY_DIR})
         file(APPEND ${header}.cxx "") # CMake 3.31 can look for this source before it has written it, and then fails
         set_source_files_properties(${header}.cxx PROPERTIES COMPILE_FLAGS -frandom-seed=${folder})
-        if(NOT ARG_OURS)
-            file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
-        endif()
+        file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
     endif()
 endfunction()
 
@@ -162,8 +159,7 @@ function(mdash_add_test_program name)
     # The tests include their own .moc, so this file is empty and needs no headers.
     set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
     target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-    target_link_libraries(${name} PRIVATE mdash_options mdash_base Qt6::Test)
-    target_compile_definitions(${name} PRIVATE MDASH_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    target_link_libraries(${name} PRIVATE mdash_options mdash_base mdash_test_paths Qt6::Test)
     mdash_compile_as_test(${name})
     if(MDASH_TEST_FOLDERS)
         target_link_libraries(${name} PRIVATE mdash_test_main)

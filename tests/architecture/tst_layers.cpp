@@ -1,3 +1,5 @@
+#include "support/sourcepath.h"
+
 #include <QDirIterator>
 #include <QFile>
 #include <QLibraryInfo>
@@ -27,7 +29,7 @@ QRegularExpression patternOf(const QString &glob)
 
 QList<Part> readTable()
 {
-    QFile page(QStringLiteral(MDASH_SOURCE_DIR "/docs/architecture.md"));
+    QFile page(mdash::sourcePath(u"docs/architecture.md"));
     QList<Part> parts;
     if (!page.open(QIODevice::ReadOnly))
         return parts;
@@ -61,7 +63,7 @@ const Part *partOf(const QList<Part> &parts, const QString &path)
 QStringList sources()
 {
     QStringList paths;
-    const QDir root(QStringLiteral(MDASH_SOURCE_DIR));
+    const QDir root(mdash::sourcePath());
     for (const QString &folder : {u"shared"_s, u"server"_s, u"app"_s}) {
         QDirIterator it(root.filePath(folder), {u"*.h"_s, u"*.cpp"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (it.hasNext()) {
@@ -76,7 +78,7 @@ QStringList sources()
 /// Path in the tree of what `#include "…"` in @p from means; empty if it is not ours.
 QString resolve(const QString &from, const QString &included)
 {
-    const QDir root(QStringLiteral(MDASH_SOURCE_DIR));
+    const QDir root(mdash::sourcePath());
     for (const QString &base : {u"shared/"_s, from.section(u'/', 0, 0) + u'/', u"server/"_s, from.section(u'/', 0, -2) + u'/'}) {
         if (QFile::exists(root.filePath(base + included)))
             return base + included;
@@ -86,7 +88,7 @@ QString resolve(const QString &from, const QString &included)
 
 QString textOf(const QString &path)
 {
-    QFile file(QStringLiteral(MDASH_SOURCE_DIR "/") + path);
+    QFile file(mdash::sourcePath(path));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
@@ -200,7 +202,7 @@ private Q_SLOTS:
 
     void everyDomainHasAReadme()
     {
-        const QDir features(QStringLiteral(MDASH_SOURCE_DIR "/server/features"));
+        const QDir features(mdash::sourcePath(u"server/features"));
         for (const QString &domain : features.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             QVERIFY2(features.exists(domain + u"/README.md"_s), qPrintable(domain));
     }

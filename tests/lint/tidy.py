@@ -33,7 +33,7 @@ def sources_of(unit: pathlib.Path) -> list[pathlib.Path]:
     if not unit.is_relative_to(ROOT / "build"):
         return [unit]
     names = re.findall(r'^#include "(.*\.cpp)"', unit.read_text(), re.M) if unit.exists() else []
-    return [path for name in names for path in {ROOT / top / name for top in ("shared", "server", "app", "tests")} if path.exists()]
+    return [path for name in names for path in {ROOT / top / name for top in ("", "shared", "server", "app", "tests")} if path.exists()]
 
 
 def flags_of(command: str) -> list[str]:

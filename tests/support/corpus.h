@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/sourcepath.h"
+
 #include <QByteArray>
 #include <QDir>
 #include <QDirIterator>
@@ -11,12 +13,12 @@ namespace mdash {
 
 inline QString ownCorpus()
 {
-    return QString::fromUtf8(MDASH_SOURCE_DIR "/tests/corpus");
+    return sourcePath(u"tests/corpus");
 }
 
 inline QString publishedCorpus()
 {
-    return qEnvironmentVariable("MDASH_CORPUS", QString::fromUtf8(MDASH_SOURCE_DIR "/../shared/corpus/dashboards"));
+    return qEnvironmentVariable("MDASH_CORPUS", sourcePath(u"../shared/corpus/dashboards"));
 }
 
 /// Paths of our own dashboards and of the published ones that are at hand (tests/corpus/README.md), sorted.

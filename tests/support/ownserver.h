@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/storage/databaseurl.h"
+#include "support/sourcepath.h"
 
 #include <QDir>
 #include <QFile>
@@ -81,7 +82,7 @@ private:
         QFile::setPermissions(m_folder.path(), QFile::Permissions(0x7755)); // the servers run as other users
         QProcess process;
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        process.start(QStringLiteral(MDASH_SOURCE_DIR "/tests/support/databases.py"), QStringList{action, path()} + more);
+        process.start(sourcePath(u"tests/support/databases.py"), QStringList{action, path()} + more);
         if (!process.waitForFinished(90'000) || process.exitCode() != 0)
             qFatal("databases.py %s failed", qPrintable(action));
         return QString::fromUtf8(process.readAllStandardOutput());

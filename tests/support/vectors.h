@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/json.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 
@@ -11,7 +12,7 @@ namespace mdash {
 /// Reads tests/vectors/@p name.json. The browser's tests run the same cases.
 inline JsonDocument readVectorFile(const char *name)
 {
-    QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/%1.json").arg(QLatin1StringView(name)));
+    QFile file(sourcePath(u"tests/vectors/%1.json").arg(QLatin1StringView(name)));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("cannot read %s", qPrintable(file.fileName()));
     return JsonDocument::parse(file.readAll().toStdString()).value();

@@ -4,6 +4,7 @@
 #include "pagelist.h"
 #include "shell/mainwindow.h"
 #include "shell/uilanguage.h"
+#include "support/sourcepath.h"
 
 #include <QAbstractItemModel>
 #include <QAction>
@@ -142,7 +143,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QJsonObject>("patterns");
         QTest::addColumn<QByteArray>("vector");
-        QFile file(QFINDTESTDATA("../../vectors/servertexts.json"));
+        QFile file(sourcePath(u"tests/vectors/servertexts.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QJsonDocument vectors = QJsonDocument::fromJson(file.readAll());
         for (const QJsonValue each : vectors[u"cases"].toArray())

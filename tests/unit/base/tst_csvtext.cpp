@@ -1,6 +1,7 @@
 #include "base/csvrow.h"
 #include "base/csvtext.h"
 #include "base/json.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -15,7 +16,7 @@ class tst_CsvText : public QObject
 private Q_SLOTS:
     void noCellStartsAFormula_andTheTextCanBeReadBack()
     {
-        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/formulas.json"));
+        QFile file(sourcePath(u"tests/vectors/formulas.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto vectors = JsonDocument::parse(file.readAll().toStdString());
         QVERIFY(vectors && vectors->root().size() > 0);

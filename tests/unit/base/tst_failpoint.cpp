@@ -1,4 +1,5 @@
 #include "base/failpoint.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -162,7 +163,7 @@ private Q_SLOTS:
 
     void allAreDocumented()
     {
-        QFile page(QStringLiteral(MDASH_SOURCE_DIR "/docs/testing.md"));
+        QFile page(sourcePath(u"docs/testing.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QByteArray text = page.readAll();
         for (const QString &name : FailPoints::names())

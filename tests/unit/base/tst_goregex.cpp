@@ -1,6 +1,7 @@
 #include "base/goregex.h"
 
 #include "base/json.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -17,7 +18,7 @@ private Q_SLOTS:
     // subject.
     void matches_agreesWithGo()
     {
-        QFile file(QFINDTESTDATA("../../vectors/goregex.json"));
+        QFile file(sourcePath(u"tests/vectors/goregex.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto document = JsonDocument::parse(file.readAll().toStdString());
         const auto rows = document->root().elements();

@@ -1,6 +1,7 @@
 #include "platform/config/inifile.h"
 #include "platform/config/settings.h"
 #include "platform/config/unsupportedsettings.h"
+#include "support/sourcepath.h"
 
 #include <QDirIterator>
 #include <QRegularExpression>
@@ -301,7 +302,7 @@ private Q_SLOTS:
         QSet<QString> unread;
         for (const SettingKey &key : keys->all())
             unread.insert(key.name());
-        QDirIterator files(QStringLiteral(MDASH_SOURCE_DIR "/server"), {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
+        QDirIterator files(sourcePath(u"server"), {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -324,7 +325,7 @@ private Q_SLOTS:
 
     void documentationIsMadeFromTheTable()
     {
-        QFile page(QStringLiteral(MDASH_SOURCE_DIR "/docs/reference/configuration.md"));
+        QFile page(sourcePath(u"docs/reference/configuration.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString text = QString::fromUtf8(page.readAll());
         QVERIFY2(text.endsWith(SettingKeys::parse(SettingKeys::embeddedDefaults())->markdown()),

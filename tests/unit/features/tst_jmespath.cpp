@@ -1,4 +1,5 @@
 #include "features/signin/claims/jmespath.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -38,7 +39,7 @@ QByteArray referenceCases()
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     QProcess python;
     python.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    python.start(u"/usr/bin/python3"_s, {QStringLiteral(MDASH_SOURCE_DIR "/tests/support/jmespathcases.py")});
+    python.start(u"/usr/bin/python3"_s, {sourcePath(u"tests/support/jmespathcases.py")});
     python.waitForFinished(-1);
     return python.readAllStandardOutput();
 }

@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "features/operations/licence/licence.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -22,7 +23,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("url");
         QTest::addColumn<QString>("normal");
-        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/licence/addresses.json"));
+        QFile file(sourcePath(u"tests/vectors/licence/addresses.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto document = JsonDocument::parse(file.readAll().toStdString());
         QVERIFY(document);

@@ -1,5 +1,6 @@
 #include "features/operations/licence/licencetoken.h"
 #include "platform/crypto/digest.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -11,7 +12,7 @@ namespace {
 
 SigningKey testKey()
 {
-    QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/licence/test-key.pem"));
+    QFile file(sourcePath(u"tests/vectors/licence/test-key.pem"));
     return file.open(QIODevice::ReadOnly) ? *SigningKey::fromPem(Secret(file.readAll())) : SigningKey::create();
 }
 
@@ -60,7 +61,7 @@ private Q_SLOTS:
 
     void read_stillAcceptsPreviouslyIssuedLicences()
     {
-        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/licence/example.jwt"));
+        QFile file(sourcePath(u"tests/vectors/licence/example.jwt"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto licence = readLicence(file.readAll().trimmed().toStdString(), trusted);
         QVERIFY2(licence, licence ? "" : qPrintable(licence.error().detail));

@@ -1,6 +1,7 @@
 #include "base/json.h"
 #include "frames/fieldnames.h"
 #include "frames/transformations.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -102,7 +103,7 @@ JsonDocument parsed(const std::string &text)
 
 JsonDocument vectors()
 {
-    QFile file(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/transformations.json"));
+    QFile file(sourcePath(u"tests/vectors/transformations.json"));
     return file.open(QIODevice::ReadOnly) ? parsed(file.readAll().toStdString()) : parsed("[]");
 }
 

@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "frames/valueformat.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -57,7 +58,7 @@ class tst_ValueFormat : public QObject
 private Q_SLOTS:
     void format_matchesTheSharedVectors()
     {
-        const auto vectors = readVectors(qEnvironmentVariable("MDASH_UNIT_VECTORS", QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/units.json")));
+        const auto vectors = readVectors(qEnvironmentVariable("MDASH_UNIT_VECTORS", sourcePath(u"tests/vectors/units.json")));
         QVERIFY(vectors.size() > 1000);
         int wrong = 0;
         for (const Vector &vector : vectors) {

@@ -10,6 +10,7 @@
 #include "panels/views/viewdata.h"
 #include "panels/views/viewtable.h"
 #include "support/corpus.h"
+#include "support/sourcepath.h"
 
 #include <array>
 
@@ -24,7 +25,7 @@ struct OptionPatterns
 
     OptionPatterns()
     {
-        const QByteArray text = fileContent(QStringLiteral(MDASH_SOURCE_DIR "/tests/vectors/generatedoptions.json"));
+        const QByteArray text = fileContent(sourcePath(u"tests/vectors/generatedoptions.json"));
         const JsonTree file(JsonDocument::parse(text.toStdString()).value().root());
         pools.insert(file["pools"].members().begin(), file["pools"].members().end());
         pools["@reducer"].append("p95");

@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "panels/fields/viewcolours.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -13,7 +14,7 @@ class tst_ViewColours : public QObject
 private Q_SLOTS:
     void palette_isThatOfTheTokens()
     {
-        QFile file(QStringLiteral(MDASH_SOURCE_DIR "/resources/data/tokens.json"));
+        QFile file(sourcePath(u"resources/data/tokens.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto tokens = JsonDocument::parse(file.readAll().toStdString());
         QVERIFY(tokens);

@@ -1,6 +1,7 @@
 #include "base/json.h"
 #include "features/alerting/templates/templateparser.h"
 #include "features/alerting/templates/templaterun.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -19,7 +20,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
-        QFile file(QFINDTESTDATA("../../../vectors/gotemplates.json"));
+        QFile file(sourcePath(u"tests/vectors/gotemplates.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto document = JsonDocument::parse(file.readAll().toStdString());
         int line = 1;

@@ -4,6 +4,7 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/routingproblems.h"
 #include "features/alerting/routing/suppression.h"
+#include "support/sourcepath.h"
 
 #include <QFile>
 #include <QTest>
@@ -124,7 +125,7 @@ private Q_SLOTS:
 
     void parseMatchers_passesTheSharedVectors()
     {
-        QFile file(QFINDTESTDATA("../../../vectors/matchers.json"));
+        QFile file(sourcePath(u"tests/vectors/matchers.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto document = JsonDocument::parse(file.readAll().toStdString());
         for (const JsonValue &row : document->root().elements()) {
