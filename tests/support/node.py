@@ -16,10 +16,6 @@ BINARY = os.environ.get("MDASH_SERVER", str(ROOT / "build/release/server/metrics
 REAL_TIMERS = pathlib.Path(BINARY).parents[1] / "tests/support/librealtimers.so"
 PASSWORD = "a-password-for-tests"
 
-# MariaDB's client library parses the bundle of certificates for each connection, even if it verifies nothing. On a busy machine, that
-# outlasts a node's health check. Nodes also read the system's directory, so they trust the same authorities.
-SMALL_BUNDLE = {"SSL_CERT_FILE": min(glob.glob("/etc/ssl/certs/*.pem"), default="")}
-
 
 class Node:
     """One node with a data folder of its own; `settings` are "section.key" -> value."""
@@ -64,7 +60,7 @@ class Node:
 
     def launch(self):
         """Starts the process and does not wait."""
-        self.process = Process(self.command("serve"), self.folder / "node.log", environment=SMALL_BUNDLE | self.environment).start()
+        self.process = Process(self.command("serve"), self.folder / "node.log", environment=self.environment).start()
 
     def start(self, seconds=30):
         self.launch()

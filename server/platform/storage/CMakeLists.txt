@@ -28,5 +28,6 @@ mdash_add_library(mdash_storage HOT
     LINKS mdash_base Qt6::Core Qt6::Sql
     PRIVATE_LINKS mdash_crypto PkgConfig::sqlite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb OpenSSL::SSL ${CMAKE_DL_LIBS})
 target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=mysql_real_connect) # see drivers/mysqltls.cpp
+target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=SSL_CTX_set_default_verify_paths) # likewise
 target_link_options(mdash_storage INTERFACE LINKER:--export-dynamic-symbol=PQconnectdb) # see drivers/postgresdriver.cpp
 set_target_properties(mdash_storage PROPERTIES AUTORCC ON)

@@ -1,5 +1,6 @@
 #include "platform/storage/drivers/mysqltls.h"
 
+#include <QScopedValueRollback>
 #include <dlfcn.h>
 #include <mysql.h>
 
@@ -17,6 +18,7 @@ namespace mdash {
 namespace {
 
 thread_local std::optional<QString> preparedTlsMode;
+thread_local bool isConnectingToMysql = false;
 
 /// The start of MARIADB_TLS, whose header depends on the library's internal ones.
 struct MariaDbTls
@@ -120,5 +122,14 @@ extern "C" MYSQL *mysql_real_connect(MYSQL *mysql, const char *host, const char 
     static const auto original = reinterpret_cast<decltype(&mysql_real_connect)>(dlsym(RTLD_NEXT, "mysql_real_connect"));
     if (const auto mode = std::exchange(mdash::preparedTlsMode, std::nullopt))
         mdash::setMysqlVerification(mysql, *mode);
+    const QScopedValueRollback connecting(mdash::isConnectingToMysql, true);
     return original(mysql, host, user, passwd, db, port, socket, flags);
+}
+
+/// For a connection without a CA, which verifies nothing, MariaDB's library would parse the system's whole trust store, under a global lock.
+extern "C" int SSL_CTX_set_default_verify_paths(SSL_CTX *context)
+{
+    static const auto original =
+        reinterpret_cast<decltype(&SSL_CTX_set_default_verify_paths)>(dlsym(RTLD_NEXT, "SSL_CTX_set_default_verify_paths"));
+    return mdash::isConnectingToMysql ? 1 : original(context);
 }
