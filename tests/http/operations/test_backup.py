@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from databases import postgres_program
 from node import ROOT, Node
 from ports import wait_until
 from processes import Process
@@ -104,6 +105,25 @@ def test_a_bad_file_or_key_is_refused_before_any_write(backup: pathlib.Path, mak
         target.settings["security.secret_key"] = key
         assert message in refusal(target, "restore", backup)
     assert not (target.folder / "data").exists()
+
+
+@pytest.mark.only_on("postgres")
+def test_a_large_table_is_restored_with_its_indexes_and_any_text(make_node: MakeNode, tmp_path: pathlib.Path) -> None:
+    def sql(node: Node, statement: str) -> str:
+        return subprocess.check_output([postgres_program("psql"), "-XAtc", statement, node.settings["database.url"]], text=True)
+
+    source, target = make_node(), make_node()
+    succeeds(source, "migrate")
+    sql(source, r"""INSERT INTO annotation (org_id, dashboard_id, panel_id, user_id, begins_at, ends_at, body, tags, data,
+                                            created_at, updated_at)
+                    SELECT 1, 0, 0, 1, n, n, (ARRAY['NULL', '', ' a, {b} ', '"\', E'📈\n'])[n % 5 + 1], '[]', '{}', 1, 1
+                    FROM generate_series(1, 1500) n""")
+    succeeds(source, "backup", tmp_path / "backup")
+
+    succeeds(target, "restore", tmp_path / "backup")
+
+    for statement in ("SELECT * FROM annotation ORDER BY id", "SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' ORDER BY 1"):
+        assert sql(target, statement) == sql(source, statement)
 
 
 @on_sqlite

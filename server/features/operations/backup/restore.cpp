@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/operations/dbmigration/dbmigrationtarget.h"
 #include "platform/cluster/lostcommits.h"
+#include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -65,16 +66,36 @@ Result<void> createSchemaOfBackup(Database &target, const BackupHeader &header)
     return target.run(u"DROP TABLE "_s + restoreMarker);
 }
 
-Result<void> restoreTable(BackupReader &file, TableCopy &copy, const TableSchema &table, const TableCopy::Progress &progress)
+/// PostgreSQL builds an index much faster than it maintains one. Returns the statements that create them again.
+Result<QStringList> dropIndexesOf(Database &target, const TableSchema &table)
 {
+    QStringList names, definitions;
+    TRY(target.forEach(u"SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid) FROM pg_index WHERE indrelid = ?::regclass"
+                       " AND NOT EXISTS (SELECT 1 FROM pg_constraint WHERE conindid = indexrelid)"_s,
+                       {table.name}, [&](const Row &row) {
+                           names.append(row.text(0));
+                           definitions.append(row.text(1));
+                       }));
+    if (!names.isEmpty())
+        TRY(target.run(u"DROP INDEX "_s + names.join(", "_L1)));
+    return definitions;
+}
+
+Result<void> restoreTable(BackupReader &file, Database &target, TableCopy &copy, const TableSchema &table, const TableCopy::Progress &progress)
+{
+    constexpr qint64 manyRows = 1000;
     RowChecksum expected;
-    const auto nextPage = [&] {
-        auto page = file.nextPage(table);
-        if (page)
-            expected.add(*page);
+    std::optional<QStringList> droppedIndexes;
+    const auto nextPage = [&]() -> Result<std::vector<TableRow>> {
+        auto page = TRY(file.nextPage(table));
+        expected.add(page);
+        if (expected.rows() > manyRows && !droppedIndexes && target.dialect().kind() == DatabaseKind::Postgres)
+            droppedIndexes = TRY(dropIndexesOf(target, table));
         return page;
     };
     TRY(copy.fillTable(table, nextPage, progress));
+    for (const QString &definition : droppedIndexes.value_or(QStringList()))
+        TRY(target.run(definition));
     return copy.verifyTable(table, expected);
 }
 
@@ -90,7 +111,7 @@ Result<void> restoreBackup(BackupReader &file, Database &target, const TableCopy
     TableCopy copy(target, tables, restoreClaim());
     for (const TableSchema &table : tables) {
         TRY(target.execute(u"DELETE FROM "_s + table.name)); // rows that the schema migrations inserted
-        TRY(restoreTable(file, copy, table, progress));
+        TRY(restoreTable(file, target, copy, table, progress));
         if (const qint64 lastId = header.counters.at(table.name); table.hasSerial && lastId > 0)
             TRY(advanceSerialCounter(target, table.name, lastId));
     }

@@ -7,13 +7,14 @@
 #include <QtEndian>
 
 #include <bit>
+#include <charconv>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr std::size_t pageBytes = 2u << 20, maxPageRows = 512;
+constexpr std::size_t pageBytes = 2u << 20, maxPageRows = 4096;
 constexpr std::size_t insertBytes = 1u << 20, maxInsertRows = 128; // below every max_allowed_packet and parameter limit
 
 /// The raw bytes of @p value. Valid for the lifetime of the value.
@@ -38,6 +39,63 @@ std::size_t sizeOf(std::span<const TableRow> rows)
             size += static_cast<std::size_t>(bytesOf(value).size());
     }
     return size;
+}
+
+/// Appends an element to the text of a PostgreSQL array.
+void appendToArray(std::string &array, const SqlValue &value)
+{
+    const auto appendNumber = [&](auto number) {
+        std::array<char, 32> digits{};
+        array.append(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr);
+    };
+    array += array.empty() ? '{' : ',';
+    if (const auto *integer = std::get_if<qint64>(&value.content())) {
+        appendNumber(*integer);
+    } else if (const auto *real = std::get_if<double>(&value.content())) {
+        appendNumber(*real);
+    } else if (const auto *bytes = std::get_if<QByteArray>(&value.content())) {
+        array.append(R"(\\x)").append(bytes->toHex().constData());
+    } else if (const auto *text = std::get_if<SqlValue::Utf8>(&value.content())) {
+        array += '"';
+        for (const char c : text->bytes) {
+            if (c == '"' || c == '\\')
+                array += '\\';
+            array += c;
+        }
+        array += '"';
+    } else {
+        array += "NULL";
+    }
+}
+
+QString arrayParameter(TableColumn::Type type)
+{
+    switch (type) {
+    case TableColumn::Type::Integer: return u"?::bigint[]"_s;
+    case TableColumn::Type::Real: return u"?::float8[]"_s;
+    case TableColumn::Type::Bytes: return u"?::bytea[]"_s;
+    case TableColumn::Type::PaddedText:
+    case TableColumn::Type::Text: break;
+    }
+    return u"?::text[]"_s;
+}
+
+/// One array for each column costs PostgreSQL hardly more than COPY.
+Result<void> insertArrays(Database &database, const TableSchema &table, std::span<const TableRow> rows)
+{
+    QStringList parameters;
+    SqlValues arrays;
+    for (const TableColumn &column : table.columns) {
+        std::string array;
+        for (const TableRow &row : rows)
+            appendToArray(array, row[arrays.size()]);
+        arrays.push_back(SqlValue::text(array + '}'));
+        parameters.append(u"unnest(%1)"_s.arg(arrayParameter(column.type)));
+    }
+    TRY(database.execute(u"INSERT INTO %1 (%2) OVERRIDING SYSTEM VALUE SELECT %3"_s.arg(table.name, table.columnNames().join(", "_L1),
+                                                                                        parameters.join(", "_L1)),
+                         arrays));
+    return {};
 }
 
 QString selectWhere(const TableSchema &table)
@@ -68,12 +126,13 @@ SqlValue unpadded(std::string_view text)
 
 void RowChecksum::add(std::span<const TableRow> rows)
 {
-    QByteArray whole;
+    std::string whole;
     for (const TableRow &row : rows) {
-        whole.resize(0);
+        whole.clear();
         for (const SqlValue &value : row) {
             const QByteArrayView bytes = bytesOf(value);
-            whole.append(static_cast<char>(value.content().index())).append(QByteArray::number(bytes.size())).append(':').append(bytes);
+            whole += static_cast<char>(value.content().index());
+            whole.append(std::to_string(bytes.size())).append(":").append(bytes.begin(), bytes.end());
         }
         const QByteArray hash = sha256(whole);
         m_sum[0] += qFromBigEndian<quint64>(hash.constData());
@@ -135,14 +194,17 @@ Result<std::size_t> TableRows::rowsThatFit(const Condition &ordered)
         if (column.type == TableColumn::Type::Text || column.type == TableColumn::Type::Bytes)
             size += (isSqlite ? u" + COALESCE(LENGTH(%1), 0)"_s : u" + COALESCE(OCTET_LENGTH(%1), 0)"_s).arg(column.name);
     }
-    const std::size_t limit = std::min(2 * m_pageRows, maxPageRows);
-    std::size_t bytes = 0, fitting = 0;
-    TRY(m_database.forEach(u"SELECT %1 FROM %2 WHERE %3 LIMIT %4"_s.arg(size, m_table.name, ordered.sql).arg(limit), ordered.values,
-                           [&](const Row &row) {
-                               bytes += static_cast<std::size_t>(row.integer(0));
-                               fitting += bytes <= pageBytes ? 1 : 0;
-                           }));
-    return bytes <= pageBytes ? limit : std::bit_floor(std::max<std::size_t>(fitting, 1));
+    const QString sum = u"SELECT COALESCE(SUM(size), 0) FROM (SELECT %1 AS size FROM %2 WHERE %3 LIMIT "_s.arg(size, m_table.name, ordered.sql);
+    std::size_t rows = std::min(8 * m_pageRows, maxPageRows);
+    while (rows > 1) {
+        std::size_t bytes = 0;
+        TRY(m_database.forEach(sum + u"%1) AS page"_s.arg(rows), ordered.values,
+                               [&](const Row &row) { bytes = static_cast<std::size_t>(row.integer(0)); }));
+        if (bytes <= pageBytes)
+            break;
+        rows = std::bit_floor(std::max<std::size_t>(rows * pageBytes / bytes, 1));
+    }
+    return rows;
 }
 
 Result<std::vector<TableRow>> TableRows::nextPage()
@@ -176,13 +238,13 @@ Result<void> TableRows::remove(std::span<const RowKey> keys)
 
 Result<void> TableRows::insert(std::span<const TableRow> rows)
 {
+    if (m_database.dialect().kind() == DatabaseKind::Postgres && !rows.empty())
+        return insertArrays(m_database, m_table, rows);
     while (!rows.empty()) {
         std::size_t count = std::bit_floor(std::min(rows.size(), maxInsertRows));
         while (count > 1 && sizeOf(rows.first(count)) > insertBytes)
             count /= 2;
-        QString sql = m_database.dialect().insert(m_table.name, m_table.columnNames(), static_cast<qsizetype>(count));
-        if (m_table.hasSerial && m_database.dialect().kind() == DatabaseKind::Postgres)
-            sql.replace(") VALUES "_L1, ") OVERRIDING SYSTEM VALUE VALUES "_L1);
+        const QString sql = m_database.dialect().insert(m_table.name, m_table.columnNames(), static_cast<qsizetype>(count));
         SqlValues values;
         for (const TableRow &row : rows.first(count))
             values.insert(values.end(), row.begin(), row.end());
