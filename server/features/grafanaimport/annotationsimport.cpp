@@ -94,8 +94,7 @@ Result<void> AnnotationsImporter::writeBatch()
     m_run.report.countOf(m_id.kind).added += std::ssize(batch);
     return m_run.write([&] {
         return m_run.deps.database.transact([&](Transaction &) -> Result<void> {
-            for (const StoredAnnotation &annotation : batch)
-                TRY(AnnotationsStore(m_run.deps.database).insert(m_org.id, annotation));
+            TRY(AnnotationsStore(m_run.deps.database).insertAll(m_org.id, batch));
             return m_run.history.putNow({m_id, {}, QString::number(m_lastId), QString::number(previousChecksum() + m_takenChecksum)});
         });
     });

@@ -6,8 +6,7 @@
 #include "base/utf8.h"
 #include "frames/alertvalues.h"
 #include "platform/crypto/digest.h"
-#include "platform/storage/columns.h"
-#include "platform/storage/dialect.h"
+#include "platform/storage/batchwrite.h"
 
 #include <bit>
 
@@ -144,6 +143,23 @@ void restrictToAnyTag(SqlConditions &where, const QStringList &tags)
     where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1))"_s.arg(either), pairs);
 }
 
+ColumnValues annotationRowOf(OrgId orgId, const StoredAnnotation &annotation)
+{
+    return {
+        {"org_id", orgId},
+        {"dashboard_id", annotation.dashboardId},
+        {"panel_id", annotation.panelId},
+        {"user_id", annotation.userId},
+        {"begins_at", annotation.time},
+        {"ends_at", annotation.timeEnd},
+        {"body", annotation.text},
+        {"tags", annotationTagsColumn(annotation)},
+        {"data", SqlValue::text(annotation.data)},
+        {"created_at", SqlExpression("SCANNOW")},
+        {"updated_at", SqlExpression("SCANNOW")},
+    };
+}
+
 } // namespace
 
 Result<std::vector<StoredAnnotation>> AnnotationsStore::annotations(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
@@ -208,35 +224,39 @@ Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId o
                              where.values, [](const Row &row) { return TagUse{row.text(0), row.integer(1), row.integer(2)}; });
 }
 
-Result<void> AnnotationsStore::insertTags(OrgId orgId, qint64 id, const StoredAnnotation &annotation)
+Result<void> AnnotationsStore::insertTags(OrgId orgId, const std::vector<StoredAnnotation> &annotations)
 {
-    if (annotation.tags.isEmpty())
-        return {};
-    SqlValues values;
-    for (const QString &tag : annotation.tags)
-        values.insert(values.end(), {id, tag, tag.section(u':', 0, 0), orgId, annotation.dashboardId});
-    const QStringList columns{u"annotation_id"_s, u"tag"_s, u"tag_key"_s, u"org_id"_s, u"dashboard_id"_s};
-    TRY(m_database.execute(m_database.dialect().insert(u"annotation_tag"_s, columns, annotation.tags.size()), values));
-    return {};
+    std::vector<ColumnValues> rows;
+    for (const StoredAnnotation &annotation : annotations) {
+        for (const QString &tag : annotation.tags) {
+            rows.push_back({{"annotation_id", annotation.id},
+                            {"tag", tag},
+                            {"tag_key", tag.section(u':', 0, 0)},
+                            {"org_id", orgId},
+                            {"dashboard_id", annotation.dashboardId}});
+        }
+    }
+    return insertRows(m_database, u"annotation_tag"_s, rows);
 }
 
 Result<qint64> AnnotationsStore::insert(OrgId orgId, const StoredAnnotation &annotation)
 {
-    const ColumnValues row{
-        {"org_id", orgId},
-        {"dashboard_id", annotation.dashboardId},
-        {"panel_id", annotation.panelId},
-        {"user_id", annotation.userId},
-        {"begins_at", annotation.time},
-        {"ends_at", annotation.timeEnd},
-        {"body", annotation.text},
-        {"tags", annotationTagsColumn(annotation)},
-        {"data", SqlValue::text(annotation.data)},
-        {"created_at", SqlExpression("SCANNOW")},
-        {"updated_at", SqlExpression("SCANNOW")},
-    };
+    const ColumnValues row = annotationRowOf(orgId, annotation);
     const qint64 id = TRY(m_database.insert(row.insertInto(u"annotation"_s), row.values()));
-    return insertTags(orgId, id, annotation).map([id] { return id; });
+    return insertTags(orgId, {{.id = id, .dashboardId = annotation.dashboardId, .tags = annotation.tags}}).map([id] { return id; });
+}
+
+/// MySQL does not return the ids of several rows. Annotations that others add meanwhile become visible together with their tags.
+Result<void> AnnotationsStore::insertAll(OrgId orgId, const std::vector<StoredAnnotation> &annotations)
+{
+    const auto lastId = TRY(m_database.selectOne(u"SELECT COALESCE(MAX(id), 0) FROM annotation"_s, {}, [](const Row &row) { return row.integer(0); }));
+    std::vector<ColumnValues> rows;
+    for (const StoredAnnotation &annotation : annotations)
+        rows.push_back(annotationRowOf(orgId, annotation));
+    TRY(insertRows(m_database, u"annotation"_s, rows));
+    const QString lacksTags = u" WHERE a.id > ? AND a.org_id = ? AND a.id NOT IN (SELECT annotation_id FROM annotation_tag WHERE annotation_id > ?)"_s;
+    const auto added = TRY(m_database.select(selectAnnotation + lacksTags, {lastId, orgId, lastId}, readAnnotationRow));
+    return insertTags(orgId, added);
 }
 
 Result<void> AnnotationsStore::touch(OrgId orgId, qint64 id)
@@ -251,7 +271,7 @@ Result<void> AnnotationsStore::update(OrgId orgId, const StoredAnnotation &annot
                            {annotation.time, annotation.timeEnd, annotation.text, annotationTagsColumn(annotation),
                             SqlValue::text(annotation.data), annotation.id}));
     TRY(m_database.execute(u"DELETE FROM annotation_tag WHERE annotation_id = ?"_s, {annotation.id}));
-    return insertTags(orgId, annotation.id, annotation);
+    return insertTags(orgId, {annotation});
 }
 
 Result<void> AnnotationsStore::remove(const SqlValues &ids)

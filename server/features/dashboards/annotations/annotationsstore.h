@@ -35,6 +35,8 @@ public:
     [[nodiscard]] Result<std::vector<TagUse>> tagsWith(OrgId orgId, const QString &text);
 
     Result<qint64> insert(OrgId orgId, const StoredAnnotation &annotation);
+    /// Call in a transaction.
+    Result<void> insertAll(OrgId orgId, const std::vector<StoredAnnotation> &annotations);
     /// Sets the annotation's update time, which locks its row.
     Result<void> touch(OrgId orgId, qint64 id);
     Result<void> update(OrgId orgId, const StoredAnnotation &annotation);
@@ -44,7 +46,7 @@ public:
     Result<qint64> prune(const AnnotationRetention &retention, qint64 limit);
 
 private:
-    Result<void> insertTags(OrgId orgId, qint64 id, const StoredAnnotation &annotation);
+    Result<void> insertTags(OrgId orgId, const std::vector<StoredAnnotation> &annotations);
 
     Database &m_database;
 };
