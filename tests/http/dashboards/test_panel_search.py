@@ -58,3 +58,13 @@ def test_it_finds_only_dashboards_and_library_panels_that_the_caller_can_read(no
     assert found(node.api("viewer"), "salary") == {}
     assert api("PATCH", "/api/library-elements/pay", json={**element, "version": 1, "model": panel(1, "net salary")}).ok
     assert found(api, "salary") == {"open": ["net salary"], "secret": ["salary"]}
+
+
+def test_a_search_in_a_folder_includes_its_subfolders_on_request(api):
+    for uid, parent in ("outer", ""), ("middle", "outer"), ("inner", "middle"), ("beside", ""):
+        assert api("POST", "/api/folders", json={"uid": uid, "title": uid, "parentUid": parent}).ok
+        save(api, f"within-{uid}", uid)
+    for panels in (None, "true"):
+        assert list(found(api, "within", folderUIDs="outer", panelTitleSearch=panels)) == ["within-outer"]
+        assert list(found(api, "within", folderUIDs="outer", subfolders="true", panelTitleSearch=panels)) == [
+            "within-inner", "within-middle", "within-outer"]

@@ -2,6 +2,7 @@
 
 #include "api/codec/describedjson.h"
 #include "api/content.h"
+#include "base/try.h"
 #include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 #include "platform/work/workers.h"
@@ -87,13 +88,15 @@ void SearchRoutes::declare(Router &router)
 Reply SearchRoutes::search(const Request &request, const Principal &caller)
 {
     const bool isOfTrash = request.queryBoolean("deleted");
-    const SearchQuery query = queryOf(request);
+    SearchQuery query = queryOf(request);
     if (query.limit > mostHits)
         return fail(
             ErrorCode::Unprocessable,
             userText("search.limitTooHigh", u"Limit is above maximum allowed (5000), use page parameter to access hits beyond limit"_s));
     if (!query.dashboardIds.empty() && !query.dashboardUids.isEmpty())
         return fail(ErrorCode::InvalidInput, userText("search.uidsAndIds", u"search supports UIDs or IDs, not both"_s));
+    if (request.queryBoolean("subfolders"))
+        query.folderUids = TRY(m_search.withSubfolders(caller.orgId, query.folderUids));
     const auto respond = [this, isOfTrash](const std::vector<SearchHit> &hits) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();

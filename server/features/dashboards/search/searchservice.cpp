@@ -375,6 +375,20 @@ Result<std::vector<SearchHit>> SearchService::search(const Principal &caller, co
                             [&](const OrgContent &content) { return Finder(content, query, *rights, std::move(stars)).run(); });
 }
 
+Result<QStringList> SearchService::withSubfolders(OrgId orgId, const QStringList &folderUids)
+{
+    const QSet<QString> wanted(folderUids.begin(), folderUids.end());
+    const auto isWanted = [&](const FolderEntry *folder) { return wanted.contains(folder->uid); };
+    return m_catalogue.read(m_content, orgId, [&](const OrgContent &content) {
+        QStringList uids = folderUids;
+        for (const auto &folder : content.folders()) {
+            if (wanted.contains(u"general"_s) || std::ranges::any_of(content.path(folder->parentUid), isWanted))
+                uids.append(folder->uid);
+        }
+        return uids;
+    });
+}
+
 Result<std::map<QString, int>> SearchService::tags(const Principal &caller)
 {
     const auto rights = m_permissions.rightsOf(caller);

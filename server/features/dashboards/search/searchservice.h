@@ -47,6 +47,8 @@ public:
 
     /// Folders first, then dashboards, each by title.
     [[nodiscard]] Result<std::vector<SearchHit>> search(const Principal &caller, const SearchQuery &query);
+    /// @p folderUids and the uids of all folders below them.
+    [[nodiscard]] Result<QStringList> withSubfolders(OrgId orgId, const QStringList &folderUids);
     /// How many dashboards the caller may see carry each tag, by tag.
     [[nodiscard]] Result<std::map<QString, int>> tags(const Principal &caller);
     /// Uids of those of the ids that the caller may see.

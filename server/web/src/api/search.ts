@@ -11,6 +11,7 @@ export type SearchQuery = {
   tag?: string[]
   type?: 'dash-db' | 'dash-folder'
   folderUIDs?: string[]
+  subfolders?: boolean
   dashboardUIDs?: string[]
   starred?: boolean
   limit?: number

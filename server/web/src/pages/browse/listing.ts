@@ -1,4 +1,4 @@
-// What the browse page shows for an address: a folder's content, or what a search found anywhere.
+// What the browse page shows for an address: a folder's content, or what a search found in it and below it.
 import { withQuery } from '../../api/client'
 import { getFolder, type Folder } from '../../api/folders'
 import { ok, type Result } from '../../api/result'
@@ -39,6 +39,7 @@ const questionOf = (folderUid: string | undefined, filter: Filter): SearchQuery 
   query: filter.query, tag: filter.tags, ...(filter.starred ? { starred: true, type: 'dash-db' } : {}), ...(filter.descending ? { sort: 'alpha-desc' } : {}),
   ...(filter.panels && { panelTitleSearch: true }),
   ...(folderUid || !isSearch(filter) ? { folderUIDs: [folderUid ?? ROOT] } : {}),
+  ...(folderUid && isSearch(filter) ? { subfolders: true } : {}),
 })
 
 /** In place of a page that is not there any more, the first. */
