@@ -116,6 +116,54 @@ describe('the trash', () => {
   })
 })
 
+describe('folders', () => {
+  it('are created from a new dashboard and from Save', async () => {
+    async function create(within, name) {
+      await press(within, 'New folder')
+      await fill(dialog().last(), { Name: name })
+      await picture(page, `new-folder-${name}`)
+      await press(dialog().last(), 'Create folder')
+      await within.locator('option:checked', { hasText: name }).first().waitFor({ state: 'attached' })
+    }
+    await go('dashboards/new')
+    await fill(page, { Title: 'Iota board' })
+    await create(page, 'Iota')
+    await press(page, 'Create dashboard')
+    await press(page, 'Save…')
+    await create(dialog().first(), 'Iota-sub')
+    await picture(page, 'save-in-new-folder')
+    await confirm(page, 'Save')
+    const [board] = await api('GET', 'search?query=Iota board')
+    const folder = await api('GET', `folders/${board.folderUid}`)
+    assert.deepEqual([folder.parents[0].title, folder.title], ['Iota', 'Iota-sub'])
+  })
+
+  it('are searched with their subfolders', async () => {
+    const [outer] = await api('GET', 'search?query=Iota')
+    await go(`dashboards/f/${outer.uid}?query=board`)
+    await page.getByRole('row', { name: /Iota board Iota-sub/ }).waitFor()
+    assert.equal(await page.getByRole('row').count(), 2)
+  })
+
+  it('are restored together with other items, also on a phone', async () => {
+    const [outer, inner, board] = await api('GET', 'search?query=Iota')
+    await save('iota-unticked', {}, outer.uid)
+    await api('DELETE', `dashboards/uid/${board.uid}`)
+    await api('DELETE', `folders/${outer.uid}`)
+    await page.setViewportSize({ width: 390, height: 800 })
+    await go('dashboard/recently-deleted?query=iota')
+    for (const { title } of [board, inner, outer]) await page.getByRole('checkbox', { name: new RegExp(`${title}”?$`) }).check()
+    await picture(page, 'trash-on-a-phone')
+    assert.ok((await page.getByRole('columnheader', { name: 'Name' }).boundingBox()).width > 150)
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await press(page, 'Restore selected')
+    await seen('Also restored: iota-unticked', dialog())
+    await confirm(page, 'Restore')
+    await seen('Restored 3 items')
+    assert.deepEqual(await titles('iota'), ['Iota', 'Iota-sub', 'Iota board', 'iota-unticked'])
+  })
+})
+
 describe('a library panel', () => {
   it('is not called unused while a deleted dashboard uses it', async () => {
     await save('sales', await libraryPanel('Revenue'))

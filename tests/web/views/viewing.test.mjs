@@ -201,10 +201,10 @@ it('deleting names the dashboard and links to where it can be restored or delete
   await button('Delete…').click()
   await page.getByRole('dialog', { name: 'Delete dashboard Disks' }).getByRole('button', { name: 'Delete' }).click()
   await button('Recently deleted').click()
-  await page.getByRole('row', { name: /^Disks Ops .* 30 days/ }).waitFor()
+  await page.getByRole('row', { name: /Disks Ops .* 30 days/ }).waitFor()
   await button('Delete permanently: Disks').click()
   await page.getByRole('dialog', { name: 'Permanently delete “Disks”?' }).getByRole('button', { name: 'Delete permanently' }).click()
-  await page.getByRole('row', { name: /^Disks Ops/ }).waitFor({ state: 'detached' })
+  await page.getByRole('row', { name: /Disks Ops/ }).waitFor({ state: 'detached' })
 })
 
 it('a viewer who may edit one folder is offered New folder only there', async () => {
