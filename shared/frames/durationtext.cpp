@@ -60,7 +60,7 @@ std::string durationWords(double milliseconds, std::optional<int> decimals)
         if (--left == 0)
             break;
     }
-    return text.empty() ? "0 milliseconds" : text;
+    return text.empty() ? counted(std::round(rest * 1e6) / 1e6, "millisecond") : text;
 }
 
 std::string durationColons(double seconds, bool days)
@@ -84,7 +84,7 @@ std::string clockText(double milliseconds, std::optional<int> decimals)
 {
     if (!std::isfinite(milliseconds))
         return plainText(milliseconds);
-    double rest = std::floor(std::max(milliseconds, 0.0));
+    double rest = std::floor(std::abs(milliseconds));
     const double hours = std::floor(rest / hour);
     rest -= hours * hour;
     const double minutes = std::floor(rest / minute);
@@ -97,7 +97,7 @@ std::string clockText(double milliseconds, std::optional<int> decimals)
     std::string text;
     for (std::size_t i = first; i < texts.size() && left > 0; ++i, --left)
         text += (text.empty() ? "" : ":") + texts[i];
-    return text;
+    return milliseconds <= -1 ? '-' + text : text;
 }
 
 std::string relativeText(double milliseconds)

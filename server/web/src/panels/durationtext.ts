@@ -23,7 +23,7 @@ export function durationWords(milliseconds: number, decimals?: number | null): s
     left -= 1
     if (left === 0) break
   }
-  return words.join(', ') || '0 milliseconds'
+  return words.join(', ') || counted(Math.round(rest * 1e6) / 1e6, 'millisecond')
 }
 
 export function durationColons(seconds: number, days: boolean): string {
@@ -39,10 +39,11 @@ export function durationColons(seconds: number, days: boolean): string {
 
 export function clockText(milliseconds: number, decimals?: number | null): string {
   if (!Number.isFinite(milliseconds)) return plainText(milliseconds)
-  let rest = Math.floor(Math.max(milliseconds, 0))
+  let rest = Math.floor(Math.abs(milliseconds))
   const take = (length: number) => { const count = Math.floor(rest / length); rest -= count * length; return count }
   const [hours, minutes, seconds] = [take(hour), take(60_000), take(1000)]
   const texts = [`${plainText(hours)}h`, `${padded(minutes)}m`, `${padded(seconds)}s`, `${padded(rest, 3)}ms`]
   const first = hours > 0 ? 0 : minutes > 0 ? 1 : seconds > 0 ? 2 : 3
-  return texts.slice(first, absent(decimals) ? 4 : first + Math.min(Math.max(0, decimals), 3) + 1).join(':')
+  const sign = milliseconds <= -1 ? '-' : ''
+  return sign + texts.slice(first, absent(decimals) ? 4 : first + Math.min(Math.max(0, decimals), 3) + 1).join(':')
 }
