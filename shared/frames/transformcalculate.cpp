@@ -36,6 +36,20 @@ struct CalculationInput
         const auto found = std::ranges::find(names, name);
         return found == names.end() ? nullptr : &frame.fields[static_cast<std::size_t>(found - names.begin())].values;
     }
+
+    /// Call for each column whose nulls the calculation takes as 0.
+    void warnOfNulls(const Column &column) const
+    {
+        bool hasNull = false;
+        for (std::size_t row = 0; column.hasNulls() && !hasNull && row < column.size(); ++row)
+            hasNull = column.isNull(row) && !column.isAbsent(row);
+        if (!hasNull || !context.notices)
+            return;
+        const Notice notice{"warning", userText("transformations.nullsAsZero",
+                                                u"A calculation takes empty values as 0. To avoid that, filter out those rows first."_s)};
+        if (std::ranges::count(*context.notices, notice) == 0)
+            context.notices->push_back(notice);
+    }
 };
 
 std::string textOr(const JsonValue &json, std::string_view fallback, const TransformContext &context)
@@ -57,10 +71,14 @@ double calculated(double left, std::string_view op, double right)
 }
 
 /// + joins strings. Fails if they would be too long.
-Result<Column> binaryColumn(const Column &left, std::string_view op, const Column &right)
+Result<Column> binaryColumn(const CalculationInput &input, const Column &left, std::string_view op, const Column &right)
 {
     constexpr std::size_t mostJoinedBytes = 64 << 20;
     const bool joins = op == "+" && (left.type() == FieldType::String || right.type() == FieldType::String);
+    if (!joins) {
+        input.warnOfNulls(left);
+        input.warnOfNulls(right);
+    }
     Column result(joins ? FieldType::String : FieldType::Number);
     result.reserve(left.size());
     std::size_t bytes = 0;
@@ -113,7 +131,7 @@ NewField binaryField(const CalculationInput &input)
     const auto b = right.column(input);
     if (!a || !b)
         return std::nullopt;
-    auto values = binaryColumn(*a, op, *b);
+    auto values = binaryColumn(input, *a, op, *b);
     if (!values)
         return tl::unexpected(values.error());
     return plainField(left.text + ' ' + op + ' ' + right.text, *std::move(values));
@@ -135,7 +153,7 @@ Result<std::vector<Field>> fieldsWithEachCalculated(const CalculationInput &inpu
             fields.push_back(field);
         if (!other || !left.matches(input.frame, i, input.names[i]))
             continue;
-        auto values = binaryColumn(field.values, op, *other);
+        auto values = binaryColumn(input, field.values, op, *other);
         if (!values)
             return tl::unexpected(values.error());
         fields.push_back({field.name + ' ' + op + ' ' + right.text, field.labels, *std::move(values), field.config});
@@ -168,6 +186,7 @@ NewField unaryField(const CalculationInput &input)
     const Column *column = input.shownAs(name);
     if (!column || column->type() != FieldType::Number)
         return std::nullopt;
+    input.warnOfNulls(*column);
     std::vector<double> numbers;
     double total = 0;
     for (std::size_t row = 0; row < column->size(); ++row) {
@@ -281,6 +300,8 @@ NewField runningField(const CalculationInput &input, bool windowed)
     if (!window)
         return tl::unexpected(window.error());
     const auto [before, behind] = *window;
+    if (!windowed && reducer != "sum")
+        input.warnOfNulls(column);
     RunningTotals totals(Reduction(column).number("firstNotNull").value_or(0));
     std::vector<double> results;
     for (std::size_t row = 0, entered = 0; row < column.size(); ++row) {

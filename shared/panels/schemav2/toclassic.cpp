@@ -150,6 +150,9 @@ private:
             lose(userText("schemaV2.nestingFlattened", u"Nested rows and tabs are flattened."_s));
         if (isBare && !isFirst)
             lose(userText("schemaV2.rowHeadersAdded", u"Rows with a hidden header get a visible one."_s));
+        if (!spec["annotations"].elements().empty())
+            report(userText("schemaV2.sectionAnnotations",
+                            u"Annotations of a single row or tab are not shown. Move them to the dashboard."_s));
         addVariables(spec, id);
         JsonTree row = JsonTree::object({{"id", id}, {"type", "row"}, {"title", spec["title"].text()}, {"collapsed", isClosed}});
         row.set("gridPos", classicGridPos({0, m_y, gridColumns, 1})).set("panels", JsonTree::array());

@@ -61,6 +61,20 @@ void warnValues(const OptionChoice &choice, const std::vector<JsonValue> &values
     }
 }
 
+/// A value stops at the first step that it does not reach. Steps with variables are sorted instead.
+void warnUnorderedThresholds(const std::vector<JsonValue> &steps, std::vector<Notice> &notices)
+{
+    if (std::ranges::any_of(steps, [](const JsonValue &step) { return !step["valueExpr"].string().empty(); }))
+        return;
+    for (std::size_t i = 2; i < steps.size(); ++i) {
+        const JsonValue previous = steps[i - 1]["value"], value = steps[i]["value"];
+        if (previous.isNumber() && value.isNumber() && value.number() < previous.number())
+            addIgnoredNotice(userText("panels.thresholdsUnordered", u"the threshold %1 comes before %2, expected ascending order"_s,
+                                      previous.number(), value.number()),
+                             notices);
+    }
+}
+
 } // namespace
 
 std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::string_view path)
@@ -104,6 +118,8 @@ void warnUnknownChoices(const PanelModel &panel, std::vector<Notice> &notices)
         warnValues(choice, optionValues(panel, choice.path), notices);
     for (const OptionChoice &choice : fieldOptionChoices)
         warnValues(choice, fieldOptionValues(panel.fieldConfig, choice.path), notices);
+    for (const JsonValue &steps : fieldOptionValues(panel.fieldConfig, "thresholds.steps"))
+        warnUnorderedThresholds(steps.elements(), notices);
     for (const JsonValue &pattern : fieldOptionValues(panel.fieldConfig, "mappings.*.options.pattern")) {
         if (const auto regex = Regex::fromDashboard(pattern.string()); !regex)
             addIgnoredNotice(withLabel("mappings.*.options.pattern", regex.error().detail), notices);

@@ -200,6 +200,10 @@ void addSourceBuckets(const SourceHistograms &source, const ViewInput &input, vi
         body.edges.push_back(source.finiteBounds(bar).to);
         body.categories.push_back(textOf(source.buckets[bar].from) + " – " + textOf(source.buckets[bar].to));
     }
+    const auto hasSeveralTimes = [](const SourceHistograms::Histogram &one) { return one.cells.front().time != one.cells.back().time; };
+    if (std::ranges::any_of(source.histograms, hasSeveralTimes))
+        notices.push_back({"info", userText("panels.bucketsAdded",
+                                            u"The buckets of all timestamps are added up. For a single count, use an instant query."_s)});
     const bool combines = input.options()["combine"].boolean();
     for (const auto &histogram : source.histograms) {
         if (body.series.size() == mostSeries) {

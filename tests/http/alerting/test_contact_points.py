@@ -218,6 +218,15 @@ def test_only_server_administrators_see_the_body_of_an_error(node, users):
     assert errors == ["the receiver returned 400", "the receiver returned 400: an internal page"]
 
 
+@pytest.mark.parametrize("settings, count", [({"resolve_timeout": "5m"}, 0), ({"smtp_from": "ops@example.org"}, 1)])
+def test_global_settings_without_effect_cause_a_warning(node, settings, count):
+    path = "/api/alertmanager/grafana/config/api/v1/alerts"
+    config = node.api()("GET", path).json()
+    config["alertmanager_config"]["global"] = settings
+    warnings = node.api()("POST", path, json=config).json().get("warnings", [])
+    assert sum("only resolve_timeout has an effect" in each for each in warnings) == count
+
+
 def test_unused_members_of_lists_cause_a_warning(node):
     settings = {"url": "http://127.0.0.1:9", "fields": [{"title": "a", "vaule": "b"}], "actions": ["open"]}
     actions, fields = saved(node, {"type": "slack", "settings": settings})["warnings"]

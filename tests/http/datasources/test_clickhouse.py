@@ -16,6 +16,7 @@ The steps of the plugin's browser half:
 - Without effect here: pointing a span's link at another trace, because it only changes the plugin's own links.
 """
 import pytest
+from mockservices.httpmock import HttpMock
 from sourceservers.largesources import OldClickHouse, current_clickhouse
 from sourceservers.recordings import recorded, sent
 from sourceclient import BEGIN, END, MINUTE, SourceClient, custom_variable
@@ -60,6 +61,12 @@ def test_text_columns_become_labels_in_panels_and_rules(source):
     assert frame["data"]["values"] == [[BEGIN, BEGIN + MINUTE], [3, None], [None, 7]]
     assert source.states(now=END, rawSql=SERIES) == {"a": "Normal", "b": "Alerting"}
     assert source.query(rawSql="SELECT 0/0, -1/0", format=1)["frames"][0]["data"]["entities"] == [{"NaN": [0]}, {"NegInf": [0]}]
+
+
+def test_the_row_of_totals_is_left_out_with_a_notice(node):
+    with HttpMock(lambda request: (200, {"meta": [{"name": "n", "type": "UInt8"}], "data": [[1], [2]], "totals": [3]})) as mock:
+        [frame] = client(node, mock).query(rawSql="SELECT count() AS n FROM hits GROUP BY host WITH TOTALS", format=1)["frames"]
+    assert "WITH TOTALS is not shown" in frame["schema"]["meta"]["notices"][0]["text"]
 
 
 def test_variables_stay_text(source):

@@ -177,3 +177,42 @@ def test_a_table_says_when_its_correlations_cannot_be_read(node, api):
         finally:
             database.execute("ALTER TABLE unreadable RENAME TO correlation")
     assert view["table"]["rows"] and view["notices"][0]["text"].startswith("Some links are missing.")
+
+
+def shown(api, one):
+    save(api, one)
+    return first(ask(api, **{"from": str(START), "to": str(START + 2000)}), "panel")["view"]
+
+
+def notices(view):
+    return [notice["text"] for notice in view.get("notices", [])]
+
+
+GAP = f"time,load\n{START},6\n{START + 1000},\n{START + 2000},3"
+
+
+@pytest.mark.parametrize("options", [{"mode": "binary", "binary": {"left": "load", "operator": "*", "right": "2"}},
+                                     {"mode": "unary", "unary": {"operator": "abs", "fieldName": "load"}},
+                                     {"mode": "cumulativeFunctions", "cumulative": {"reducer": "mean"}}])
+def test_a_calculation_says_when_it_takes_an_empty_value_as_zero(api, options):
+    steps = [{"id": "calculateField", "options": options}]
+    assert "takes empty values as 0" in notices(shown(api, panel("table", GAP, transformations=steps)))[0]
+    assert notices(shown(api, panel("table", GAP.replace(",\n", ",1\n"), transformations=steps))) == []
+
+
+@pytest.mark.parametrize("values, expected", [
+    ([20, 20, 60], []), ([60, 20], ["An option is ignored: the threshold 60 comes before 20, expected ascending order."])])
+def test_thresholds_out_of_order_have_a_notice(api, values, expected):
+    steps = [{"color": "red", "value": value} for value in [None, *values]]
+    assert notices(shown(api, panel("stat", GAP, fieldConfig={"defaults": {"thresholds": {"steps": steps}}}))) == expected
+
+
+@pytest.mark.parametrize("mode, mean", [("null", "4.50"), ("null as zero", "3")])
+def test_the_legend_of_a_legacy_graph_counts_nulls_as_its_line_does(api, mode, mean):
+    view = shown(api, panel("graph", GAP, nullPointMode=mode, legend={"show": True, "values": True, "avg": True}))
+    assert view["timeseries"]["series"][0]["legend"] == [mean]
+
+
+def test_a_singlestat_shows_the_time_of_the_last_point(api):
+    [item] = shown(api, panel("singlestat", GAP, valueName="last_time", format="dateTimeAsIso"))["stats"]["items"]
+    assert item["number"] == START + 2000

@@ -122,7 +122,8 @@ private Q_SLOTS:
         const auto body = bodyOf<view::BarsBody>(view);
         QCOMPARE(body.edges, (view::Numbers{-2, -1, 0, 0, 1, 4}));
         QCOMPARE(body.series.at(0).values, (view::Numbers{1, 0, 2, 0, 12}));
-        QCOMPARE(view.notices.size(), std::size_t(1));
+        QCOMPARE(view.notices.size(), std::size_t(2));
+        QVERIFY(view.notices[1].text.toStdString().starts_with("The buckets of all timestamps are added up"));
     }
 
     void stateTimeline_mergesNumbersByTheirThresholds()

@@ -164,6 +164,10 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
             others.rawMember(name, value.json());
     }
     others.endObject();
+    const auto isIgnored = [](const JsonMember &each) { return each.key != "resolve_timeout" && !each.value.isNull(); };
+    if (std::ranges::any_of(body.value("global").members(), isIgnored))
+        config.warnings.append(
+            userText("routing.globalIgnored", u"global: only resolve_timeout has an effect: set the others in each receiver"_s));
     const auto rules = TRY(readInhibitRules(body.value("inhibit_rules")));
     for (const InhibitRule &rule : rules)
         config.warnings += matcherWarnings(rule.source) + matcherWarnings(rule.target);

@@ -152,8 +152,9 @@ std::string AlertTemplate::expand(const Labels &labels, const AlertValues &value
         variables[OfValue] = imported ? numberOfResult(*imported) : valueOfQueries(values, m_queries);
     const tmpl::Value dot = m_wantsDot ? dotOfRule(variables) : tmpl::Value();
     if (m_template) {
-        if (auto text = tmpl::Run(options).expand(*m_template, dot, variables))
-            return *std::move(text);
+        tmpl::Run run(options);
+        if (auto text = run.expand(*m_template, dot, variables))
+            return run.isCut() ? *text + "…" : *std::move(text);
     }
     return expandedOneByOne(m_text, tmpl::Run(options), dot, variables);
 }

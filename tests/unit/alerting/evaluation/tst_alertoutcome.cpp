@@ -217,6 +217,7 @@ private Q_SLOTS:
                  "B: 1234");
         QCOMPARE(expanded("{{ removeLabelsRe $labels `^j` }} {{ mergeLabelValues $values }}"), "host=a host=a");
         QCOMPARE(AlertTemplate("{{ $labels.a.b }} {{ $labels.c-d }}").expand({{"a.b", "1"}, {"c-d", "2"}}, {}), "1 2");
+        QVERIFY(AlertTemplate("{{ $labels.a }}{{ $labels.a }}").expand({{"a", std::string(40'000, 'x')}}, {}).ends_with("x…"));
     }
 
     void templates_ofPrometheusRules_printAsPrometheus()

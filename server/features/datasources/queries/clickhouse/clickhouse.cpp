@@ -82,6 +82,10 @@ Result<QueryStep> clickHouseQuery(const SourceQuery &asked)
         Frames frames = TRY(clickHouseFrames(std::move(table), format, query));
         if (mayBeCut && !frames.empty())
             addWarning(frames, userText("clickhouse.mayBeCut", u"The result may be cut short, because an overflow mode is break."_s));
+        static const QRegularExpression totals(uR"(\bwith\s+totals\b)"_s, QRegularExpression::CaseInsensitiveOption);
+        if (!frames.empty() && fromUtf8(sql).contains(totals))
+            frames.front().meta.notices.push_back(
+                {"info", userText("clickhouse.totals", u"The row of WITH TOTALS is not shown. Use WITH ROLLUP to get it as a row."_s)});
         signFrames(frames, query.refId, sql);
         return frames;
     });
