@@ -480,6 +480,18 @@ qtTrId("trash.newUids");
 qtTrId("trash.formerPlace");
 //% "Restored “%1”"
 qtTrId("trash.restored");
+//% "Restore %n items?"
+//~ one Restore %n item?
+//~ other Restore %n items?
+qtTrId("trash.restoreSelected", n);
+//% "They return to their former places, with their permissions, versions, annotations and stars."
+qtTrId("trash.selectedEffect");
+//% "Restore selected"
+qtTrId("trash.restoreTicked");
+//% "Restored %n items"
+//~ one Restored %n item
+//~ other Restored %n items
+qtTrId("trash.restoredSelected", n);
 //% "Delete permanently"
 qtTrId("trash.delete");
 //% "Permanently delete “%1”?"

@@ -68,6 +68,8 @@ qtTrId("browse.crumbs");
 qtTrId("browse.import");
 //% "New folder"
 qtTrId("browse.newFolder");
+//% "Parent folder"
+qtTrId("browse.parent");
 //% "Create folder"
 qtTrId("browse.create");
 //% "Created %1"

@@ -144,7 +144,7 @@ Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const 
                  const QTimeZone &zone, std::vector<Notice> &notices)
 {
     const JsonValue options = json["options"];
-    const TransformContext context{options, replace, zone};
+    const TransformContext context{options, replace, zone, &notices};
     forgetUnusedNames(frames, options);
     auto result = checkedStep(frames, step, json["filter"], context);
     if (result)

@@ -19,6 +19,7 @@ struct TransformContext
     const JsonValue &options;
     const Replace &replace;
     const QTimeZone &zone; // for times as texts
+    std::vector<Notice> *notices = nullptr; // for what a step that succeeds has to say about its result
 
     /// The option @p name as text with its variables replaced.
     [[nodiscard]] std::string text(std::string_view name, std::string_view fallback = {}) const;

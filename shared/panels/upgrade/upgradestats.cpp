@@ -123,7 +123,9 @@ void upgradeSinglestat(JsonTree &panel)
 
     const std::string column(hasTableTarget(panel) ? panel["tableColumn"].text() : std::string_view());
     JsonTree options = JsonTree::object({{"orientation", "horizontal"}});
-    options.set("reduceOptions", reduceOptions(reducerName(panel["valueName"].text("avg")), column.empty() ? "" : exactly(column)));
+    const std::string seriesField = panel["valueName"].text() == "last_time" ? "/^[Tt]ime$/" : "";
+    options.set("reduceOptions",
+                reduceOptions(reducerName(panel["valueName"].text("avg")), column.empty() ? seriesField : exactly(column)));
     if (isGauge)
         setGauge(panel["gauge"], fields, options);
     else

@@ -144,7 +144,9 @@ std::vector<FilledSeries> filledSeries(const std::vector<Candidate> &candidates,
     constexpr std::size_t mostAddedRows = 1'000'000;
     std::vector<FilledSeries> filled;
     for (const Candidate &one : candidates) {
-        const std::optional<double> filler = fillerOf(*one.field);
+        std::optional<double> filler = fillerOf(*one.field);
+        if (!filler && hasCalculations && one.field->options.custom["nullsAsZero"].boolean())
+            filler = 0;
         const bool shows = (filler || hasCalculations) && input.panel.type != "trend";
         filled.push_back(withGapsFilled(one.time->field.values, one.field->field.values,
                                         shows ? longestStepOf(one, input.panel) : std::nullopt, input.context.range, filler,

@@ -224,6 +224,11 @@ def test_switches_static_options_and_groupings_reach_the_query(api):
     )
 
 
+def test_annotations_of_a_row_have_a_notice(api):
+    spec = spec_of(rows(section("Row", grid(1), annotations=[kind("AnnotationQuery", name="Deploys")])), panel(1))
+    assert "Annotations of a single row or tab are not shown" in view(api, spec)["dashboard"][-1]["notices"][0]["text"]
+
+
 def test_a_repeat_over_ten_thousand_values_is_truncated_with_a_notice(api):
     many = [custom("n", ",".join(map(str, range(10_000))), includeAll=True)]
     nested = spec_of(rows(section("", grid(1, repeat=repeat("n")), repeat=repeat("n"))), panel(1), variables=many)

@@ -138,6 +138,12 @@ def test_only_a_real_file_clause_is_rejected(source, tmp_path):
         assert "read-only" in source.query(rawSql=f"SELECT 1 {clause} '{tmp_path}/rows'")["error"], clause
 
 
+@pytest.mark.parametrize("sql, count", [("SELECT 2 AS n; -- the end", 0), ("SELECT 1 AS n; /* next */ (SELECT 2 AS n)", 1)])
+def test_a_result_that_a_later_statement_replaces_has_a_notice(source, sql, count):
+    [frame] = source.query(rawSql=sql, format="table")["frames"]
+    assert frame["data"]["values"] == [[2]] and len(frame["schema"]["meta"].get("notices", [])) == count
+
+
 def test_an_unknown_format_is_an_error(source):
     assert "format: expected one of time_series, table" in source.query(rawSql=LOADS, format="tabel")["error"]
 

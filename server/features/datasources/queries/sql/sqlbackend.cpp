@@ -11,6 +11,8 @@
 #include "features/datasources/queries/sql/sqlframes.h"
 #include "features/datasources/queries/sql/sqlstatements.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
@@ -68,6 +70,18 @@ QueryResult resultOfSql(Result<Frame> response, const ExpandedSql &sql, const Da
     return result;
 }
 
+void noteReplacedSqlResults(Frames &frames, const std::string &sql, SqlDialect dialect)
+{
+    static const QRegularExpression reads(uR"(^(\s|\(|(--|#)\V*|/\*.*?\*/)*+(select|with|values|table|show|explain|desc))"_s,
+                                          QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
+    if (frames.empty() || sql.find(';') == std::string::npos)
+        return;
+    const auto statements = sqlStatementsOf(sql, dialect, true);
+    if (statements && std::ranges::count_if(*statements, [](const std::string &each) { return fromUtf8(each).contains(reads); }) > 1)
+        frames.front().meta.notices.push_back(
+            {"info", userText("sql.lastResult", u"Only the last statement's result is shown. Use one query for each."_s)});
+}
+
 } // namespace
 
 QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
@@ -87,8 +101,9 @@ QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::v
                                                                               : SqlResultFormat::Series;
         SqlRequest requested = querySql(m_pool, reader.done().and_then([&] { return database; }), text, query, false);
         results.push_back(
-            thenOn(m_executor, requested.table, [sql = std::move(requested.sql), query, format, started](Result<Frame> table) {
+            thenOn(m_executor, requested.table, [sql = std::move(requested.sql), query, format, started, dialect = m_dialect](Result<Frame> table) {
                 AnsweredQuery result(query.refId, resultOfSql(std::move(table), sql, query, format));
+                noteReplacedSqlResults(result.second.frames, sql.text, dialect);
                 result.second.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - started);
                 return result;
             }));
