@@ -171,6 +171,16 @@ def test_requests_and_redirects_stay_within_the_allowed_urls(node, source, serve
             assert "must not choose the host" in both.view({"url": url}, variables=[custom_variable("v", value)])["error"]["message"]
 
 
+def test_a_host_without_a_scheme_is_said_to_allow_only_https(node, server):
+    source = SourceClient(node, KIND, "", jsonData={"allowedHosts": [server.url.removeprefix("http://")]})
+    assert "only with https" in source.api("GET", f"/api/datasources/uid/{source.uid}/health").json()["message"]
+    assert "only with https" in source.query(url=server.url)["error"] and not server.requests
+
+
+def test_a_row_of_another_length_is_shown(source):
+    assert 'row 3, which begins with "Total": expected 2' in source.query(source="inline", type="csv", data="a,b\n1,2\nTotal")["error"]
+
+
 def test_a_query_cannot_replace_credentials_or_the_method(node, server):
     source = SourceClient(node, KIND, server.url, jsonData={"auth_method": "apiKey", "apiKeyKey": "key", "apiKeyType": "query"},
                           secureJsonData={"apiKeyValue": "s&cret"})

@@ -118,6 +118,40 @@ def test_a_time_is_read_or_its_doubt_is_named(api, cell, layout, hours, words):
     assert columns["day"] == [hours and MARCH_14 + hours * 3_600_000] and words in notices and bool(notices) == bool(words)
 
 
+@pytest.mark.parametrize("text, selectors, value, is_sure", [
+    ('kwh,price\n12.500,"1,25"', "kwh price", 12500, False), ("kwh;price\n12.500;1,25", "kwh price", 12500, True),
+    ('kwh,price\n"12,500",1.25', "kwh price", 12500, True), ('kwh,price\n12.500,"1,25"', "kwh", 12.5, False),
+    ('kwh,price,tax\n12.500,"1,25",0.5', "kwh price tax", 12.5, False)])
+def test_the_other_columns_show_the_decimal_mark_or_cast_doubt_on_it(api, text, selectors, value, is_sure):
+    columns, notices = read(api, text, columns=[{"selector": each, "type": "number"} for each in selectors.split()])
+    assert (columns["kwh"], '"Decimal mark"' in notices) == ([value], not is_sure)
+
+
+@pytest.mark.parametrize("cells, order, layout, words", [
+    ("14/03/26", "", "", 'read as 2026-03-14. Set "Date order"'), ("14.03.26 01.04.26", "", "", "read as 2026-03-14"),
+    ("26/03/14", "ymd", "", ""), ("26-03-14 99-01-01", "", "", ""), ("14/03/26 1/4/26", "", "", ""), ("3/14/26", "", "", ""),
+    ("26/03/14", "", "06/01/02", ""), ("26/03/14", "", "YY/MM/DD", ""), ("26/03/14 03/04/2026", "ymd", "", "left empty")])
+def test_a_year_of_two_digits_may_come_first(api, cells, order, layout, words):
+    column = {"selector": "day", "type": "timestamp", "timestampFormat": layout}
+    columns, notices = read(api, "\n".join(["day", *cells.split()]), columns=[column], dateOrder=order)
+    assert columns["day"][0] == MARCH_14 and words in notices and bool(notices) == bool(words)
+
+
+@pytest.mark.parametrize("cell, viewer, chosen, is_named", [
+    ("14.03.2026 12:02", "Europe/Berlin", "", True), ("14.03.2026 12:02", "Europe/Berlin", "UTC", False),
+    ("14.03.2026 12:02", "utc", "", False), ("2026-03-14T12:02:00Z", "Europe/Berlin", "", False)])
+def test_a_viewer_in_another_zone_is_told_that_a_time_was_read_as_utc(api, cell, viewer, chosen, is_named):
+    panel = {"id": 1, "type": "table", "datasource": INFINITY, "targets": [model(f"day,host,kwh\n{cell},a,1", timeZone=chosen)]}
+    text = preview(api, {"timezone": viewer, "panels": [panel]})
+    assert ":02:00" in text and ("was read as UTC" in text) == is_named
+
+
+def test_columns_of_one_name_are_all_kept(api):
+    columns, notices = read(api, "value,value 1,value\n1,2,3", columns=[])
+    assert columns == {"value 2": ["1"], "value 1": ["2"], "value": ["3"]} and 'the first is "value 2"' in notices
+    assert read(api, "day,host,kwh,note,note\n2026-03-14,a,1234.5,,\n2026-03-15,b,7,,") == (CLEAN, "")
+
+
 def test_a_public_link_transforms_a_borrowed_result_in_the_dashboards_zone(api):
     as_text = {"id": "formatTime", "options": {"timeField": "day", "outputFormat": "YYYY-MM-DD HH:mm", "useTimezone": True}}
     borrowing = {"refId": "A", "panelId": 1, "withTransforms": True}

@@ -51,6 +51,15 @@ def test_a_request_is_rejected_for_the_sum_of_its_parts(api, queries):
     assert query(api, [walk(series=1), math("B", "$A + 1")]).ok
 
 
+def test_a_table_that_is_far_larger_than_its_text_is_rejected(api):
+    source = {"type": "yesoreyeram-infinity-datasource", "uid": "inline"}
+    api("POST", "/api/datasources", json={"name": "inline", "access": "proxy", **source}).raise_for_status()
+    sparse = {"refId": "A", "datasource": source, "source": "inline", "data": json.dumps([{f"k{i}": "x"} for i in range(2_000)])}
+    refused = query(api, [sparse])
+    assert (refused.status_code, refused.json()["message"]) == (413, ERROR_MESSAGE)
+    assert query(api, [sparse | {"data": '[{"k": "x"}]'}]).ok
+
+
 def test_a_panel_over_the_budget_fails_alone(api):
     panels = [{"id": 1, "type": "timeseries", "maxDataPoints": 10_000, "targets": [walk(f"A{i}", 100) for i in range(30)]},
               {"id": 2, "type": "timeseries", "targets": [walk(series=1)]}]

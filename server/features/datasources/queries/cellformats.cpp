@@ -1,6 +1,7 @@
 #include "features/datasources/queries/cellformats.h"
 
 #include "api/codec/bodyreader.h"
+#include "base/computation.h"
 #include "base/gotimelayout.h"
 #include "base/try.h"
 #include "base/utf8.h"
@@ -18,20 +19,46 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-std::optional<std::int64_t> timeInKnownLayout(const std::string &text, CellFormats::DateOrder order)
+/// The mark after the first number of a date such as 14/3/26 or 14.03.2026, whose order is open. Zero for other texts.
+char markOfLocalDate(std::string_view text)
 {
-    const bool isDayFirst = order == CellFormats::DateOrder::DayFirst;
-    const std::string withSlashes = isDayFirst ? "2/1/" : "1/2/", withDots = order == CellFormats::DateOrder::MonthFirst ? "1.2." : "2.1.";
-    for (const std::string &date : std::initializer_list<std::string>{
-             "2006-1-2", "2006/1/2", withSlashes + "2006", withDots + "2006", "Mon, 2 Jan 2006", "2006-01", "2006/01", "2006", "2006.1.2",
-             isDayFirst ? "2-1-2006" : "1-2-2006", withSlashes + "06", withDots + "06", "2 Jan 2006", "2 January 2006", "2-Jan-2006",
-             "2-Jan-06", "Jan 2, 2006", "January 2, 2006"}) {
-        for (const char *clock :
-             {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC", " 15:04:05 GMT",
-              " 3:04:05 PM", " 3:04 PM", " 15:04:05 -0700 UTC", ", 15:04", ", 15:04:05", ", 3:04:05 PM"}) {
-            if (const auto time = tmpl::parseTime(text, date + clock))
-                return time->millis;
-        }
+    const std::size_t digits = text.find_first_not_of("0123456789");
+    const bool isLocal = (digits == 1 || digits == 2) && text.find_first_of("/-.") == digits;
+    return isLocal && text.find_first_of("0123456789", digits) == digits + 1 ? text[digits] : '\0';
+}
+
+/// Go's layout, or empty.
+std::string layoutOfDate(std::string_view text, CellFormats::DateOrder order)
+{
+    using enum CellFormats::DateOrder;
+    if (const char mark = markOfLocalDate(text)) {
+        const std::string year = text.size() - text.rfind(mark) > 3 ? "2006" : "06";
+        std::string layout = order == YearFirst ? "06/1/2" : (order == DayFirst ? "2/1/" : "1/2/") + year;
+        std::ranges::replace(layout, '/', mark);
+        return layout;
+    }
+    for (const std::string_view layout : {"2006-1-2", "2006/1/2", "2006.1.2", "2006-01", "2006/01", "2006", "Mon, 2 Jan 2006", "2 Jan 2006",
+                                          "2 January 2006", "2-Jan-2006", "2-Jan-06", "Jan 2, 2006", "January 2, 2006"}) {
+        // Comparing is faster than parsing, and a column can have millions of texts that are no dates.
+        const auto isInBothOrNeither = [&](char mark) { return (layout.find(mark) == layout.npos) == (text.find(mark) == text.npos); };
+        if (std::ranges::all_of(std::string_view(",-/. "), isInBothOrNeither) && tmpl::parseTime(text, layout))
+            return std::string(layout);
+    }
+    return {};
+}
+
+std::optional<std::int64_t> timeInKnownLayout(std::string_view text, CellFormats::DateOrder order)
+{
+    checkpoint();
+    const std::size_t colon = text.find(':');
+    const std::size_t dateLength = colon == text.npos ? colon : text.find_last_not_of(", T", text.find_last_of(" T", colon)) + 1;
+    const std::string date = layoutOfDate(text.substr(0, dateLength), order);
+    if (date.empty() || !tmpl::parseTime(text.substr(0, dateLength), date))
+        return std::nullopt;
+    for (const char *clock : {"", " 15:04", " 15:04:05", "T15:04:05", " 15:04:05 -07:00", " 15:04:05 -0700", " 15:04:05 UTC",
+                              " 15:04:05 GMT", " 3:04:05 PM", " 3:04 PM", " 15:04:05 -0700 UTC", ", 15:04", ", 15:04:05", ", 3:04:05 PM"}) {
+        if (const auto time = tmpl::parseTime(text, date + clock))
+            return time->millis;
     }
     return std::nullopt;
 }
@@ -52,15 +79,17 @@ QString withPlainSign(QString text)
 Result<CellFormats> CellFormats::of(const JsonValue &model, bool isLenient, ModelReader &reader)
 {
     const std::string_view mark = reader.choice("decimalMark", model["decimalMark"], {".", ","});
-    const std::string_view order = reader.choice("dateOrder", model["dateOrder"], {"dmy", "mdy"});
+    const std::string_view order = reader.choice("dateOrder", model["dateOrder"], {"dmy", "mdy", "ymd"});
     QTimeZone zone = TRY(zoneOfQuery(model, isLenient));
+    const bool isZoneInDoubt = !isLenient && model["timeZone"].string().empty() && !model[viewerZoneMember].string().empty();
     return CellFormats{mark.empty()  ? DecimalMark::Unknown
                        : mark == "." ? DecimalMark::Point
                                      : DecimalMark::Comma,
                        order.empty()    ? DateOrder::Unknown
                        : order == "dmy" ? DateOrder::DayFirst
-                                        : DateOrder::MonthFirst,
-                       std::move(zone), isLenient};
+                       : order == "mdy" ? DateOrder::MonthFirst
+                                        : DateOrder::YearFirst,
+                       std::move(zone), isLenient, isZoneInDoubt};
 }
 
 CellFormats::DecimalMark CellFormats::decimalMarkShownBy(const Texts &cells) const
@@ -80,6 +109,13 @@ CellFormats::DecimalMark CellFormats::decimalMarkShownBy(const Texts &cells) con
     return shown;
 }
 
+void CellFormats::noteDecimalMark(const Texts &cells)
+{
+    const DecimalMark shown = decimalMark == DecimalMark::Unknown ? decimalMarkShownBy(cells) : decimalMark;
+    hasPoints |= shown == DecimalMark::Point;
+    hasCommas |= shown == DecimalMark::Comma;
+}
+
 std::optional<std::size_t> CellFormats::settleDecimalMark(const Texts &cells)
 {
     if (decimalMark == DecimalMark::Unknown)
@@ -87,12 +123,18 @@ std::optional<std::size_t> CellFormats::settleDecimalMark(const Texts &cells)
     if (decimalMark != DecimalMark::Unknown)
         return std::nullopt;
     const auto has = [](std::string_view cell, std::string_view part) { return cell.find(part) != cell.npos; };
-    if (hasSemicolons && std::ranges::any_of(cells, [&](std::string_view cell) { return has(cell, ","); }))
+    if (hasPoints != hasCommas) {
+        decimalMark = hasPoints ? DecimalMark::Point : DecimalMark::Comma;
+        if (hasPoints || separator == ';' || separator == '\t') // elsewhere, "1,2" may be a list
+            return std::nullopt;
+    } else if (separator == ';' && std::ranges::any_of(cells, [&](std::string_view cell) { return has(cell, ","); })) {
         decimalMark = DecimalMark::Comma;
-    else if (isLenient)
+    } else if (isLenient) {
         decimalMark = DecimalMark::Point;
+    }
+    const bool isPointInDoubt = separator == ';' || hasCommas || mayHaveCommas;
     const auto doubtful = std::ranges::find_if(cells, [&](std::string_view cell) {
-        return (has(cell, ",") || (has(cell, ".") && (hasSemicolons || has(cell, "€")))) && number(cell);
+        return (has(cell, ",") || (has(cell, ".") && (isPointInDoubt || has(cell, "€")))) && number(cell);
     });
     return doubtful == cells.end() ? std::nullopt : std::optional<std::size_t>(doubtful - cells.begin());
 }
@@ -103,6 +145,7 @@ std::optional<double> CellFormats::number(std::string_view text) const
         uR"(^([-+]?(?:[1-9]\d?(?:,\d\d)+,\d{3}|[1-9]\d{0,2}(?:[,\h\x27\x{2019}]\d{3})+|\d*))(?:\.(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
         withComma(uR"(^([-+]?(?:[1-9]\d{0,2}(?:[.\h\x27\x{2019}]\d{3})+|\d*))(?:,(\d+))?((?:[eE][-+]?\d+)?)(.*)$)"_s),
         grouping(uR"([^-\d])"_s), changesNumber(uR"(^([-.,:/\h\x27\p{Sc}]?\d|[KGT]$|\h*(k|M|Mio|Mrd|bn)\.?$)|\h\d|-$)"_s);
+    checkpoint();
     text = trimmed(text);
     if (const auto plain = decimalMark == DecimalMark::Comma ? std::nullopt : numberInText(trimmed(text, "+")))
         return plain;
@@ -116,22 +159,35 @@ std::optional<double> CellFormats::number(std::string_view text) const
 
 std::optional<std::size_t> CellFormats::settleDateOrder(const Texts &cells)
 {
-    static const QRegularExpression date(uR"(^\s*(\d\d?)[/-](\d\d?)[/-]\d\d)"_s);
-    std::optional<std::size_t> ambiguous;
-    for (std::size_t i = 0; i < cells.size() && dateOrder == DateOrder::Unknown; ++i) {
-        const QRegularExpressionMatch parts = date.match(fromUtf8(cells[i]));
-        const int first = parts.captured(1).toInt(), second = parts.captured(2).toInt();
-        if (first > 12 || second > 12)
-            dateOrder = first > 12 ? DateOrder::DayFirst : DateOrder::MonthFirst;
-        else if (first != second && !ambiguous)
-            ambiguous = i;
+    if (dateOrder != DateOrder::Unknown)
+        return std::nullopt;
+    std::vector orders{DateOrder::MonthFirst, DateOrder::DayFirst, DateOrder::YearFirst}; // that fit all dates so far
+    const auto read = [&cells](std::size_t i, DateOrder order) {
+        const char mark = markOfLocalDate(trimmed(cells[i]));
+        return mark == 0 || (mark == '.' && order == DateOrder::MonthFirst) ? std::nullopt : timeInKnownLayout(trimmed(cells[i]), order);
+    };
+    for (std::size_t i = 0; i < cells.size() && orders.size() > 1; ++i) {
+        const auto fails = [&](DateOrder order) { return !read(i, order); };
+        if (!std::ranges::all_of(orders, fails))
+            std::erase_if(orders, fails);
     }
-    return dateOrder == DateOrder::Unknown ? ambiguous : std::nullopt;
+    dateOrder = orders.front();
+    for (std::size_t i = 0; i < cells.size() && orders.size() > 1; ++i) {
+        if (const auto time = read(i, dateOrder);
+            time && std::ranges::any_of(orders, [&](DateOrder each) { return read(i, each) != time; }))
+            return i;
+    }
+    return std::nullopt;
+}
+
+bool namesItsZone(const std::string &text, const std::string &layout)
+{
+    static const QRegularExpression offset(uR"(:\d\d[\d.,]*\s*([zZ]|UTC|GMT|[-+]\d\d))"_s), zoneInLayout(u"[-Z]07|MST"_s);
+    return fromUtf8(text).contains(offset) || (fromUtf8(layout).contains(zoneInLayout) && tmpl::parseTime(text, layout));
 }
 
 std::optional<std::int64_t> CellFormats::time(const std::string &text, const std::string &layout) const
 {
-    static const QRegularExpression offset(uR"(:\d\d[\d.,]*\s*([zZ]|UTC|GMT|[-+]\d\d))"_s), zoneInLayout(u"[-Z]07|MST"_s);
     static const QRegularExpression unknownZone(uR"(\b(?!UTC|GMT)[A-Z]{2,4}T\b)"_s); // such as CST, which several zones use
     if (layout.find("MST") != std::string::npos && layout.find("07") == std::string::npos && fromUtf8(text).contains(unknownZone))
         return std::nullopt;
@@ -139,9 +195,7 @@ std::optional<std::int64_t> CellFormats::time(const std::string &text, const std
     auto millis = inLayout ? inLayout->millis : text.size() >= 8 && text[4] == '-' ? parseSqlTime(text) : std::nullopt;
     if (!millis)
         millis = timeInKnownLayout(text, dateOrder);
-    const bool hasZoneOfLayout = inLayout && fromUtf8(layout).contains(zoneInLayout);
-    return millis && zone != QTimeZone::utc() && !hasZoneOfLayout && !fromUtf8(text).contains(offset) ? fromWallClock(*millis, zone)
-                                                                                                      : millis;
+    return millis && zone != QTimeZone::utc() && !namesItsZone(text, layout) ? fromWallClock(*millis, zone) : millis;
 }
 
 } // namespace mdash

@@ -106,6 +106,12 @@ tl::unexpected<Error> reservedInRequest(const std::string &name)
                 userText("infinity.reservedName", u"A query must not set the header or parameter \"%1\""_s, name.substr(0, 100)));
 }
 
+/// Allowing both schemes would let a query send the credentials in clear text.
+UserText onlyHttpsHint()
+{
+    return userText("infinity.onlyHttps", u"A host without http:// before it is allowed only with https."_s);
+}
+
 /// The data source's own headers win.
 Result<void> addChosenHeaders(EgressRequest &request, const ChosenRequest &chosen)
 {
@@ -169,7 +175,8 @@ Result<std::vector<std::string>> allowedUrlsOf(const SourceQuery &asked)
     std::erase(urls, "");
     if (urls.empty())
         return fail(ErrorCode::InvalidInput,
-                    userText("infinity.noHosts", u"The data source may not request any address: set its URL or jsonData.allowedHosts"_s));
+                    userText("infinity.noHosts",
+                             u"The data source may not request any address: set its URL or \"Allowed hosts\" (allowedHosts)"_s));
     return urls;
 }
 
@@ -178,10 +185,14 @@ Result<EgressRequest> checkedRequest(const SourceQuery &asked, const ChosenReque
     const std::vector<std::string> allowed = TRY(allowedUrlsOf(asked));
     DataSourceSettings source = asked.source;
     source.url = wholeChosenUrl(baseUrlOf(asked.source), chosen.url);
-    if (!isAbsoluteUrl(source.url) || !isWithinUrls(source.url, allowed))
-        return fail(ErrorCode::Forbidden,
-                    userText("infinity.notAllowed", u"\"%1\" is not within the data source's URL or jsonData.allowedHosts"_s,
-                             fromUtf8(chosen.url).section(u'?', 0, 0).left(200)));
+    if (!isAbsoluteUrl(source.url) || !isWithinUrls(source.url, allowed)) {
+        UserText problem =
+            userText("infinity.notAllowed", u"\"%1\" is not within the data source's URL or \"Allowed hosts\" (allowedHosts)"_s,
+                     fromUtf8(chosen.url).section(u'?', 0, 0).left(200));
+        if (source.url.starts_with("http://") && isWithinUrls("https" + source.url.substr(4), allowed))
+            problem += u". "_s + onlyHttpsHint();
+        return fail(ErrorCode::Forbidden, problem);
+    }
     EgressRequest request = TRY(requestTo(source, {}));
     const RequestPairs secrets = TRY(addChosenCredentials(request, asked));
     TRY(addChosenHeaders(request, chosen));
@@ -199,9 +210,9 @@ Result<EgressRequest> checkedRequest(const SourceQuery &asked, const ChosenReque
 Result<std::string> textOfResponse(const EgressResponse &response, std::string_view encoding)
 {
     if (response.status / 100 == 3)
-        return fail(
-            ErrorCode::Forbidden,
-            userText("infinity.redirect", u"The server redirects too often, or outside the data source's URL and jsonData.allowedHosts"_s));
+        return fail(ErrorCode::Forbidden,
+                    userText("infinity.redirect",
+                             u"The server redirects too often, or outside the data source's URL and \"Allowed hosts\" (allowedHosts)"_s));
     if (response.status / 100 != 2 || response.status == 206) // only a part
         return fail(response.status >= 500 ? ErrorCode::BadGateway : ErrorCode::InvalidInput,
                     userText("infinity.status", u"The server returned HTTP status %1"_s, response.status));
@@ -220,17 +231,18 @@ Result<QueryStep> checkChosenServer(const SourceQuery &asked)
     const std::vector<std::string> allowed = TRY(allowedUrlsOf(asked));
     const bool hasUrl = !custom.empty() || !baseUrlOf(asked.source).empty();
     EgressRequest request = TRY(checkedRequest(asked, {hasUrl ? custom : allowed.front()}));
+    const auto lacksScheme = [](const JsonValue &host) { return !host.string().empty() && !isAbsoluteUrl(trimmed(host.string())); };
+    const bool needsHint = std::ranges::any_of(asked.settings["allowedHosts"].elements(), lacksScheme);
+    const auto passed = [needsHint](const UserText &text) {
+        return Frames{Frame{.meta = {.notices = {{"info", needsHint ? onlyHttpsHint() + u' ' + text : text}}}}};
+    };
     if (!hasUrl) // one host that is down says nothing about the others
-        return Frames{
-            Frame{.meta = {.notices = {
-                               {"info", userText("infinity.notTested",
-                                                 u"The settings are valid. No server was tested: set a health check URL for that."_s)}}}}};
-    return QueryStep(std::move(request), [isCustom = !custom.empty()](const EgressResponse &response) -> Result<Frames> {
+        return passed(userText("infinity.notTested", u"The settings are valid. No server was tested: set a health check URL for that."_s));
+    return QueryStep(std::move(request), [isCustom = !custom.empty(), passed](const EgressResponse &response) -> Result<Frames> {
         const bool isRefused = response.status == 401 || response.status == 403 || response.status >= 500;
         if (response.status / 100 != 2 && (isCustom || isRefused)) // the root of an API often has nothing to show
             return tl::unexpected(textOfResponse(response).error());
-        return Frames{
-            Frame{.meta = {.notices = {{"info", userText("infinity.status", u"The server returned HTTP status %1"_s, response.status)}}}}};
+        return passed(userText("infinity.status", u"The server returned HTTP status %1"_s, response.status));
     });
 }
 

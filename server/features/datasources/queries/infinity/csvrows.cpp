@@ -1,10 +1,14 @@
 #include "features/datasources/queries/infinity/csvrows.h"
 
+#include "base/computation.h"
 #include "base/csvreader.h"
 #include "base/csvrow.h"
 #include "base/try.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/cellformats.h"
 #include "features/datasources/queries/querymodel.h"
+
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -15,6 +19,7 @@ namespace {
 void adoptWantedNames(std::vector<std::string> &names, const QStringList &wantedNames)
 {
     for (const QString &wanted : wantedNames) {
+        checkpoint();
         const auto similar = std::ranges::find_if(names, [&](const std::string &name) {
             return !wantedNames.contains(fromUtf8(name)) &&
                    fromUtf8(name).simplified().compare(wanted.simplified(), Qt::CaseInsensitive) == 0;
@@ -22,6 +27,35 @@ void adoptWantedNames(std::vector<std::string> &names, const QStringList &wanted
         if (similar != names.end() && std::ranges::count(names, wanted.toStdString()) == 0)
             *similar = wanted.toStdString();
     }
+}
+
+/// As in Grafana, the last column of a name keeps it. The earlier ones are numbered.
+std::vector<Notice> numberRepeatedNames(std::vector<std::string> &names, const QStringList &wantedNames)
+{
+    std::vector<Notice> notices;
+    std::multiset<std::string> taken(names.begin(), names.end());
+    std::map<std::string, int> lastNumbers;
+    for (std::string &name : names) {
+        checkpoint();
+        taken.erase(taken.find(name));
+        const std::string written = name;
+        while (taken.contains(name))
+            name = trimmed(written + ' ' + std::to_string(++lastNumbers[written]));
+        taken.insert(name);
+        const bool isShown = wantedNames.isEmpty() ? !written.empty() : wantedNames.contains(fromUtf8(written));
+        if (name != written && isShown && notices.empty())
+            notices.push_back(
+                {"info",
+                 userText("infinity.repeatedName",
+                          u"Several CSV columns are named \"%1\". The last keeps that name, and the first is \"%2\"."_s, written, name)});
+    }
+    return notices;
+}
+
+bool hasDecimalComma(std::string_view cell)
+{
+    return cell.find(',') != cell.npos && cell.find_first_not_of("-0123456789., ") == cell.npos &&
+           CellFormats().decimalMarkShownBy({cell}) == CellFormats::DecimalMark::Comma;
 }
 
 struct CsvHeader
@@ -64,35 +98,34 @@ Result<CsvHeader> takeCsvHeader(CsvReader &reader, std::string_view given)
 
 } // namespace
 
-Result<CsvDocument> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames,
-                                 const MemoryCharge &memory)
+Result<CsvDocument> readCsvTable(std::string_view text, const JsonValue &options, char separator, const QStringList &wantedNames)
 {
     CsvReader reader = csvReaderOf(text, options, separator);
     auto [names, hasSpaces] = TRY(takeCsvHeader(reader, options["columns"].string()));
     adoptWantedNames(names, wantedNames);
-    std::string out;
-    JsonWriter json(out);
+    CsvDocument table{.rows = {}, .separator = reader.separator(), .notices = numberRepeatedNames(names, wantedNames)};
+    JsonWriter json(table.rows);
     json.beginArray();
     while (true) {
+        checkpoint();
         const CsvRecord row = TRY(reader.next());
         if (row.cells.empty())
             break;
         const bool fits = row.cells.size() == names.size() || isSettingOn(options["relax_column_count"]);
         if (!fits && !isSettingOn(options["skip_lines_with_error"]))
             return fail(ErrorCode::InvalidInput,
-                        userText("infinity.csvRow", u"CSV row %1 does not have %2 cells: check csv_options"_s, row.line, names.size()));
+                        userText("infinity.csvRow", u"CSV row %1, which begins with \"%2\": expected %3 cells as in the header, got %4"_s,
+                                 row.line, fromUtf8(row.cells.front()).left(40), names.size(), row.cells.size()));
         if (!fits)
             continue;
-        const std::size_t before = out.size();
+        table.mayHaveDecimalCommas = table.mayHaveDecimalCommas || std::ranges::any_of(row.cells, hasDecimalComma);
         json.beginObject();
         for (std::size_t i = 0; i < std::min(names.size(), row.cells.size()); ++i)
             json.member(names[i], std::string_view(row.cells[i]).substr(hasSpaces && i > 0 && row.cells[i].starts_with(' ') ? 1 : 0));
         json.endObject();
-        TRY(memory.add(3 * (out.size() - before))); // with its parsed form
     }
     json.endArray();
-    const JsonDocument rows = TRY(JsonDocument::parse(out, {.bytes = out.size()}));
-    return CsvDocument{rows, reader.separator()};
+    return table;
 }
 
 } // namespace mdash

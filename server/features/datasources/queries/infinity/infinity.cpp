@@ -8,6 +8,7 @@
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/infinity/csvrows.h"
 #include "features/datasources/queries/infinity/infinityframes.h"
+#include "features/datasources/queries/infinity/measuredread.h"
 #include "features/datasources/queries/infinity/pagination.h"
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
@@ -101,13 +102,16 @@ struct InfinityRun
     Pagination pagination{};
     std::string executed{};
     std::vector<JsonDocument> pages{};
+    std::vector<Notice> notices{};
 };
 
 Result<QueryStep> requestInfinityPage(const std::shared_ptr<InfinityRun> &run);
 
 Result<QueryStep> finishInfinityRun(const InfinityRun &run, bool hasMore)
 {
-    Frames frames = TRY(infinityFrames(run.pages, run.shape, run.query));
+    Frames frames = TRY(measuredRead(run.query.memory, [&] { return infinityFrames(run.pages, run.shape, run.query); }));
+    if (!frames.empty())
+        std::ranges::copy(run.notices, std::back_inserter(frames.front().meta.notices));
     if (hasMore)
         addWarning(frames,
                    missingDataNotice(userText("infinity.morePages", u"there may be more pages than pagination_max_pages allows"_s)));
@@ -122,25 +126,26 @@ Result<QueryStep> finishInfinityRun(const InfinityRun &run, bool hasMore)
 Result<JsonDocument> infinityDocument(InfinityRun &run, const std::string &text)
 {
     if (run.separator == 0)
-        return jsonOfText(text);
+        return jsonOfText(text, run.query.memory);
     QStringList selectors;
     for (const JsonColumn &column : run.shape.columns)
         selectors.append(fromUtf8(column.selector));
-    const CsvDocument table = TRY(readCsvTable(text, run.model.root()["csv_options"], run.separator, selectors, run.query.memory));
-    run.shape.formats.hasSemicolons = table.separator == ';';
-    return table.rows;
+    const JsonValue options = run.model.root()["csv_options"];
+    const CsvDocument table = TRY(measuredRead(run.query.memory, [&] { return readCsvTable(text, options, run.separator, selectors); }));
+    run.shape.formats.separator = table.separator;
+    run.shape.formats.mayHaveCommas = table.mayHaveDecimalCommas;
+    run.notices = table.notices;
+    return jsonOfText(table.rows, run.query.memory, {.bytes = table.rows.size()});
 }
 
 Result<QueryStep> readInfinityPage(const std::shared_ptr<InfinityRun> &run, const std::string &text)
 {
     const JsonDocument page = TRY(infinityDocument(*run, text));
     run->pages.push_back(page);
-    const std::size_t rows = TRY(infinityRowCount(page.root(), run->shape));
+    const std::size_t rows = TRY(measuredRead(run->query.memory, [&] { return infinityRowCount(page.root(), run->shape); }));
     const bool hasMore = run->pagination.advance(page.root(), rows);
-    if (hasMore && !run->pagination.isAtLimit()) {
-        TRY(run->query.memory.add(3 * text.size())); // about the size of the parsed page, which outlives its response
+    if (hasMore && !run->pagination.isAtLimit())
         return requestInfinityPage(run);
-    }
     if (hasMore && run->pagination.isNumbered())
         run->pages.pop_back();
     return finishInfinityRun(*run, hasMore);

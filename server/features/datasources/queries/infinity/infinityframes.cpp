@@ -1,12 +1,12 @@
 #include "features/datasources/queries/infinity/infinityframes.h"
 
+#include "base/computation.h"
 #include "base/epochtime.h"
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/protocolbackend.h"
 #include "features/datasources/queries/responselimits.h"
-#include "features/datasources/queries/resultmemory.h"
 #include "features/datasources/queries/sql/sqlframes.h"
 #include "panels/queries/variablesite.h"
 
@@ -55,6 +55,7 @@ std::vector<JsonColumn> columnsOfJsonRows(const JsonRows &rows, bool isSimple, c
     std::set<std::string_view> names;
     for (const JsonMember &row : std::span(rows).first(isSimple ? std::min<std::size_t>(rows.size(), 1) : rows.size())) {
         for (const auto &[name, value] : row.value.members()) {
+            checkpoint();
             if (names.insert(name).second)
                 columns.push_back({std::string(name), std::string(name), PlainPath::ofName(name), {}});
         }
@@ -74,28 +75,38 @@ JsonValue infinityCell(const JsonValue &row, const JsonColumn &column, bool isSi
     return matches.empty() ? JsonValue() : matches.front();
 }
 
-Result<Frame> infinityTable(const JsonRows &rows, const InfinityShape &shape, const DataQuery &query)
+std::vector<JsonValue> infinityCells(const JsonRows &rows, const JsonColumn &column, const InfinityShape &shape)
+{
+    std::vector<JsonValue> cells;
+    cells.reserve(rows.size());
+    for (const JsonMember &row : rows) {
+        checkpoint();
+        cells.push_back(infinityCell(row.value, column, shape.isSimple));
+    }
+    return shape.isColumnar && !cells.empty() ? cells.front().elements() : cells;
+}
+
+Frame infinityTable(const JsonRows &rows, const InfinityShape &shape, const DataQuery &query)
 {
     std::vector<JsonColumn> columns = shape.columns.empty() ? columnsOfJsonRows(rows, shape.isSimple, query.refId) : shape.columns;
     if (!shape.isSimple)
         std::ranges::stable_sort(columns, {}, &JsonColumn::name);
+    CellFormats formats = shape.formats;
+    for (const JsonColumn &column : columns) {
+        if (column.type == "number")
+            formats.noteDecimalMark(textsOfCells(infinityCells(rows, column, shape)));
+    }
     Frame frame{.name = query.refId};
     for (const JsonColumn &column : columns) {
-        std::vector<JsonValue> cells;
-        for (const JsonMember &row : rows)
-            cells.push_back(infinityCell(row.value, column, shape.isSimple));
-        if (shape.isColumnar && !cells.empty()) {
-            cells = cells.front().elements();
-            cells.resize(frame.fields.empty() ? cells.size() : frame.rows());
-        }
+        std::vector<JsonValue> cells = infinityCells(rows, column, shape);
+        cells.resize(frame.fields.empty() ? cells.size() : frame.rows()); // the lists of a columnar document can differ
         if (column.selector == "$$key" && !shape.isColumnar) {
             Column &keys = frame.fields.emplace_back(plainField(column.name, Column(FieldType::String))).values;
             for (const JsonMember &row : rows)
                 keys.append(shape.hasRowsInObject ? std::string(row.key) : std::to_string(keys.size()));
         } else {
-            addJsonColumn(frame, column, cells, shape.formats);
+            addJsonColumn(frame, column, cells, formats);
         }
-        TRY(query.memory.add(sizeOf(Frame{.fields = {frame.fields.back()}})));
     }
     return frame;
 }
@@ -111,6 +122,7 @@ Frames namedInfinitySeries(const Frame &table, const DataQuery &query)
     std::map<std::string, std::size_t> byName;
     for (const Field &number : table.fields) {
         for (std::size_t row = 0; number.type() == FieldType::Number && row < table.rows() && frames.size() <= maxInfinitySeries; ++row) {
+            checkpoint();
             std::string name;
             for (const Field &text : table.fields)
                 name += text.type() == FieldType::String && !text.values.isNull(row) ? text.values.strings()[row] + ' ' : "";
@@ -157,7 +169,7 @@ Result<Frames> infinityFrames(const std::vector<JsonDocument> &pages, const Infi
         const JsonRows more = TRY(infinityRows(page.root(), shape));
         rows.insert(rows.end(), more.begin(), more.end());
     }
-    Frame table = TRY(infinityTable(rows, shape, query));
+    Frame table = infinityTable(rows, shape, query);
     markIncompleteForRule(table, query);
     if (shape.format == "timeseries" && !shape.isSimple)
         return seriesOfLongTable(std::move(table), query);

@@ -6,8 +6,8 @@
 #include "features/datasources/queries/framevalues.h"
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/infinity/jsoncolumn.h"
+#include "features/datasources/queries/infinity/measuredread.h"
 #include "features/datasources/queries/responselimits.h"
-#include "features/datasources/queries/resultmemory.h"
 #include "features/datasources/queries/sql/sqlrows.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -40,6 +40,7 @@ std::vector<JsonCells> jsonApiCells(const JsonValue &document, const std::vector
 {
     std::vector<JsonCells> all;
     for (const JsonColumn &column : columns) {
+        checkpoint();
         JsonCells &cells = all.emplace_back();
         for (const JsonValue &match : column.path.select(document, column.isJsonata, keepsMissing))
             std::ranges::copy(column.isJsonata && match.isArray() ? match.elements() : std::vector{match}, std::back_inserter(cells));
@@ -63,11 +64,14 @@ std::vector<JsonCells> alignedJsonApiCells(const JsonValue &document, const std:
     return kept;
 }
 
-Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColumn> &columns, const CellFormats &formats,
-                           const DataQuery &query)
+Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColumn> &columns, CellFormats formats, const DataQuery &query)
 {
     Frame frame{.name = query.refId};
     const std::vector<JsonCells> all = alignedJsonApiCells(document, columns);
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        if (columns[i].type == "number")
+            formats.noteDecimalMark(textsOfCells(all[i]));
+    }
     for (JsonColumn column : columns) {
         const JsonCells &cells = all[frame.fields.size()];
         if (std::ranges::none_of(cells, &JsonValue::exists) && column.path.isMissingIn(document, column.isJsonata))
@@ -80,7 +84,6 @@ Result<Frame> jsonApiTable(const JsonValue &document, const std::vector<JsonColu
                                            frame.rows(), cells.size())));
         column.type = jsonApiTypeOf(column.type, cells);
         addJsonColumn(frame, column, cells, formats);
-        TRY(query.memory.add(sizeOf(Frame{.fields = {frame.fields.back()}})));
     }
     markIncompleteForRule(frame, query);
     return frame;
@@ -105,6 +108,7 @@ Result<Frames> groupedJsonApiFrames(Frame table, const JsonValue &model)
     table.fields.erase(key);
     for (Frame &frame : frames) {
         for (const Field &field : table.fields) {
+            checkpoint();
             Field &own = frame.fields.emplace_back(plainField(field.name, field.values.selected(rows[frame.name])));
             own.config.displayNameFromDS = field.name == model["experimentalMetricField"].string() ? frame.name : "";
         }
@@ -159,9 +163,12 @@ Result<QueryStep> runJsonApi(const SourceQuery &asked)
     EgressRequest request = TRY(checkedRequest(asked, chosen));
     return QueryStep(std::move(request),
                      [document, columns, formats, query = asked.query](const EgressResponse &response) -> Result<Frames> {
-                         const JsonDocument data = TRY(textOfResponse(response, document.root()["encoding"].string()).and_then(jsonOfText));
-                         Frame table = TRY(jsonApiTable(data.root(), columns, formats, query));
-                         return finish(std::move(table), document.root());
+                         const std::string text = TRY(textOfResponse(response, document.root()["encoding"].string()));
+                         const JsonDocument data = TRY(jsonOfText(text, query.memory));
+                         return measuredRead(query.memory, [&]() -> Result<Frames> {
+                             Frame table = TRY(jsonApiTable(data.root(), columns, formats, query));
+                             return finish(std::move(table), document.root());
+                         });
                      });
 }
 

@@ -21,11 +21,13 @@ struct JsonColumn
 /// Reports a path that is not plain to @p reader.
 [[nodiscard]] PlainPath readPlainPath(ModelReader &reader, std::string_view name, const JsonValue &value);
 
+[[nodiscard]] CellFormats::Texts textsOfCells(const std::vector<JsonValue> &cells);
 /// Adds a field for @p cells to @p frame. Values that do not fit the type become null, with a warning.
 void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<JsonValue> &cells, CellFormats formats);
 /// For a rule, turns the first warning of @p frame into that of an incomplete result.
 void markIncompleteForRule(Frame &frame, const DataQuery &query);
 
-[[nodiscard]] Result<JsonDocument> jsonOfText(const std::string &text);
+/// Charges @p memory for the document.
+[[nodiscard]] Result<JsonDocument> jsonOfText(const std::string &text, const MemoryCharge &memory, const JsonLimits &limits = {});
 
 } // namespace mdash

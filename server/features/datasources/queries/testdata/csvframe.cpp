@@ -12,7 +12,6 @@
 
 #include <charconv>
 #include <cmath>
-#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -61,14 +60,12 @@ std::optional<Column> csvColumnAs(FieldType type, const CsvCells &cells, const R
 class CsvTypes
 {
 public:
-    CsvTypes(const std::vector<CsvCells> &columns, char separator) : m_separator(separator)
+    CsvTypes(const std::vector<CsvCells> &columns, char separator) : m_formats{.isLenient = true, .separator = separator}
     {
-        std::set<CsvMark> shown;
-        for (const CsvCells &cells : columns)
-            shown.insert(looksLikeNumbers(cells) ? CellFormats().decimalMarkShownBy(cells) : CsvMark::Unknown);
-        shown.erase(CsvMark::Unknown);
-        m_markOfFile = shown.size() == 1 ? *shown.begin() : CsvMark::Unknown;
-        m_hasBothMarks = shown.size() > 1;
+        for (const CsvCells &cells : columns) {
+            if (looksLikeNumbers(cells))
+                m_formats.noteDecimalMark(cells);
+        }
     }
 
     Column columnOf(const std::string &name, const CsvCells &cells)
@@ -92,14 +89,8 @@ public:
 private:
     std::optional<Column> numbersOf(const std::string &name, CsvCells cells)
     {
-        const CsvMark shown = CellFormats().decimalMarkShownBy(cells);
-        CellFormats formats{
-            .decimalMark = shown == CsvMark::Unknown ? m_markOfFile : shown, .isLenient = true, .hasSemicolons = m_separator == ';'};
-        std::optional<std::size_t> doubtful = formats.settleDecimalMark(cells);
-        const bool isFileUnclear = m_hasBothMarks || (m_markOfFile == CsvMark::Comma && m_separator == ','); // "1,2" may be a list
-        const auto marked = std::ranges::find_if(cells, [](std::string_view cell) { return cell.find_first_of(".,") != cell.npos; });
-        if (shown == CsvMark::Unknown && isFileUnclear && marked != cells.end())
-            doubtful = marked - cells.begin();
+        CellFormats formats = m_formats;
+        const std::optional<std::size_t> doubtful = formats.settleDecimalMark(cells);
 
         const auto read = [&formats](std::string_view cell) -> std::optional<double> {
             double special = 0; // NaN and the infinities
@@ -109,7 +100,7 @@ private:
         formats.isLenient = false;
         if (!csvColumnAs(FieldType::Number, cells, read)) {
             std::erase_if(cells, read);
-            if (shown == CsvMark::Point && CellFormats().decimalMarkShownBy(cells) == CsvMark::Comma)
+            if (formats.decimalMark == CsvMark::Point && CellFormats().decimalMarkShownBy(cells) == CsvMark::Comma)
                 warnings << userText("testData.mixedNumbers",
                                      u"CSV column \"%1\" is read as text, because it mixes decimal points and decimal commas"_s, name);
             return std::nullopt;
@@ -142,9 +133,7 @@ private:
         return std::nullopt;
     }
 
-    const char m_separator;
-    CsvMark m_markOfFile = CsvMark::Unknown;
-    bool m_hasBothMarks = false;
+    CellFormats m_formats;
 };
 
 UserText csvTitleProblem()
