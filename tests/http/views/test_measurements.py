@@ -18,7 +18,7 @@ def push(api, stream, *lines, **params):
     """Each line ends with its age in seconds. Returns the present time in ms."""
     now = int(time.time())
     body = "\n".join(f"{text} {now - int(age)}000000000" for text, age in (line.rsplit(" ", 1) for line in lines))
-    api("POST", f"/api/live/push/{stream}", data=body, params=params).raise_for_status()
+    api("POST", f"/api/live/push/{stream}", data=body.encode(), params=params).raise_for_status()
     return now * 1000
 
 
@@ -47,6 +47,14 @@ def test_each_field_and_set_of_tags_is_a_series_in_the_order_of_time(node, form)
     assert series(api, f"{form}/boiler") == {"time": [now - 20_000, now - 10_000, now - 5_000], "bar 1": [None, None, 2],
                                             "heat 1": [69, 70, 72], "heat 2": [None, 50, None]}
     assert series(api, f"{form}/boiler", buffer=1_000, filter={"fields": ["heat"]}) == {"time": [now - 5_000], "heat 1": [72]}
+
+
+@pytest.mark.parametrize("form", ["labels_column", "wide"])
+def test_a_measurement_and_a_field_can_have_any_name(node, form):
+    api = node.api()
+    now = push(api, form, r"café\ 1,host=a time=5.2 10", "job:up value=1 10", gf_live_frame_format=form)
+    assert series(api, f"{form}/caf=C3=A9=201") == {"time": [now - 10_000], "time a": [5.2]}
+    assert series(api, f"{form}/job=3Aup")["value"] == [1]
 
 
 def test_a_view_is_never_older_than_the_last_push_and_names_its_stream(node):

@@ -65,10 +65,31 @@ private Q_SLOTS:
         QVERIFY(frames.error().detail.startsWith(QStringLiteral("line 2:")));
     }
 
-    void values_thatContradict_areRefused()
+    void blanksAndLineBreaksInStrings_areAccepted()
     {
-        QVERIFY(!readLineMetrics("cpu load=1,load=2", LineForm::LabelsColumn, now));
-        QVERIFY(!readLineMetrics("cpu load=1\ncpu load=\"high\"", LineForm::LabelsColumn, now));
+        const auto frames =
+            readLineMetrics(" log  text=\"a\n# b\"\t1000000 \r\n \t\n  # note\nlog text=\"c\" ", LineForm::LabelsColumn, now);
+        QVERIFY(frames);
+        QCOMPARE(frames->front().fields[1].values.times(), (std::vector<std::int64_t>{1, 5'000}));
+        QCOMPARE(frames->front().fields[2].values.strings(), (std::vector<std::string>{"a\n# b", "c"}));
+        QVERIFY(readLineMetrics("log text=\"a\nb\"\nlog", LineForm::Wide, now).error().detail.startsWith(QStringLiteral("line 3:")));
+    }
+
+    void field_mayHaveAnyNameAndSeveralTypes()
+    {
+        const auto frames = readLineMetrics("ping time=5,labels=\"x\"\nping time=\"lost\"", LineForm::LabelsColumn, now);
+        QVERIFY(frames);
+        const Frame &ping = frames->front();
+        QCOMPARE(namesOf(ping), (std::vector<std::string>{"labels", "time", "time", "labels", "time"}));
+        QCOMPARE(ping.fields[2].values.numbers()[0], 5.0);
+        QCOMPARE(ping.fields[4].values.strings()[1], std::string("lost"));
+    }
+
+    void repeatedField_hasItsLastValue()
+    {
+        const auto frames = readLineMetrics("cpu load=1,load=2", LineForm::LabelsColumn, now);
+        QVERIFY(frames);
+        QCOMPARE(frames->front().fields[2].values.numbers(), (std::vector<double>{2}));
     }
 };
 
