@@ -35,8 +35,10 @@ bool isSameYaml(const YamlNode &a, const YamlNode &b, int &visits)
 
 } // namespace
 
-UserText withLikelyYamlCause(const std::string &message, std::string_view text)
+UserText withLikelyYamlCause(const std::string &message, std::string_view text, int position)
 {
+    if (position >= 0 && position < std::ssize(text) && text[static_cast<std::size_t>(position)] == '?')
+        return userText("yaml.questionMark", u"%1; between brackets or braces, a value with a question mark must be in quotes"_s, message);
     if (text.starts_with("```"))
         return userText("yaml.markdownFence", u"%1; the file starts with a Markdown code fence (```)"_s, message);
     if (text.find("\n\t") != text.npos)

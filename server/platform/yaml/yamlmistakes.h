@@ -6,7 +6,7 @@
 namespace mdash {
 
 /// The parser's @p message, with a likely cause if @p text has a common copy-and-paste mistake.
-[[nodiscard]] UserText withLikelyYamlCause(const std::string &message, std::string_view text);
+[[nodiscard]] UserText withLikelyYamlCause(const std::string &message, std::string_view text, int position);
 [[nodiscard]] UserText textAfterYamlDocument();
 [[nodiscard]] UserText yamlColonMissing();
 

@@ -106,7 +106,7 @@ public:
             if (m_charged && error.msg == YAML::ErrorMsg::EOF_IN_SCALAR && !m_text.ends_with('\n'))
                 TRY(Builder(m_tree, std::string(m_text) + '\n', m_firstLine).run());
             if (m_charged)
-                throw YamlSyntaxError(m_firstLine + error.mark.line, withLikelyYamlCause(error.msg, m_text));
+                throw YamlSyntaxError(m_firstLine + error.mark.line, withLikelyYamlCause(error.msg, m_text, error.mark.pos));
         } catch (const YamlSyntaxError &) {
             if (m_charged)
                 throw;
@@ -158,7 +158,8 @@ private:
         std::string text = withYamlEscapesInUtf8(value, quotedYamlAt(m_text, position, line));
         if (!simdjson::validate_utf8(text))
             throw YamlSyntaxError(line, notUtf8());
-        append({.kind = YamlNode::Kind::Scalar, .isQuoted = tag == "!", .line = line, .text = std::move(text)}, anchor);
+        const bool isString = tag.starts_with('!') || tag == "tag:yaml.org,2002:str";
+        append({.kind = YamlNode::Kind::Scalar, .isQuoted = isString, .line = line, .text = std::move(text)}, anchor);
     }
     void OnSequenceStart(const YAML::Mark &mark, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
     {

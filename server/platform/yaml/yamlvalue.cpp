@@ -32,6 +32,21 @@ const YamlNode *findYamlKey(const YamlNode &node, IsWanted isWanted)
     return nullptr;
 }
 
+/// @p text as JSON spells it, if it is a number such as `+5`, `.95`, `1_000` or `0x1F`. Otherwise it is empty. Texts such as `007` and
+/// `2024_01` are numbers to some parsers, but usually meant as names.
+QString jsonNumberOfYaml(const QString &text)
+{
+    static const QRegularExpression inOtherBase(uR"(\A(?:\+|(-))?0([xob])([\da-fA-F_]+)\z)"_s),
+        decimal(uR"(\A(?:\+|(-))?(?=\.?\d)(|0|[1-9]\d*|[1-9]\d{0,2}(?:_\d{3})+)(?:\.|(\.\d+))?([eE][-+]?\d+)?\z)"_s);
+    if (const auto parts = decimal.match(text); parts.hasMatch())
+        return parts.captured(1) + parts.captured(2).remove(u'_').rightJustified(1, u'0') + parts.captured(3) + parts.captured(4);
+    const auto parts = inOtherBase.match(text);
+    const int base = parts.captured(2) == u'x' ? 16 : parts.captured(2) == u'o' ? 8 : 2;
+    bool isNumber = false;
+    const qulonglong number = parts.captured(3).remove(u'_').toULongLong(&isNumber, base);
+    return isNumber ? QString(parts.captured(1) + QString::number(number)) : QString();
+}
+
 /// The mappings that @p node merges in, of which the first takes precedence. As in Prometheus, that is the one of the last `<<`.
 std::vector<const YamlNode *> mergedYamlOf(const YamlNode &node)
 {
@@ -398,7 +413,8 @@ Result<qint64> YamlValue::integer(qint64 fallback) const
         return fallback;
     const auto value = TRY(text());
     bool isNumber = false;
-    const qint64 number = value.toLongLong(&isNumber);
+    const QString respelt = jsonNumberOfYaml(value);
+    const qint64 number = (respelt.isEmpty() ? value : respelt).toLongLong(&isNumber);
     return isNumber ? Result<qint64>(number) : Result<qint64>(failExpecting(userText("expected.integer", u"a whole number"_s)));
 }
 
@@ -412,15 +428,16 @@ Result<void> YamlValue::writeScalar(std::string &out) const
 {
     const auto value = TRY(scalar());
     const QString text = QString::fromStdString(value);
-    static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
     static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
     const bool isQuoted = m_document->scalars == Document::Scalars::Textual || m_node->isQuoted;
     const auto keepsSpelling = [&] {
         const auto parsed = JsonDocument::parse(value);
         return parsed && parsed->root().json() == value;
     };
-    if (!isQuoted && jsonNumber.match(text).hasMatch() && (m_document->scalars == Document::Scalars::Typed || keepsSpelling()))
-        out += value; // verbatim, so long ids keep all their digits
+    const std::string number = isQuoted ? "" : jsonNumberOfYaml(text).toStdString();
+    const bool isRespeltVariable = number != value && value != m_node->text; // its value is not YAML
+    if (!number.empty() && !isRespeltVariable && (m_document->scalars == Document::Scalars::Typed || keepsSpelling()))
+        out += number; // as text, so long ids keep all their digits
     else if (!isQuoted && truths.contains(text))
         out += text.toLower().toStdString();
     else

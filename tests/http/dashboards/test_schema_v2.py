@@ -89,6 +89,24 @@ def test_yaml_is_accepted_and_expands_no_environment_variable(api):
     assert (response["dashboard"]["title"], response["meta"]["storedVersion"]) == ("Größe $HOME", "v2beta1")
 
 
+def test_yaml_has_its_own_forms_of_numbers_and_strings(api):
+    def send(values):
+        body = f"overwrite: true\ndashboard:\n  uid: forms\n  title: Forms\n  values: {values}\n"
+        return api("POST", "/api/dashboards/db", data=body, headers={"Content-Type": "application/yaml"})
+
+    forms = {".95": 0.95, "-.5e1": -5, "+5": 5, "5.": 5, "1_000.5": 1000.5, "-0x1F": -31, "0o17": 15, "0b11": 3, "!!str 123": "123",
+             "!!str true": "true", "!!int '7'": 7, "007": "007", "2024_01": "2024_01", ".": ".", "0x": "0x", "1.2.3": "1.2.3"}
+    send(f"[{', '.join(forms)}]").raise_for_status()
+    assert api("GET", "/api/dashboards/uid/forms").json()["dashboard"]["values"] == list(forms.values())
+    assert "must be in quotes" in send("[http://host/p?x=1]").json()["message"]
+
+
+def test_a_long_tag_finds_its_dashboard_and_no_other(api):
+    for uid in "ab":
+        save(api, {"uid": f"tagged-{uid}", "title": f"Tagged {uid}", "tags": ["x" * 300 + uid]})
+    assert [hit["uid"] for hit in api("GET", "/api/search", params={"tag": "x" * 300 + "b"}).json()] == ["tagged-b"]
+
+
 def test_a_classic_resource_goes_to_the_folder_that_it_names(api):
     api("POST", "/api/folders", json={"uid": "named", "title": "Named"})
     sent = resource("old", {"title": "Old", "panels": []}, "v1beta1")

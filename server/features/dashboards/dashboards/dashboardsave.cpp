@@ -72,11 +72,10 @@ Result<void> checkTypes(const JsonValue &model)
 
 QStringList dashboardTagsOf(const JsonValue &model)
 {
-    constexpr qsizetype longest = 190;
     QStringList tags;
     for (const JsonValue &tag : model["tags"].elements()) {
         if (tag.isString() && !tag.string().empty())
-            tags.append(tag.text().left(longest));
+            tags.append(tag.text());
     }
     tags.sort();
     tags.removeDuplicates();
