@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qsizetype wordBytes = 42; // in one encoded word, so that the line of a subject has less than 78 characters
+constexpr qsizetype wordBytes = 39; // in one encoded word, so that a subject's first line is within RFC 2047's 76 characters
 
 /// Letters as they are, anything else as encoded words of RFC 2047.
 QByteArray headerText(const QString &text)

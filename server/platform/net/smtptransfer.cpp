@@ -28,13 +28,19 @@ bool isSmtpRefusal(std::string_view reply)
     return reply.starts_with('4') || reply.starts_with('5');
 }
 
+/// Old servers reply to RCPT with 552 where they mean 452 (RFC 5321, 4.5.3.1.10). A status of the mailbox or the message says otherwise.
+bool meansTooManyReceivers(std::string_view reply)
+{
+    return reply.starts_with("552") && reply.find("5.2.") != 4 && reply.find("5.3.") != 4;
+}
+
 /// @p reply begins with 4 or 5.
-Error smtpRefusalOf(std::string_view reply)
+Error smtpRefusalOf(std::string_view reply, bool isTemporary = false)
 {
     if (reply.starts_with("530")) // the operator can correct that, so the message is kept
         return notYet(userText("smtp.authenticationRequired", u"the mail server requires [smtp] user and password, or encryption"_s),
                       fromUtf8(reply));
-    if (reply.starts_with('5'))
+    if (reply.starts_with('5') && !isTemporary)
         return {ErrorCode::BadGateway,
                 userText("smtp.messageRejected", u"the mail server rejected the message"_s),
                 u"mail.refused"_s,
@@ -120,7 +126,7 @@ ReceiverResults SmtpTransfer::run()
     for (std::size_t i = 0; i < std::min(results.size(), m_receiverReplies.size()); ++i) {
         if (!isSmtpRefusal(m_receiverReplies[i]))
             continue;
-        Error refusal = smtpRefusalOf(m_receiverReplies[i]);
+        Error refusal = smtpRefusalOf(m_receiverReplies[i], meansTooManyReceivers(m_receiverReplies[i]));
         if (!m_usesUtf8 && std::ranges::any_of(m_message.to[i], [](unsigned char byte) { return byte > 0x7f; }))
             refusal.detail = userText("smtp.utf8Unsupported", u"the mail server does not support non-ASCII addresses (SMTPUTF8)"_s);
         results[i] = tl::unexpected(refusal);

@@ -62,6 +62,16 @@ def test_all_mail_uses_one_token_until_it_is_rejected(make_node):
         assert "s3cret" not in node.process.text() and "token-2" not in node.process.text()
 
 
+def test_too_many_recipients_are_tried_again_but_not_a_full_mailbox(make_node):
+    class Refusing(Mailbox):
+        async def handle_RCPT(self, _server, _session, _envelope, address, _options):  # noqa: N802
+            return "552 5.2.2 Mailbox full" if address.startswith("full") else "552 Too many recipients"
+
+    with Refusing() as mailbox:
+        node = make_node(**mailbox.settings()).start()
+        assert ["temporarily" in error_of_test(node, address) for address in (OPS, "full@example.org")] == [True, False]
+
+
 def test_the_timeout_of_the_greeting_can_be_set(make_node):
     with socket.create_server(("127.0.0.1", 0)) as silent:
         node = make_node(**{"smtp.enabled": "true", "smtp.host": f"127.0.0.1:{silent.getsockname()[1]}", "smtp.timeout": "1s"}).start()

@@ -49,7 +49,7 @@ private Q_SLOTS:
         QByteArray decoded;
         bool isSubject = false;
         for (const QByteArray &line : linesOf({{u"ada@example.org"_s, {}}, subject, subject, {}, {}})) {
-            QVERIFY2(line.size() <= 78, line.constData());
+            QVERIFY2(line.size() <= 76, line.constData());
             isSubject = line.startsWith("Subject: ") || (isSubject && line.startsWith(' '));
             if (!isSubject)
                 continue;

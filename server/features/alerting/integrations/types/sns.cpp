@@ -67,11 +67,12 @@ std::string truncatedForSns(const IntegrationSettings &settings, std::string_vie
     return settings.isSet("phone_number") ? truncateToBytes(message, bytesOfSms) : std::string(message);
 }
 
-/// SNS rejects the message if an attribute is empty or repeated, or has a name with other characters.
+/// SNS rejects the message if an attribute is empty or repeated, or has a name with other characters or a reserved prefix. Its own
+/// attributes, such as `AWS.SNS.SMS.SenderID`, have that prefix.
 void addSnsAttributes(SettingPairs &form, const SettingPairs &attributes)
 {
     constexpr qsizetype maxNameLength = 256;
-    static const QRegularExpression refused(uR"([^\w.-]|^\.|\.$|\.(?=\.))"_s);
+    static const QRegularExpression refused(uR"([^\w.-]|^\.|\.$|\.(?=\.)|^(?!AWS\.(SNS|MM)\.)(?i:aws|amazon)\K\.)"_s);
     std::set<std::string> names;
     for (const auto &[written, value] : attributes) {
         const std::string name = fromUtf8(written).left(maxNameLength).replace(refused, u"_"_s).toStdString();
