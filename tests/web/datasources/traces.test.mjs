@@ -23,6 +23,7 @@ const RESPONSES = {
   '/api/v2/alerts': '[{"labels":{"severity":"critical"}}]',
   '/sql': '{"meta":[{"name":"a","type":"String"}],"data":[["orders"]]}',
   '/orders': '[{"shop":"north"}]',
+  '/meters': '[{"kwh":"1,234"}]',
   '/aws':
     '<ListMetricsResponse><ListMetricsResult><Metrics><member><Namespace>Shop</Namespace></member></Metrics></ListMetricsResult></ListMetricsResponse>',
 }
@@ -137,6 +138,17 @@ it('builds the requests of Infinity, JSON API and CloudWatch', async () => {
   await role('combobox', 'Namespace').click()
   await isSuggested('Shop')
   await picture(page, 'editor-aws')
+})
+
+it('reads an ambiguous number with the chosen decimal mark', async () => {
+  await stage.explore('infinity')
+  await page.getByLabel('URL', { exact: true }).fill('/meters')
+  await role('button', 'Add column').click()
+  await page.getByLabel('Field', { exact: true }).fill('kwh')
+  await page.getByLabel('Type', { exact: true }).last().selectOption('number')
+  await page.getByLabel('Decimal mark', { exact: true }).selectOption('1,234.5')
+  await page.getByLabel('Field', { exact: true }).press('Control+Enter')
+  await page.locator('.table-scroll').getByText('1234').waitFor()
 })
 
 it('saves nested settings and lists, and keeps what the form does not show', async () => {

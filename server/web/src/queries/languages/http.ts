@@ -1,12 +1,19 @@
 import { objectAt, type Json } from '../../editor/json'
 import { ENCODINGS } from '../../pages/import/filetext'
 import { msg } from '../../ui/i18n'
-import { choice, code, list, onlyWhen, text, under, verbatim, type Setting } from '../form/setting'
+import { choice, code, labelledOptions, list, onlyWhen, text, under, verbatim, type Setting, type SettingOption } from '../form/setting'
 import { fieldNamesOf } from '../lookup'
 import type { QueryLanguage } from './language'
 
 const URL_LABEL = msg('datasources.url')
 const ENCODING = choice('encoding', msg('query.encoding'), [['', msg('query.declaredEncoding')], ...verbatim(ENCODINGS)])
+const AUTOMATIC: SettingOption = ['', msg('query.automatic')]
+const DATE_ORDERS = { dmy: msg('query.dayFirst'), mdy: msg('query.monthFirst'), ymd: msg('query.yearFirst') }
+const LOCAL_FORMATS = [
+  choice('decimalMark', msg('query.decimalMark'), [AUTOMATIC, ['.', undefined, '1,234.5'], [',', undefined, '1.234,5']]),
+  choice('dateOrder', msg('query.dateOrder'), [AUTOMATIC, ...labelledOptions(DATE_ORDERS)]),
+  choice('timeZone', msg('time.zone'), [AUTOMATIC, ...verbatim(`UTC ${Intl.supportedValuesOf('timeZone').join(' ')}`)]),
+]
 const method = (path: string): Setting => choice(path, msg('query.method'), verbatim('GET POST'))
 const body = (path: string, methodPath: string): Setting => code(path, msg('query.body'), { language: 'json', when: [methodPath, 'POST'] })
 
@@ -50,6 +57,7 @@ const ROWS = [
     ],
     { add: [msg('query.addColumn'), () => ({ selector: '', text: '', type: 'string' })] },
   ),
+  ...LOCAL_FORMATS,
 ]
 
 export const HTTP_ROWS: QueryLanguage = {
@@ -83,10 +91,11 @@ const COLUMNS = [
     [
       text('jsonPath', msg('query.field'), { example: '$.items[*].name' }),
       text('name', msg('query.alias')),
-      choice('type', msg('query.type'), [['', msg('query.automatic')], ...verbatim('string number boolean time')]),
+      choice('type', msg('query.type'), [AUTOMATIC, ...verbatim('string number boolean time')]),
     ],
     { add: [msg('query.addField'), () => ({ jsonPath: '' })] },
   ),
+  ...LOCAL_FORMATS,
   ...pairLists('0', '1', () => ['', '']),
 ]
 
