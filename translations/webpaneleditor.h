@@ -1638,6 +1638,16 @@ qtTrId("query.delimiter");
 qtTrId("query.encoding");
 //% "As the server says"
 qtTrId("query.declaredEncoding");
+//% "Decimal mark"
+qtTrId("query.decimalMark");
+//% "Date order"
+qtTrId("query.dateOrder");
+//% "Day, month, year"
+qtTrId("query.dayFirst");
+//% "Month, day, year"
+qtTrId("query.monthFirst");
+//% "Year, month, day"
+qtTrId("query.yearFirst");
 //% "The file is not valid %1. Choose its encoding, and load it again."
 qtTrId("query.wrongEncoding");
 //% "Automatic"

@@ -268,9 +268,11 @@ void buildTimeSeries(const ViewInput &input, PanelView &view)
     std::vector<Candidate> candidates = candidatesIn(frames);
     if (candidates.empty()) {
         view.state = view::PanelState::NoData;
+        UserText text = userText("panels.timeSeriesFields", u"The data has no time field or no numeric field. Try a table."_s);
+        if (input.panel.datasource.type == "yesoreyeram-infinity-datasource")
+            text += u' ' + userText("panels.columnTypes", u"Or give times and numbers their type under \"Columns\" in the query."_s);
         if (std::ranges::any_of(frames, [](const PanelFrame &frame) { return frame.rows() > 0; }))
-            view.notices.push_back(
-                {"warning", userText("panels.timeSeriesFields", u"The data has no time field or no numeric field. Try a table."_s)});
+            view.notices.push_back({"warning", text});
         return;
     }
     if (candidates.size() > mostDrawnSeries) {

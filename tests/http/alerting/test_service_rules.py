@@ -172,3 +172,8 @@ def test_optional_fields_can_be_left_out(node, services):
 def test_the_names_of_sns_attributes_are_templates(node, services):
     body = sent(node, services, "sns", attributes={"{{ .CommonLabels.severity }}": "yes"}).body
     assert body["MessageAttributes.entry.1.Name"] == "critical"
+
+
+def test_an_sns_attribute_has_a_reserved_prefix_only_if_it_is_one_of_sns(node, services):
+    body = sent(node, services, "sns", attributes={"aws.region": "a", "Amazon.id": "b", "AWS.SNS.SMS.SenderID": "c"}).body
+    assert {value for key, value in body.items() if key.endswith(".Name")} == {"aws_region", "Amazon_id", "AWS.SNS.SMS.SenderID"}
