@@ -3,6 +3,8 @@
 #include "base/commontexts.h"
 #include "base/computation.h"
 #include "base/utf8.h"
+#include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 #include <array>
 #include <cmath>
@@ -141,6 +143,12 @@ void writeMeta(JsonWriter &writer, const FrameMeta &meta)
     writer.endObject();
 }
 
+/// A large double has an exponent, so that it is not read back as an exact long number.
+void writeDouble(JsonWriter &writer, double number)
+{
+    std::isfinite(number) && std::abs(number) >= smallestLongNumber ? writer.raw(scientificText(number, {})) : writer.value(number);
+}
+
 void writeColumn(JsonWriter &writer, const Column &column)
 {
     const auto each = [&](const auto &values, auto write) {
@@ -148,6 +156,8 @@ void writeColumn(JsonWriter &writer, const Column &column)
             checkpoint();
             if (column.isNull(row))
                 writer.null();
+            else if (const std::string_view digits = column.digits(row); !digits.empty())
+                writer.raw(digits);
             else
                 write(values[row]);
         }
@@ -155,7 +165,7 @@ void writeColumn(JsonWriter &writer, const Column &column)
     writer.beginArray();
     switch (column.type()) {
     case FieldType::Time: each(column.times(), [&](std::int64_t millis) { writer.value(static_cast<qint64>(millis)); }); break;
-    case FieldType::Number: each(column.numbers(), [&](double number) { writer.value(number); }); break;
+    case FieldType::Number: each(column.numbers(), [&](double number) { writeDouble(writer, number); }); break;
     case FieldType::String:
         each(column.strings(), [&](const std::string &text) { column.isJson() ? writer.raw(text) : writer.value(text); });
         break;
@@ -290,7 +300,7 @@ bool appendValue(Column &column, const JsonValue &value, bool keepsJson)
     case FieldType::Number:
         if (!value.isNumber())
             return false;
-        column.append(value.number());
+        appendNumber(column, exactNumber(value));
         return true;
     case FieldType::String:
         if (!value.isString() && !keepsJson)

@@ -52,15 +52,34 @@ std::size_t stringEnd(std::string_view text, std::size_t at)
     return std::min(at + 1, text.size());
 }
 
-bool fits64Bits(std::string_view digits, bool isNegative)
+bool isWideInteger(std::string_view token)
 {
+    constexpr std::size_t mostDigits = 308; // of a double
+    const bool isNegative = token.starts_with('-');
+    const std::string_view digits = token.substr(isNegative ? 1 : 0);
     std::uint64_t number = 0;
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    return error == std::errc{} && (!isNegative || number <= std::uint64_t(1) << 63);
+    const bool isWide = error == std::errc::result_out_of_range || (isNegative && number > std::uint64_t(1) << 63);
+    return isWide && end == digits.data() + digits.size() && !digits.starts_with('0') && digits.size() <= mostDigits;
 }
 
-/// @p text with `.0` behind every integer that fits no 64 bits: the parser refuses those, people's dashboards have them.
-std::string withWideIntegersAsDoubles(std::string_view text)
+/// The parser refuses integers beyond 64 bits, so it gets them as strings that begin with this: U+FDD0, which Unicode reserves for a
+/// program's internal use.
+constexpr std::string_view wideIntegerMark = "\xEF\xB7\x90";
+
+/// The digits if @p text is a marked integer, else empty.
+std::string_view markedInteger(std::string_view text)
+{
+    const std::string_view digits = text.starts_with(wideIntegerMark) ? text.substr(wideIntegerMark.size()) : std::string_view();
+    return !digits.empty() && isWideInteger(digits) ? digits : std::string_view();
+}
+
+std::string_view wideIntegerIn(simdjson::dom::element element)
+{
+    return element.is_string() ? markedInteger(element.get_string().value_unsafe()) : std::string_view();
+}
+
+std::string withWideIntegersMarked(std::string_view text)
 {
     std::string out;
     std::size_t copied = 0;
@@ -71,10 +90,9 @@ std::string withWideIntegersAsDoubles(std::string_view text)
         }
         const std::size_t end = std::min(text.find_first_not_of("-+0123456789.eE", at), text.size());
         const std::string_view token = text.substr(at, end - at);
-        const bool isNegative = token.starts_with('-');
-        const std::string_view digits = token.substr(isNegative ? 1 : 0);
-        if (!digits.empty() && digits.find_first_not_of("0123456789") == std::string_view::npos && !fits64Bits(digits, isNegative)) {
-            out.append(text, copied, end - copied).append(".0");
+        const auto isKey = [&] { return text.substr(std::min(text.find_first_not_of(" \t\r\n", end), text.size())).starts_with(':'); };
+        if (isWideInteger(token) && !isKey()) {
+            out.append(text, copied, at - copied).append("\"").append(wideIntegerMark).append(token).append("\"");
             copied = end;
         }
         at = std::max(end, at + 1);
@@ -142,7 +160,7 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
     if (!error)
         error = parser->parse(text.empty() ? "" : text.data(), text.size()).get(root); // it copies with memcpy(), which takes no null
     if (mayBeWideInteger(error)) {
-        const std::string repaired = withWideIntegersAsDoubles(text);
+        const std::string repaired = withWideIntegersMarked(text);
         const JsonLimits wider{std::max(limits.bytes, repaired.size()), limits.depth}; // the limit is on the text as it came
         parser = takeParser(repaired.size(), wider);
         error = makeRoom(*parser, repaired.size(), wider);
@@ -168,8 +186,9 @@ JsonValue JsonDocument::root() const
 bool JsonValue::isNull() const { return !m_exists || m_element.is_null(); }
 bool JsonValue::isObject() const { return m_exists && m_element.is_object(); }
 bool JsonValue::isArray() const { return m_exists && m_element.is_array(); }
-bool JsonValue::isString() const { return m_exists && m_element.is_string(); }
-bool JsonValue::isNumber() const { return m_exists && m_element.is_number(); }
+bool JsonValue::isString() const { return m_exists && m_element.is_string() && wideIntegerIn(m_element).empty(); }
+bool JsonValue::isNumber() const { return m_exists && (m_element.is_number() || !wideIntegerIn(m_element).empty()); }
+bool JsonValue::isInteger() const { return isNumber() && m_element.type() != simdjson::dom::element_type::DOUBLE; }
 bool JsonValue::isBool() const { return m_exists && m_element.is_bool(); }
 
 JsonValue JsonValue::operator[](std::string_view key) const
@@ -201,21 +220,25 @@ JsonValue JsonValue::member(std::string_view key) const
 std::string_view JsonValue::string(std::string_view fallback) const
 {
     std::string_view text;
-    return m_exists && !m_element.get(text) ? text : fallback;
+    return m_exists && !m_element.get(text) && markedInteger(text).empty() ? text : fallback;
 }
 
 QString JsonValue::text(const QString &fallback) const
 {
     std::string_view found;
-    if (!m_exists || m_element.get(found))
+    if (!m_exists || m_element.get(found) || !markedInteger(found).empty())
         return fallback;
     return QString::fromUtf8(found.data(), static_cast<qsizetype>(found.size()));
 }
 
 double JsonValue::number(double fallback) const
 {
-    double number = 0;
-    return m_exists && !m_element.get(number) ? number : fallback;
+    double number = fallback;
+    if (m_exists && m_element.get(number)) {
+        const std::string_view digits = wideIntegerIn(m_element);
+        std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    }
+    return number;
 }
 
 qint64 JsonValue::integer(qint64 fallback) const
@@ -284,6 +307,8 @@ std::string JsonValue::json() const
         writer.value(string());
     } else if (isBool()) {
         writer.value(boolean());
+    } else if (m_element.is_string()) {
+        writer.raw(wideIntegerIn(m_element));
     } else if (m_element.is_uint64()) {
         writer.raw(std::to_string(m_element.get_uint64().value_unsafe()));
     } else if (m_element.is_int64()) {

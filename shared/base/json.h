@@ -59,6 +59,8 @@ public:
     [[nodiscard]] bool isArray() const;
     [[nodiscard]] bool isString() const;
     [[nodiscard]] bool isNumber() const;
+    /// A number of any length that was written without a fraction or an exponent. json() has all its digits.
+    [[nodiscard]] bool isInteger() const;
     [[nodiscard]] bool isBool() const;
 
     /// The member @p key of an object (exact match), or a value that does not exist.

@@ -146,8 +146,7 @@ bool FieldMatcher::matchesValue(const Column &column) const
     if (m_reducer == "allIsNull" || m_reducer == "allIsZero") // which dashboards compare with anything
         return reduced == Reduced(true);
     const std::string *text = std::get_if<std::string>(&reduced);
-    const double *own = std::get_if<double>(&reduced);
-    const double number = own ? *own : text && !text->empty() ? numberOfText(*text) : std::nan("");
+    const double number = numberOfValue(reduced).value_or(text && !text->empty() ? numberOfText(*text) : std::nan(""));
     if (m_operator == ">" || m_operator == "gt")
         return number > m_value;
     if (m_operator == ">=" || m_operator == "gte")

@@ -2,6 +2,7 @@
 
 #include "base/computation.h"
 #include "base/try.h"
+#include "frames/numbertext.h"
 
 #include <algorithm>
 #include <charconv>
@@ -37,6 +38,19 @@ std::shared_ptr<Column::Data> copyOfData(const Column::Data &data)
 
 } // namespace
 
+/// What few columns have, by row. Each list ends at the last row that needs it.
+struct Column::Extras
+{
+    struct Nested
+    {
+        std::shared_ptr<const Frame> frame;
+        std::vector<std::size_t> rows;
+    };
+
+    std::vector<Nested> nested;
+    std::vector<std::string> digits;
+};
+
 std::int64_t wholeMillis(double millis)
 {
     return std::isnan(millis) ? 0 : static_cast<std::int64_t>(std::clamp<double>(millis, -furthestMillis, furthestMillis));
@@ -52,7 +66,7 @@ Column::Column(FieldType type)
     }
 }
 
-Column::Column(const Column &other) : m_data(other.m_data), m_missing(other.m_missing), m_nested(other.m_nested), m_isJson(other.m_isJson)
+Column::Column(const Column &other) : m_data(other.m_data), m_missing(other.m_missing), m_extras(other.m_extras), m_isJson(other.m_isJson)
 {
     checkpoint();
 }
@@ -124,6 +138,13 @@ std::vector<std::uint8_t> &Column::writableMissing()
     return *m_missing;
 }
 
+Column::Extras &Column::writableExtras()
+{
+    if (m_extras.use_count() != 1)
+        m_extras = std::make_shared<Extras>(m_extras ? *m_extras : Extras());
+    return *m_extras;
+}
+
 void Column::append(std::int64_t millis)
 {
     std::get<0>(writable()).push_back(std::clamp(millis, -furthestMillis, furthestMillis));
@@ -131,6 +152,15 @@ void Column::append(std::int64_t millis)
 void Column::append(double number) { std::get<1>(writable()).push_back(number); }
 void Column::append(std::string text) { std::get<2>(writable()).push_back(std::move(text)); }
 void Column::append(bool truth) { std::get<3>(writable()).push_back(truth); }
+
+void Column::appendNumber(std::optional<double> number, std::string_view written)
+{
+    number ? append(*number) : appendNull();
+    if (std::string exact = number ? longDigits(*number, written) : std::string(); !exact.empty()) {
+        writableExtras().digits.resize(size());
+        m_extras->digits.back() = std::move(exact);
+    }
+}
 
 void Column::appendNull()
 {
@@ -152,7 +182,11 @@ bool Column::isAbsent(std::size_t row) const
 void Column::appendFrom(const Column &other, std::size_t row)
 {
     if (other.nested(row))
-        setNested(size(), (*other.m_nested)[row].frame, other.nestedRows(row));
+        setNested(size(), other.m_extras->nested[row].frame, other.nestedRows(row));
+    if (const std::string_view exact = other.digits(row); !exact.empty()) {
+        appendNumber(other.numbers()[row], exact);
+        return;
+    }
     if (other.isNull(row)) {
         const std::uint8_t mark = (*other.m_missing)[row];
         appendNull();
@@ -167,24 +201,31 @@ void Column::appendFrom(const Column &other, std::size_t row)
         writable());
 }
 
+bool Column::hasDigits() const { return m_extras && !m_extras->digits.empty(); }
+bool Column::hasNested() const { return m_extras && !m_extras->nested.empty(); }
+
+std::string_view Column::digits(std::size_t row) const
+{
+    return m_extras && row < m_extras->digits.size() && !isNull(row) ? m_extras->digits[row] : std::string_view();
+}
+
 const Frame *Column::nested(std::size_t row) const
 {
-    return m_nested && row < m_nested->size() ? (*m_nested)[row].frame.get() : nullptr;
+    return m_extras && row < m_extras->nested.size() ? m_extras->nested[row].frame.get() : nullptr;
 }
 
 const std::vector<std::size_t> &Column::nestedRows(std::size_t row) const
 {
     static const std::vector<std::size_t> all;
-    return nested(row) ? (*m_nested)[row].rows : all;
+    return nested(row) ? m_extras->nested[row].rows : all;
 }
 
 void Column::setNested(std::size_t row, std::shared_ptr<const Frame> frame, std::vector<std::size_t> rows)
 {
-    if (m_nested.use_count() != 1)
-        m_nested = std::make_shared<std::vector<Nested>>(m_nested ? *m_nested : std::vector<Nested>());
-    if (row >= m_nested->size())
-        m_nested->resize(row + 1);
-    (*m_nested)[row] = {std::move(frame), std::move(rows)};
+    auto &all = writableExtras().nested;
+    if (row >= all.size())
+        all.resize(row + 1);
+    all[row] = {std::move(frame), std::move(rows)};
 }
 
 void Column::reserve(std::size_t rows)
@@ -202,6 +243,8 @@ void Column::setNumber(std::size_t row, double number)
     std::get<1>(writable())[row] = number;
     if (isNull(row))
         writableMissing()[row] = 0;
+    if (!digits(row).empty())
+        writableExtras().digits[row].clear();
 }
 
 Column Column::selected(const std::vector<std::size_t> &order) const
@@ -236,8 +279,8 @@ bool operator==(const Column &a, const Column &b)
 {
     if (a.m_data->index() != b.m_data->index() || a.size() != b.size())
         return false;
-    for (std::size_t row = 0; row < a.size(); ++row) {
-        if (a.isNull(row) != b.isNull(row))
+    for (std::size_t row = 0, rows = a.size(); row < rows; ++row) {
+        if (a.isNull(row) != b.isNull(row) || a.digits(row) != b.digits(row))
             return false;
     }
     if (!a.hasNulls())

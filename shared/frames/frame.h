@@ -11,6 +11,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -29,6 +30,7 @@ inline constexpr std::int64_t furthestMillis = 3'000'000'000'000'000'000;
 
 /// The values of one field. Copies share the data until one of them is written (copy on write), so stages may copy freely.
 /// Times are epoch milliseconds. A number may be NaN or infinite, which is not the same as missing.
+/// Numbers are doubles, which serve for drawing and arithmetic. One that is too long for a double also has its digits().
 /// Creating, copying and writing one are checkpoints of the thread's computation, so most loops over fields or rows need none of their own.
 class Column
 {
@@ -54,7 +56,8 @@ public:
     /// A null that a join or merge left where its input had no row. Arithmetic takes other nulls as 0, and these as NaN.
     [[nodiscard]] bool isAbsent(std::size_t row) const;
     [[nodiscard]] bool isJson() const { return m_isJson; }
-    [[nodiscard]] bool hasNested() const { return static_cast<bool>(m_nested); }
+    [[nodiscard]] bool hasNested() const;
+    [[nodiscard]] bool hasDigits() const;
     [[nodiscard]] bool hasNulls() const { return static_cast<bool>(m_missing); }
 
     /// Typed access to all values; a null row holds an unspecified value. Another type, or a row beyond the last, throws.
@@ -63,8 +66,13 @@ public:
     [[nodiscard]] const CheckedVector<std::string> &strings() const { return std::get<2>(*m_data); }
     [[nodiscard]] const CheckedVector<std::uint8_t> &booleans() const { return std::get<3>(*m_data); }
 
+    /// The exact text of a long number, see longDigits(). Empty for any other value.
+    [[nodiscard]] std::string_view digits(std::size_t row) const;
+
     void append(std::int64_t millis);
     void append(double number);
+    /// Also keeps the digits of @p written, the text that @p number was read from, if it is a long number. Nothing becomes null.
+    void appendNumber(std::optional<double> number, std::string_view written);
     void append(std::string text);
     void append(bool truth);
     void appendNull();
@@ -89,18 +97,15 @@ public:
     friend bool operator==(const Column &a, const Column &b);
 
 private:
-    struct Nested
-    {
-        std::shared_ptr<const Frame> frame;
-        std::vector<std::size_t> rows;
-    };
+    struct Extras;
 
     Data &writable();
     std::vector<std::uint8_t> &writableMissing();
+    Extras &writableExtras();
 
     std::shared_ptr<Data> m_data;
     std::shared_ptr<std::vector<std::uint8_t>> m_missing; // by row, not 0 if null; nullptr = no nulls
-    std::shared_ptr<std::vector<Nested>> m_nested;
+    std::shared_ptr<Extras> m_extras;                     // nullptr = none
     bool m_isJson = false;
 };
 

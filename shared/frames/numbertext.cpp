@@ -85,10 +85,27 @@ double takeNumber(std::string_view &text)
     return sign * number;
 }
 
-/// Halves are rounded up, on the shortest digits that read back as @p size: 1.005 becomes 1.01.
-std::string roundedDigits(double size, int decimals)
+} // namespace
+
+std::string longDigits(double number, std::string_view written)
 {
-    std::string digits = size < 9007199254740992.0 ? toText(size, std::chars_format::fixed) : largeText(size);
+    if (std::abs(number) < smallestLongNumber || !std::isfinite(number))
+        return {};
+    std::string digits(trimmed(written));
+    const bool hasFraction = std::ranges::count(digits, '.') == 1;
+    std::erase_if(digits, [&](char c) { return (c < '0' || c > '9') && !(c == '.' && hasFraction); }); // signs and group separators
+    digits.erase(0, digits.find_first_not_of('0'));
+    if (written.find_first_of("eE") != std::string_view::npos || leadingNumber(digits) != std::abs(number))
+        return {};
+    trimZeros(digits);
+    return number < 0 ? '-' + digits : digits;
+}
+
+std::string roundedDigits(std::string digits, int decimals)
+{
+    if (digits.starts_with('-'))
+        return '-' + roundedDigits(digits.substr(1), decimals);
+    decimals = std::clamp(decimals, 0, mostDecimals);
     const std::size_t point = std::min(digits.find('.'), digits.size());
     const std::size_t kept = point + static_cast<std::size_t>(decimals);
     std::erase(digits, '.');
@@ -103,7 +120,13 @@ std::string roundedDigits(double size, int decimals)
     return carries ? '1' + digits : digits;
 }
 
-} // namespace
+std::string groupedDigits(std::string digits)
+{
+    const std::size_t first = digits.starts_with('-') ? 1 : 0;
+    for (std::size_t end = std::min(digits.find('.'), digits.size()); end > first + 3; end -= 3)
+        digits.insert(end - 3, 1, ',');
+    return digits;
+}
 
 double numberOfText(std::string_view text)
 {
@@ -144,7 +167,7 @@ std::string plainText(double value)
     const double size = std::abs(value);
     if (size >= 1e21 || size < 1e-6)
         return withShortExponent(toText(value, std::chars_format::scientific));
-    return size < 9007199254740992.0 ? toText(value, std::chars_format::fixed) : largeText(value);
+    return size < smallestLongNumber ? toText(value, std::chars_format::fixed) : largeText(value);
 }
 
 std::string fixedText(double value, std::optional<int> decimals)
@@ -169,15 +192,10 @@ std::string groupedFixedText(double value, int decimals)
 {
     if (!std::isfinite(value))
         return notFiniteText(value);
-    const std::string digits = roundedDigits(std::abs(value), std::clamp(decimals, 0, mostDecimals));
-    const std::size_t whole = std::min(digits.find('.'), digits.size());
-    std::string text = value < 0 ? "-" : "";
-    for (std::size_t i = 0; i < whole; ++i) {
-        if (i > 0 && (whole - i) % 3 == 0)
-            text += ',';
-        text += digits[i];
-    }
-    return text + digits.substr(whole);
+    // Rounds the shortest digits that read back as the value, so that 1.005 becomes 1.01.
+    const double size = std::abs(value);
+    const std::string digits = size < smallestLongNumber ? toText(size, std::chars_format::fixed) : largeText(size);
+    return (value < 0 ? "-" : "") + groupedDigits(roundedDigits(digits, decimals));
 }
 
 std::string groupedText(double value, std::optional<int> decimals)

@@ -2,11 +2,19 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace mdash {
 
 /// Numbers as text, the way the field's dashboards write them. All take any double; NaN is `NaN`, infinities are `∞`
 /// and `-∞`.
+
+/// From this size on, a double does not hold every whole number: 2^53.
+inline constexpr double smallestLongNumber = 9'007'199'254'740'992.0;
+
+/// The exact text of a long number, without group separators and needless zeros. @p written is the text that @p number was read from.
+/// Empty if the number is not long, or the text is not that number in decimal notation without an exponent.
+[[nodiscard]] std::string longDigits(double number, std::string_view written);
 
 /// Decimals that show about three significant digits: 0.00045 -> 6, 12.345 -> 1, whole numbers -> 0.
 [[nodiscard]] int decimalsFor(double value);
@@ -22,6 +30,12 @@ namespace mdash {
 
 /// The number that @p text starts with, as `parseFloat()` reads it: 10 for "10 GB". NaN if there is none.
 [[nodiscard]] double leadingNumber(std::string_view text);
+
+/// @p digits, a number in plain decimal notation, with @p decimals (0 to 20). Halves are rounded away from zero.
+[[nodiscard]] std::string roundedDigits(std::string digits, int decimals);
+
+/// @p digits, a number in plain decimal notation, with commas between the thousands.
+[[nodiscard]] std::string groupedDigits(std::string digits);
 
 /// As groupedText(), with exactly @p decimals: 1,234.50.
 [[nodiscard]] std::string groupedFixedText(double value, int decimals);

@@ -1,6 +1,7 @@
 #include "frames/reducers.h"
 
 #include "base/computation.h"
+#include "base/json.h"
 #include "frames/checkedless.h"
 #include "frames/numbertext.h"
 
@@ -96,11 +97,49 @@ std::string textOfValue(const Reduced &value)
 {
     if (const double *number = std::get_if<double>(&value))
         return std::isinf(*number) ? (*number > 0 ? "Infinity" : "-Infinity") : plainText(*number);
+    if (const LongNumber *number = std::get_if<LongNumber>(&value))
+        return number->digits;
     if (const std::string *text = std::get_if<std::string>(&value))
         return *text;
     if (const bool *truth = std::get_if<bool>(&value))
         return *truth ? "true" : "false";
     return {};
+}
+
+std::optional<double> numberOfValue(const Reduced &value)
+{
+    if (const LongNumber *number = std::get_if<LongNumber>(&value))
+        return leadingNumber(number->digits);
+    const double *number = std::get_if<double>(&value);
+    return number ? std::optional(*number) : std::nullopt;
+}
+
+Reduced exactNumber(double number, std::string_view written)
+{
+    std::string digits = longDigits(number, written);
+    return digits.empty() ? Reduced(number) : LongNumber{std::move(digits)};
+}
+
+Reduced exactNumber(const JsonValue &json)
+{
+    const double number = json.number();
+    return std::abs(number) >= smallestLongNumber && json.isInteger() ? Reduced(LongNumber{json.json()}) : number;
+}
+
+std::partial_ordering compareNumbers(const Reduced &a, const Reduced &b)
+{
+    const std::partial_ordering rough = numberOfValue(a).value_or(NAN) <=> numberOfValue(b).value_or(NAN);
+    const LongNumber *x = std::get_if<LongNumber>(&a), *y = std::get_if<LongNumber>(&b);
+    if (std::is_neq(rough) || !x || !y)
+        return rough;
+    const auto size = [](std::string_view digits) { return std::pair(std::min(digits.find('.'), digits.size()), digits); };
+    return x->digits.starts_with('-') ? size(y->digits) <=> size(x->digits) : size(x->digits) <=> size(y->digits);
+}
+
+void appendNumber(Column &column, const Reduced &value)
+{
+    const LongNumber *exact = std::get_if<LongNumber>(&value);
+    column.appendNumber(numberOfValue(value), exact ? exact->digits : std::string_view());
 }
 
 Reduced valueAt(const Column &column, std::size_t row)
@@ -112,7 +151,7 @@ Reduced valueAt(const Column &column, std::size_t row)
     case FieldType::Time:
         return static_cast<double>(column.times()[row]);
     case FieldType::Number:
-        return column.numbers()[row];
+        return column.digits(row).empty() ? Reduced(column.numbers()[row]) : LongNumber{std::string(column.digits(row))};
     case FieldType::Boolean:
         return column.booleans()[row] != 0;
     case FieldType::String:
@@ -168,6 +207,8 @@ Reduced Reduction::value(std::string_view id)
     }
     if (isSpread && hasNaN)
         return std::nan("");
+    if ((id == "min" || id == "max") && m_column.hasDigits())
+        return extreme(id == "max");
     if (id == "median")
         return orNothing(median());
     if (const auto percent = percentOf(id))
@@ -178,11 +219,9 @@ Reduced Reduction::value(std::string_view id)
 std::optional<double> Reduction::number(std::string_view id)
 {
     const Reduced reduced = value(id);
-    if (const double *number = std::get_if<double>(&reduced))
-        return *number;
     if (const bool *truth = std::get_if<bool>(&reduced))
         return *truth ? 1.0 : 0.0;
-    return std::nullopt;
+    return numberOfValue(reduced);
 }
 
 Reduced Reduction::edge(std::string_view id) const
@@ -198,6 +237,16 @@ Reduced Reduction::edge(std::string_view id) const
         return at(row);
     }
     return {};
+}
+
+Reduced Reduction::extreme(bool greatest) const
+{
+    Reduced found = edge("firstNotNull");
+    for (std::size_t row = 0; row < m_column.size(); ++row) {
+        if (const std::partial_ordering order = compareNumbers(at(row), found); greatest ? std::is_gt(order) : std::is_lt(order))
+            found = at(row);
+    }
+    return found;
 }
 
 std::optional<double> Reduction::fromTotals(std::string_view id) const
@@ -276,15 +325,19 @@ void Reduction::countNumbers()
 {
     const std::size_t rows = m_column.size();
     const bool isTime = m_column.type() == FieldType::Time;
+    const bool hasDigits = m_column.hasDigits();
     double before = 0;
+    std::size_t rowBefore = 0;
     for (std::size_t row = 0; row < rows; ++row) {
         if (row % 256 == 0) // one for each row would slow legends down
             checkpoint();
         if (m_column.isNull(row))
             continue;
         const double number = isTime ? static_cast<double>(m_column.times()[row]) : m_column.numbers()[row];
-        m_totals->changes += m_totals->present++ > 0 && number != before ? 1 : 0;
+        const bool differs = number != before || (hasDigits && m_column.digits(row) != m_column.digits(rowBefore));
+        m_totals->changes += m_totals->present++ > 0 && differs ? 1 : 0;
         before = number;
+        rowBefore = row;
         if (!std::isnan(number))
             add(number);
     }
@@ -343,6 +396,8 @@ std::size_t Reduction::distinct() const
             continue;
         if (m_column.type() == FieldType::String)
             texts.insert(m_column.strings()[row]);
+        else if (!m_column.digits(row).empty())
+            texts.insert(m_column.digits(row));
         else if (const auto number = m_column.asNumber(row); std::isnan(*number))
             texts.insert("NaN");
         else

@@ -2,6 +2,7 @@
 
 #include "frames/frame.h"
 
+#include <compare>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,8 +11,17 @@
 
 namespace mdash {
 
-/// One value made of many: nothing, a number (times are epoch ms), a text or a truth.
-using Reduced = std::variant<std::monostate, double, std::string, bool>;
+class JsonValue;
+
+/// A number that a double cannot hold, such as a 64-bit id: see longDigits().
+struct LongNumber
+{
+    std::string digits;
+    friend auto operator<=>(const LongNumber &, const LongNumber &) = default; // for maps; compareNumbers() gives the numeric order
+};
+
+/// One value made of many: nothing, a number (times are epoch ms), a text or a truth. numberOfValue() reads both kinds of number.
+using Reduced = std::variant<std::monostate, double, std::string, bool, LongNumber>;
 
 struct ReducerInfo
 {
@@ -56,6 +66,7 @@ private:
     [[nodiscard]] bool isNumeric() const;
     [[nodiscard]] Reduced at(std::size_t row) const;
     [[nodiscard]] Reduced edge(std::string_view id) const;
+    [[nodiscard]] Reduced extreme(bool greatest) const;
     [[nodiscard]] std::optional<double> fromTotals(std::string_view id) const;
     [[nodiscard]] std::optional<double> percentile(double percent);
     [[nodiscard]] std::optional<double> median();
@@ -69,6 +80,17 @@ private:
 
 /// @p value as JavaScript writes it; empty for nothing.
 [[nodiscard]] std::string textOfValue(const Reduced &value);
+
+/// The nearest double, if @p value is a number.
+[[nodiscard]] std::optional<double> numberOfValue(const Reduced &value);
+/// @p number, or a LongNumber if @p written, the text that it was read from, is one.
+[[nodiscard]] Reduced exactNumber(double number, std::string_view written);
+/// The number @p json with all its digits.
+[[nodiscard]] Reduced exactNumber(const JsonValue &json);
+/// Unordered if one is NaN or no number.
+[[nodiscard]] std::partial_ordering compareNumbers(const Reduced &a, const Reduced &b);
+/// Appends @p value to a column of numbers; null if it is no number.
+void appendNumber(Column &column, const Reduced &value);
 
 /// Reduces @p column once.
 [[nodiscard]] Reduced reduce(const Column &column, std::string_view id);

@@ -105,7 +105,7 @@ Column columnOf(const std::vector<Reduced> &values, FieldType type)
     bool anyText = false;
     bool anyTruth = false;
     for (const Reduced &value : values) {
-        anyNumber = anyNumber || std::holds_alternative<double>(value);
+        anyNumber = anyNumber || numberOfValue(value);
         anyText = anyText || std::holds_alternative<std::string>(value);
         anyTruth = anyTruth || std::holds_alternative<bool>(value);
     }
@@ -124,12 +124,12 @@ Column columnOf(const std::vector<Reduced> &values, FieldType type)
             column.append(textOfValue(value));
         else if (type == FieldType::Boolean)
             column.append(std::get<bool>(value));
-        else if (type == FieldType::Time && !(std::abs(std::get<double>(value)) < 9e18))
+        else if (type == FieldType::Time && !(std::abs(*numberOfValue(value)) < 9e18))
             column.appendNull();
         else if (type == FieldType::Time)
-            column.append(static_cast<std::int64_t>(std::get<double>(value)));
+            column.append(static_cast<std::int64_t>(*numberOfValue(value)));
         else
-            column.append(std::get<double>(value));
+            appendNumber(column, value);
     }
     return column;
 }
@@ -149,7 +149,7 @@ std::string keyOf(const Column &column, std::size_t row)
     case FieldType::Number:
         break;
     }
-    return 'n' + plainText(column.numbers()[row]);
+    return 'n' + wordOf(column, row);
 }
 
 std::string wordOf(const Column &column, std::size_t row)
@@ -231,12 +231,30 @@ std::vector<std::size_t> orderOfKeys(const std::vector<double> &keys, bool desce
     return order;
 }
 
-std::vector<std::size_t> orderOfNumbers(const Column &column, bool descending)
+std::vector<double> sortKeysOf(const Column &column)
 {
     std::vector<double> keys(column.size());
     for (std::size_t row = 0; row < keys.size(); ++row)
         keys[row] = operandAt(column, row);
-    return orderOfKeys(keys, descending);
+    if (!column.hasDigits())
+        return keys;
+    const auto exact = [&](std::size_t row) { return column.digits(row).empty() ? Reduced(keys[row]) : valueAt(column, row); };
+    const auto isLess = [&](std::size_t a, std::size_t b) {
+        checkpoint();
+        return keys[a] < keys[b] || (keys[a] == keys[b] && std::is_lt(compareNumbers(exact(a), exact(b))));
+    };
+    std::vector<std::size_t> order = orderOfKeys(keys);
+    std::erase_if(order, [&](std::size_t row) { return std::isnan(keys[row]); });
+    std::ranges::stable_sort(order, isLess);
+    std::vector<double> ranks(keys.size(), std::nan(""));
+    for (std::size_t i = 0; i < order.size(); ++i)
+        ranks[order[i]] = i > 0 && !isLess(order[i - 1], order[i]) ? ranks[order[i - 1]] : static_cast<double>(i);
+    return ranks;
+}
+
+std::vector<std::size_t> orderOfNumbers(const Column &column, bool descending)
+{
+    return orderOfKeys(sortKeysOf(column), descending);
 }
 
 std::vector<std::size_t> matchingFields(const FieldMatcher &matcher, const Frame &frame, const std::vector<std::string> &names)

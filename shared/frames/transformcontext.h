@@ -137,7 +137,9 @@ struct SourceCell
 [[nodiscard]] std::vector<std::vector<std::size_t>> rowsByValues(const Frame &frame, const std::vector<std::size_t> &keys);
 /// The rows in the order of @p keys; those with NaN come last, and equal ones keep their order.
 [[nodiscard]] std::vector<std::size_t> orderOfKeys(const std::vector<double> &keys, bool descending = false);
-/// The rows in the order of operandAt().
+/// A key for each row that orders as its operandAt() does, and also tells long numbers apart.
+[[nodiscard]] std::vector<double> sortKeysOf(const Column &column);
+/// The rows in the order of sortKeysOf().
 [[nodiscard]] std::vector<std::size_t> orderOfNumbers(const Column &column, bool descending = false);
 /// @p frame with only the rows of @p order, in that order.
 [[nodiscard]] Frame withRows(const Frame &frame, const std::vector<std::size_t> &order);

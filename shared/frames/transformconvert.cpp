@@ -20,10 +20,10 @@ namespace mdash {
 namespace {
 
 /// Thousands may be set apart by commas.
-std::optional<double> numberOf(std::string text)
+Reduced numberOf(std::string text)
 {
     std::erase(text, ',');
-    return text.empty() ? std::nullopt : std::optional(numberOfText(text));
+    return text.empty() ? Reduced() : exactNumber(numberOfText(text), text);
 }
 
 Column asNumbers(const Column &column)
@@ -31,10 +31,9 @@ Column asNumbers(const Column &column)
     Column numbers(FieldType::Number);
     for (std::size_t row = 0; row < column.size(); ++row) {
         const bool isText = column.type() == FieldType::String && !column.isNull(row);
-        if (const auto number = isText ? numberOf(column.strings()[row]) : column.asNumber(row); number && std::isfinite(*number))
-            numbers.append(*number);
-        else
-            numbers.appendNull();
+        const Reduced number =
+            isText ? numberOf(column.strings()[row]) : exactNumber(column.asNumber(row).value_or(NAN), column.digits(row));
+        appendNumber(numbers, std::isfinite(numberOfValue(number).value_or(NAN)) ? number : Reduced());
     }
     return numbers;
 }

@@ -23,7 +23,7 @@ Reduced valueOf(const JsonValue &json)
 {
     checkpoint();
     if (json.isNumber())
-        return json.number();
+        return exactNumber(json);
     if (json.isBool())
         return json.boolean();
     if (json.isNull())

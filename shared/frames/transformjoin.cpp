@@ -98,6 +98,8 @@ Result<JoinPlan> outerPlan(const std::vector<Side> &sides, std::size_t columns)
     std::vector<double> numbers;
     for (const SourceCell &key : plan->keys)
         numbers.push_back(operandAt(*key.column, key.row));
+    if (std::ranges::any_of(sides, [](const Side &side) { return side.keys().hasDigits(); }))
+        numbers = sortKeysOf(gatheredColumn(plan->keys, FieldType::Number));
     if (std::ranges::none_of(numbers, [](double number) { return std::isnan(number); }) && !std::ranges::is_sorted(numbers))
         plan->select(orderOfKeys(numbers));
     return plan;

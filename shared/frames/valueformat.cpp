@@ -99,6 +99,22 @@ FormattedValue ValueFormat::format(double value) const
     return {};
 }
 
+FormattedValue ValueFormat::format(double value, const std::string &digits) const
+{
+    if (digits.empty())
+        return format(value);
+    const Unit &unit = m_definition->unit;
+    const std::string rounded = unit.decimals ? roundedDigits(digits, *unit.decimals) : digits;
+    if (m_kernel == Kernel::Fixed && unit.scale == 1)
+        return {unit.prefix, rounded, unit.suffix};
+    if (m_kernel == Kernel::Grouped || m_kernel == Kernel::Financial)
+        return {unit.prefix, groupedDigits(rounded), unit.suffix};
+    const qulonglong size = m_kernel == Kernel::Hex ? QByteArray::fromStdString(digits).mid(value < 0 ? 1 : 0).toULongLong() : 0;
+    if (size > 0)
+        return {{}, (value < 0 ? "-" : "") + unit.prefix + QByteArray::number(size, 16).toUpper().toStdString(), {}};
+    return format(value);
+}
+
 FormattedValue ValueFormat::onLadder(double value) const
 {
     const Unit &unit = m_definition->unit;

@@ -37,6 +37,8 @@ public:
     ValueFormat(std::string_view unitId, std::optional<int> decimals, FormatContext context = {});
 
     [[nodiscard]] FormattedValue format(double value) const;
+    /// Writes @p digits, the exact text of a long @p value, unless they are empty or the unit shortens or converts numbers.
+    [[nodiscard]] FormattedValue format(double value, const std::string &digits) const;
     [[nodiscard]] const Unit &unit() const { return m_definition->unit; }
     /// True for units that turn epoch milliseconds into a date.
     [[nodiscard]] bool isDateTime() const { return m_kernel == Kernel::DateTime || m_kernel == Kernel::FromNow; }

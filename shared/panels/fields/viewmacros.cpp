@@ -126,16 +126,7 @@ FieldPath fieldPathIn(const PanelFrame &frame, std::string_view path)
 
 std::string valueText(const PanelField &field, const Reduced &value, std::string_view form, const ViewContext &context)
 {
-    if (form == "raw" || form == "numeric") {
-        if (const double *number = std::get_if<double>(&value))
-            return plainText(*number);
-        if (const std::string *text = std::get_if<std::string>(&value))
-            return *text;
-        if (const bool *truth = std::get_if<bool>(&value))
-            return *truth ? "true" : "false";
-        return {};
-    }
-    return ValueDisplay(field, context).show(value).joined();
+    return form == "raw" || form == "numeric" ? textOfValue(value) : ValueDisplay(field, context).show(value).joined();
 }
 
 std::optional<ScopeValue> valueMacro(const RowMacros &macros, std::string_view path, const ViewContext &context)
@@ -145,7 +136,7 @@ std::optional<ScopeValue> valueMacro(const RowMacros &macros, std::string_view p
         return single(time && macros.row ? valueText(*time, valueAt(time->field.values, *macros.row), "raw", context)
                                          : std::string());
     }
-    const Reduced value = macros.calculated ? Reduced(*macros.calculated)
+    const Reduced value = macros.calculated ? *macros.calculated
                           : macros.row      ? valueAt(macros.field.field.values, *macros.row)
                                             : reduce(macros.field.field.values, "lastNotNull");
     return single(valueText(macros.field, value, path, context));

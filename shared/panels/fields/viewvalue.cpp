@@ -69,8 +69,8 @@ ValueDisplay::ValueDisplay(const PanelField &field, const ViewContext &context)
 
 std::optional<double> ValueDisplay::numberIn(const Reduced &value) const
 {
-    if (const double *number = std::get_if<double>(&value))
-        return *number;
+    if (const auto number = numberOfValue(value))
+        return number;
     if (const bool *truth = std::get_if<bool>(&value))
         return *truth ? 1.0 : 0.0;
     const std::string *text = std::get_if<std::string>(&value);
@@ -95,11 +95,13 @@ ShownValue ValueDisplay::show(const Reduced &value, double min, double max) cons
     ShownValue shown;
     shown.number = numberIn(value);
     const bool isNumber = shown.number && !std::isnan(*shown.number) && !m_asText;
+    if (shown.number && !std::holds_alternative<double>(value))
+        shown.digits = longDigits(*shown.number, textOfValue(value));
     const auto mapped = m_field.options.mappings.find(value);
     if (mapped && mapped->text) {
         shown.text = *mapped->text;
     } else if (isNumber && !std::holds_alternative<bool>(value)) {
-        FormattedValue formatted = m_format.format(*shown.number);
+        FormattedValue formatted = m_format.format(*shown.number, shown.digits);
         shown.prefix = std::move(formatted.prefix);
         shown.text = std::move(formatted.text);
         shown.suffix = std::move(formatted.suffix);

@@ -17,10 +17,12 @@ struct ShownValue
     std::string text;
     std::string suffix;
     std::optional<double> number; // absent if the value is no number
+    std::string digits;           // of a long number
     view::Colour colour;
     double ratio = 0; // place between min and max, 0…1; 0 if there is no number
 
     [[nodiscard]] std::string joined() const { return prefix + text + suffix; }
+    [[nodiscard]] std::optional<Reduced> exact() const { return number ? std::optional(exactNumber(*number, digits)) : std::nullopt; }
 };
 
 /// Shows the values of one field: mappings, unit, decimals, colour. The field must outlive this.

@@ -43,12 +43,7 @@ Result<LinkTransformation> readLinkTransformation(const JsonValue &json)
 
 std::string rawCellText(const PanelField &field, std::size_t row)
 {
-    const Column &values = field.field.values;
-    if (values.isNull(row))
-        return {};
-    if (values.type() == FieldType::Boolean)
-        return values.booleans()[row] ? "true" : "false";
-    return values.type() == FieldType::String ? values.strings()[row] : plainText(values.asNumber(row).value_or(0));
+    return textOfValue(valueAt(field.field.values, row));
 }
 
 Labels linkVariables(const RowMacros &macros, const std::vector<LinkTransformation> &transformations)

@@ -31,6 +31,10 @@ private Q_SLOTS:
         QCOMPARE(document->root()["max"].number(), 1e20);
         QCOMPARE(document->root()["text"].string(), std::string_view("\"99999999999999999999"));
         QVERIFY(document->root().json().find("18446744073709551615") != std::string::npos);
+        const JsonValue wide = document->root()["min"];
+        QVERIFY(wide.isInteger() && !wide.isString() && wide.string().empty() && wide.text().isEmpty());
+        QCOMPARE(wide.json(), std::string("-100000000000000000000"));
+        QVERIFY(!JsonDocument::parse("{100000000000000000000 :1}"));
         QVERIFY(!JsonDocument::parse("[100000000000000000000,1.2.3]"));
         QVERIFY(!JsonDocument::parse(std::string(200, '[') + "100000000000000000000" + std::string(200, ']')));
     }

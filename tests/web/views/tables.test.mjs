@@ -136,3 +136,14 @@ it('with a node that sends only the first rows, sorting and the download say so'
   await picture(page, 'csv-limit')
   assert.equal((await downloaded(button('Download anyway'))).split('\n').length, 10_001)
 })
+
+it('long numbers keep their digits in the table, its order, its CSV file and the inspector', async () => {
+  const ids = ['7340982211456700022', '5', '7340982211456700021']
+  await show('table', `id\n${ids.join('\n')}`)
+  await page.getByRole('columnheader').getByRole('button').first().click()
+  await page.locator('[aria-sort="ascending"]').waitFor()
+  assert.deepEqual(await page.getByRole('cell').allInnerTexts(), ids.toSorted())
+  assert.deepEqual((await downloaded(await csvItem())).split('\n').slice(1).toSorted(), ids.toSorted())
+  await show('table', `id\n${ids[0]}`, {}, '&inspect=1&inspectTab=query')
+  await page.getByRole('dialog').getByText(/\[\s+7340982211456700022\s+\]/).waitFor()
+})

@@ -11,8 +11,9 @@ constexpr std::size_t bytesOfLabel = 112; // one map node
 
 std::size_t sizeOfCells(const Column &column)
 {
+    constexpr std::size_t longNumber = 72; // a double, and a string with its digits
     if (column.type() != FieldType::String)
-        return column.size() * (column.type() == FieldType::Boolean ? 1 : 8);
+        return column.size() * (column.type() == FieldType::Boolean ? 1 : column.hasDigits() ? longNumber : 8);
     std::size_t bytes = 0;
     for (const std::string &text : column.strings())
         bytes += sizeof(std::string) + (text.size() > 15 ? text.capacity() : 0);

@@ -1,7 +1,7 @@
 #include "features/datasources/queries/sparsetable.h"
 
 #include "features/datasources/queries/querymodel.h"
-#include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,12 +14,8 @@ constexpr std::size_t maxSparseCells = 2'000'000, maxSparseColumns = 1'000;
 Column sparseTexts(const Column &column)
 {
     Column texts(FieldType::String);
-    for (std::size_t row = 0; row < column.size(); ++row) {
-        if (const auto number = column.asNumber(row))
-            texts.append(column.type() == FieldType::Boolean ? std::string(*number == 0 ? "false" : "true") : plainText(*number));
-        else
-            texts.appendNull();
-    }
+    for (std::size_t row = 0; row < column.size(); ++row)
+        column.isNull(row) ? texts.appendNull() : texts.append(textOfValue(valueAt(column, row)));
     return texts;
 }
 
@@ -62,7 +58,7 @@ void SparseTable::set(const std::string &name, const JsonValue &value)
     if (column && column->type() == FieldType::String)
         column->append(textSetting(value));
     else if (column)
-        value.isBool() ? column->append(value.boolean()) : column->append(value.number());
+        value.isBool() ? column->append(value.boolean()) : appendNumber(*column, exactNumber(value));
 }
 
 void SparseTable::setText(const std::string &name, std::string text)

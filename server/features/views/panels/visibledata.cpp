@@ -5,6 +5,7 @@
 #include "api/views/panelviewjson.h"
 #include "base/regexbudget.h"
 #include "features/views/panels/panelrun.h"
+#include "frames/transformcontext.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/redranges.h"
@@ -75,10 +76,10 @@ Column extremesOf(const Column &values)
 {
     Column result = blankedColumn(values);
     const Reduced least = reduce(values, "min"), greatest = reduce(values, "max");
-    if (values.type() != FieldType::Number || values.size() < 3 || !std::holds_alternative<double>(least))
+    if (values.type() != FieldType::Number || values.size() < 3 || !numberOfValue(least))
         return values;
-    result.setNumber(0, std::get<double>(least));
-    result.setNumber(1, std::get<double>(greatest));
+    result.setNumber(0, *numberOfValue(least));
+    result.setNumber(1, *numberOfValue(greatest));
     return result;
 }
 
@@ -90,8 +91,8 @@ Column columnOfTotal(const Column &values, std::string_view reducer, bool starts
     const Reduced total = values.type() == FieldType::Number || values.type() == FieldType::String ? reduce(values, reducer) : Reduced();
     if (const auto *number = std::get_if<double>(&total); number && values.type() == FieldType::Number)
         return startsAtZero ? Column::numbers({0, *number}) : Column::numbers({*number});
-    if (const auto *text = std::get_if<std::string>(&total); text && !startsAtZero)
-        return Column::strings({*text});
+    if (std::holds_alternative<LongNumber>(total) || (std::holds_alternative<std::string>(total) && !startsAtZero))
+        return startsAtZero ? columnOf({0.0, total}) : columnOf({total});
     return startsAtZero ? values.selected({0, values.size() - 1}) : values.selected({values.size() - 1});
 }
 

@@ -141,7 +141,9 @@ export async function request<T>(path: string, decoder: Decoder<T>, options: Req
   return answer.ok ? decodedAnswer(answer.value, decoder, options.signal) : answer
 }
 
-export async function decodedAnswer<T>(response: Response, decoder: Decoder<T>, signal: AbortSignal | undefined): Promise<Result<T>> {
+export async function decodedAnswer<T>(
+  response: Pick<Response, 'status' | 'text'>, decoder: Decoder<T>, signal: AbortSignal | undefined,
+): Promise<Result<T>> {
   let body: unknown
   try {
     const text = await response.text()

@@ -1,6 +1,7 @@
 // Queries of people who may ask freely, and the frames that answer them.
-import { request } from './client'
+import { decodedAnswer, send } from './client'
 import { array, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
+import { withLongNumbersQuoted } from './longnumbers'
 import { fail, ok, type Result } from './result'
 
 const fieldDecoder = object({
@@ -18,9 +19,12 @@ export type Field = Decoded<typeof fieldDecoder>
 export type Frame = Decoded<typeof frameDecoder>
 export type QueryBody = { from: string; to: string; queries: Record<string, unknown>[] }
 
-/** Frames of one query A. A failure of the query itself comes with its sentence as `refused`. */
+/** Frames of one query A, with long numbers as strings. A failure of the query itself comes with its sentence as `refused`. */
 export async function runQuery(body: QueryBody, signal: AbortSignal): Promise<Result<Frame[]>> {
-  const answer = await request('api/ds/query', answerDecoder, { method: 'POST', body, signal })
+  const sent = await send('api/ds/query', { method: 'POST', body, signal })
+  if (!sent.ok) return sent
+  const text = async (): Promise<string> => withLongNumbersQuoted(await sent.value.text())
+  const answer = await decodedAnswer({ status: sent.value.status, text }, answerDecoder, signal)
   if (!answer.ok) return answer
   const result = Object.values(answer.value.results)[0]
   if (result?.error) return fail({ kind: 'refused', status: result.status, message: result.error })

@@ -19,7 +19,9 @@ export type StreamEnd =
 export type Ask = (request: ViewRequest, onLine: (line: Line) => void, signal: AbortSignal) => Promise<StreamEnd>
 
 /** Reads a view's answer to its end and gives every line but the last to `onLine`. Lines that are not JSON are left out. */
-export async function readView(answer: Promise<Result<Response>>, onLine: (line: Line) => void, signal: AbortSignal): Promise<StreamEnd> {
+export async function readView(
+  answer: Promise<Result<Response>>, onLine: (line: Line) => void, signal: AbortSignal, parse = parseLine,
+): Promise<StreamEnd> {
   let end: StreamEnd = { kind: 'lost' }
   let rows: Cell[][] = []
   try {
@@ -27,7 +29,7 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
     if (!response.ok) return await endOf(response.error)
     if (!response.value.body) return end
     await readLines(response.value.body, async (text) => {
-      const line = parseLine(text)
+      const line = parse(text)
       if (line?.kind === 'dashboard' && line.dateFormats) await adoptDateFormats(line.dateFormats)
       if (line) await translateLine(line)
       if (!line || signal.aborted) return
@@ -51,7 +53,7 @@ async function endOf(error: ApiError): Promise<StreamEnd> {
   return { kind: 'refused', status: error.status, messageId: error.messageId ?? '', message: await translated(error.message, error.translation) }
 }
 
-function parseLine(text: string): Line | null {
+export function parseLine(text: string): Line | null {
   try {
     const value: unknown = JSON.parse(text)
     return value && typeof value === 'object' && 'kind' in value ? (value as Line) : null

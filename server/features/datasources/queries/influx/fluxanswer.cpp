@@ -41,7 +41,7 @@ void append(Column &column, const std::string &cell)
     }
     case FieldType::Number:
         if (std::from_chars(cell.data() + (cell.starts_with('+') ? 1 : 0), cell.data() + cell.size(), number).ec == std::errc{})
-            column.append(number);
+            column.appendNumber(number, cell);
         else
             column.appendNull();
         return;

@@ -5,6 +5,7 @@
 #include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/framevalues.h"
 #include "features/datasources/queries/responselimits.h"
+#include "frames/reducers.h"
 
 #include <charconv>
 #include <cmath>
@@ -63,7 +64,7 @@ void append(Column &column, const JsonValue &value)
     else if (column.type() == FieldType::Time && value.isNumber() && std::abs(value.number()) < 9e18)
         column.append(static_cast<std::int64_t>(value.integer(static_cast<qint64>(value.number()))));
     else if (column.type() == FieldType::Number && value.isNumber())
-        column.append(value.number());
+        appendNumber(column, exactNumber(value));
     else if (column.type() == FieldType::Boolean && value.isBool())
         column.append(value.boolean());
     else if (column.type() == FieldType::String)

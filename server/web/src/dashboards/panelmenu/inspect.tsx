@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { getDashboard } from '../../api/dashboards'
+import { indentedJson } from '../../api/longnumbers'
 import type { PanelView, QueryInfo } from '../../api/panelview'
 import { ok } from '../../api/result'
 import { navigate, place } from '../../app/router'
@@ -24,7 +25,7 @@ const LONGEST_JSON = 100_000
 
 function JsonText({ json, heading, title }: { json: string; heading: string; title: string }): JSX.Element {
   const isLong = json.length > LONGEST_JSON
-  const text = useMemo(() => (isLong ? json.slice(0, LONGEST_JSON) : JSON.stringify(JSON.parse(json), null, 2)), [json])
+  const text = useMemo(() => (isLong ? json.slice(0, LONGEST_JSON) : indentedJson(json)), [json])
   return (
     <section class="inspect-queries">
       <div class="row wrap">

@@ -58,7 +58,7 @@ export function* csvOf(table: TableBody, isFormatted = false): Generator<string>
     if (!one) return ''
     if (isFormatted) return harmless(one.t ?? '')
     if (type === 'time' && typeof one.v === 'number') return new Date(one.v).toJSON() ?? String(one.v)
-    return typeof one.v === 'number' ? String(one.v) : harmless(String(one.t ?? one.v ?? ''))
+    return typeof one.v === 'number' ? String(one.v) : harmless(one.v ?? one.t ?? '')
   }
   const line = (fields: string[]) => `${fields.map(quoted).join(',') || '""'}\r\n` // readers skip an empty line
   yield line(table.columns.map((one) => harmless(one.name)))

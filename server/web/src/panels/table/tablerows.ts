@@ -11,13 +11,19 @@ const collator = new Intl.Collator(undefined, { numeric: true })
 export const cellText = (cell: Cell | undefined): string => String(cell?.t ?? cell?.v ?? '')
 export const isFiltering = (filter: ColumnFilter | undefined): boolean => Boolean(filter?.text?.trim() || filter?.values?.size)
 
+/** The value of a number beyond 2^53 is the text of its digits. */
+const sortValue = (cell: Cell | undefined): number | string =>
+  typeof cell?.v === 'string' && /^-?\d{16,}(\.\d+)?$/.test(cell.v) ? Number(cell.v) : (cell?.v ?? cell?.t ?? '')
+
+const compareDigits = (a: unknown, b: unknown): number => (typeof a === 'string' && typeof b === 'string' ? collator.compare(a, b) : 0)
+
 /** Numbers before texts, nothing always last. */
 export function compareCells(a: Cell | undefined, b: Cell | undefined, desc: boolean): number {
-  const x = a?.v ?? a?.t ?? ''
-  const y = b?.v ?? b?.t ?? ''
+  const x = sortValue(a)
+  const y = sortValue(b)
   if (x === '' || y === '') return Number(x === '') - Number(y === '')
   if (typeof x !== typeof y) return typeof x === 'number' ? -1 : 1
-  const order = typeof x === 'number' ? x - Number(y) : collator.compare(x, String(y))
+  const order = typeof x === 'number' ? x - Number(y) || compareDigits(a?.v, b?.v) * Math.sign(x) : collator.compare(x, String(y))
   return desc ? -order : order
 }
 
