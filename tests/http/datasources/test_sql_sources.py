@@ -72,6 +72,32 @@ def test_rows_become_series_with_their_gaps_filled(source, fill, values):
     assert series["a"] == values and series["Time"] == [BEGIN + i * MINUTE for i in range(len(values))] and series["b"][1] == 9
 
 
+def test_a_fill_value_also_fills_a_range_without_rows(source):
+    sql = "SELECT $__timeGroupAlias(at, 1m{}), {}count(*) AS n FROM loads WHERE host = 'none' GROUP BY 1{}"
+    assert source.columns(rawSql=sql.format(", 0", "", "")) == {"Time": [BEGIN + i * MINUTE for i in range(6)], "n": [0] * 6}
+    for unknown in (sql.format("", "", ""), sql.format(", NULL", "", ""), sql.format(", 0", "host, ", ", 2")):
+        assert not source.columns(rawSql=unknown), unknown
+
+
+def test_long_numbers_keep_their_digits(source):
+    ids = [7340982211456700022, -9007199254740993, 7340982211456700021, 2**64 - 1, 10**29 + 1]
+    rows = " UNION ALL ".join(f"SELECT CAST({each} AS DECIMAL(40, 2)) AS id" for each in ids)
+    assert table(source, rows) == {"id": ids}
+    assert set(source.columns(rawSql=f"SELECT 1700000100 AS time, id AS metric, 1 AS n FROM ({rows}) t")) == {"Time", *map(str, ids)}
+    assert source.columns(rawSql=f"SELECT 1700000100 AS time, {ids[0]} AS n")["n"] == ids[:1]
+
+
+@pytest.mark.only_on("mysql")
+@pytest.mark.parametrize("limit", [2, 10])
+def test_times_agree_with_the_time_macro_in_the_zone_of_the_session(make_source, limit):
+    east = make_source(timezone="+05:45", rowLimit=limit)
+    read = table(east, """SELECT $__time(at), at, CAST(at AS DATETIME) AS wall, DATE(at) AS day, DATE '1960-01-01' AS early,
+                          UNIX_TIMESTAMP(DATE(at)) * 1000 AS midnight FROM loads WHERE $__timeFilter(at) ORDER BY at""")
+    assert read["at"] == read["wall"] == read["time_sec"] == [BEGIN + 10_000, BEGIN + MINUTE, BEGIN + 130_000][:limit]
+    assert read["day"] == read["midnight"] and read["early"][0] == -315_619_200_000 - 345 * MINUTE
+    assert east.columns(rawSql="SELECT CAST(at AS CHAR) AS time, busy FROM loads WHERE host = 'b'")["Time"] == [BEGIN + MINUTE]
+
+
 @pytest.mark.parametrize("columns, names", [
     ("at AS time, host AS metric, busy", {"Time", "a", "b"}), ("at, host, busy", {"at", "host", "busy"}),
     ("at AS time, host", {"time", "host"}), ("host, busy", {"host", "busy"})])
@@ -82,7 +108,7 @@ def test_the_automatic_format_makes_series_only_of_a_column_time_and_numbers(sou
 
 @pytest.mark.parametrize("sql, words", [
     ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"),
-    ("SELECT $__time(at", "closing parenthesis"),
+    ("SELECT $__time(at", "closing parenthesis"), ("selec 1", 'Syntax error: expected a statement such as SELECT, got "selec"'),
     ("SELECT $__timeGroup(at, 0s)", "error parsing interval"), ("SELECT 1", "no time column"), ("SELECT * FROM absent", "absent")])
 def test_a_query_error_is_reported(source, sql, words):
     assert words in source.query(rawSql=sql)["error"]

@@ -20,7 +20,7 @@ mdash_add_library(mdash_queries HOT
         alertmanager/alertmanagerapi.cpp alertmanager/alertmanagerbackend.cpp
         graphite/graphiteresponse.cpp graphite/graphitebackend.cpp staticdata/staticdata.cpp
         sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
-        sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
+        sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp sql/mysqltimes.cpp
         queryzone.cpp replicamonitor.cpp runningqueries.cpp sourceloads.cpp tokenforwarding.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net mdash_panels
     PRIVATE_LINKS mdash_storage PostgreSQL::PostgreSQL PkgConfig::libmariadb)

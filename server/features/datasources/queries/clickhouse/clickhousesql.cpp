@@ -8,6 +8,7 @@
 #include "features/datasources/queries/protocolbackend.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/sql/sqlmacros.h"
+#include "features/datasources/queries/sql/sqlstatements.h"
 
 #include <QRegularExpression>
 
@@ -76,6 +77,8 @@ Result<void> checkClickHouseReads(const std::string &sql)
         keyword(uR"(\b(insert|parallel)\b)"_s, QRegularExpression::CaseInsensitiveOption);
     const QString code = fromUtf8(sqlCodeOf(sql, SqlDialect::ClickHouse));
     for (const auto &match : {writes.match(code), keyword.match(code.contains(dollars) ? fromUtf8(sql) : QString())}) {
+        if (match.hasMatch())
+            TRY(checkKnownSqlVerb(match.captured().trimmed().toStdString()));
         if (match.hasMatch() || !match.isValid())
             return fail(ErrorCode::Forbidden,
                         userText("clickhouse.readOnly",

@@ -19,13 +19,16 @@ namespace mdash {
 
 namespace {
 
+/// Texts is a table whose numbers stay as the server wrote them.
+enum class SqlResultFormat { Series, Table, Automatic, Texts };
+
 struct SqlRequest
 {
     ExpandedSql sql;
     QFuture<Result<Frame>> table;
 };
 
-SqlRequest querySql(SqlPool &pool, const Result<SqlSource> &source, std::string_view text, const DataQuery &query, bool keepsText)
+SqlRequest querySql(SqlPool &pool, const Result<SqlSource> &source, std::string_view text, const DataQuery &query, SqlResultFormat format)
 {
     const auto failed = [text](const Error &error) {
         return SqlRequest{{std::string(text), {}}, readyFuture(Result<Frame>(tl::unexpected(error)))};
@@ -43,28 +46,35 @@ SqlRequest querySql(SqlPool &pool, const Result<SqlSource> &source, std::string_
     auto statements = sqlStatementsOf(sql->text, source->dialect, source->allowsWrites);
     if (!statements)
         return failed(statements.error());
-    return {std::move(*sql), pool.submit({*source, std::move(*statements), keepsText, query.isUnwanted, query.memory, query.waits})};
+    const bool keepsText = format == SqlResultFormat::Texts, mayBeSeries = !keepsText && format != SqlResultFormat::Table;
+    return {std::move(*sql),
+            pool.submit({*source, std::move(*statements), keepsText, mayBeSeries, query.isUnwanted, query.memory, query.waits})};
 }
-
-enum class SqlResultFormat { Series, Table, Automatic };
 
 QueryResult resultOfSql(Result<Frame> response, const ExpandedSql &sql, const DataQuery &query, SqlResultFormat format)
 {
+    std::optional<Notice> remark; // any other notice says that rows are missing
+    if (response && !response->meta.notices.empty() && response->meta.notices.back().severity == "info") {
+        remark = response->meta.notices.back();
+        response->meta.notices.pop_back();
+    }
     auto frames = std::move(response).and_then([&](Frame table) -> Result<Frames> {
         if (needsCompleteResponse(query) && !table.meta.notices.empty())
             return fail(ErrorCode::TooLarge, table.meta.notices.front().text);
-        if (table.rows() == 0)
-            return Frames();
         const bool isFoundTable = format == SqlResultFormat::Automatic && !hasSqlSeries(table);
         if (isFoundTable)
             table.meta.preferredVisualisationType = "table";
         const bool isTable = isFoundTable || format == SqlResultFormat::Table;
+        if (table.rows() == 0 && (isTable || !sql.fill.value))
+            return Frames();
         return isTable ? Frames{sqlTable(std::move(table))} : sqlSeries(std::move(table), sql.fill, query);
     });
     QueryResult result;
     if (!frames)
         result.error = frames.error();
     result.frames = frames ? std::move(*frames) : Frames(query.appliesFormat ? 0 : 1); // carries the executed query
+    if (remark && !result.frames.empty())
+        result.frames.front().meta.notices.push_back(*remark);
     signFrames(result.frames, query.refId, sql.text);
     chargeResult(result, query.memory);
     return result;
@@ -99,7 +109,7 @@ QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::v
         const SqlResultFormat format = isTable                                ? SqlResultFormat::Table
                                        : model.root()["autoFormat"].boolean() ? SqlResultFormat::Automatic
                                                                               : SqlResultFormat::Series;
-        SqlRequest requested = querySql(m_pool, reader.done().and_then([&] { return database; }), text, query, false);
+        SqlRequest requested = querySql(m_pool, reader.done().and_then([&] { return database; }), text, query, format);
         results.push_back(
             thenOn(m_executor, requested.table, [sql = std::move(requested.sql), query, format, started, dialect = m_dialect](Result<Frame> table) {
                 AnsweredQuery result(query.refId, resultOfSql(std::move(table), sql, query, format));
@@ -116,7 +126,7 @@ QFuture<Result<UserText>> SqlBackend::checkHealth(const DataSourceSettings &sour
     auto database = readSqlSource(source, m_dialect, m_pool.limits());
     if (database)
         database->limits.timeout = std::min(database->limits.timeout, Millis(10'000));
-    return thenOn(m_executor, querySql(m_pool, database, "SELECT 1", {}, true).table, [](const Result<Frame> &table) {
+    return thenOn(m_executor, querySql(m_pool, database, "SELECT 1", {}, SqlResultFormat::Texts).table, [](const Result<Frame> &table) {
         return table.map([](const Frame &) { return userText("sql.healthy", u"Database Connection OK"_s); });
     });
 }
@@ -130,7 +140,8 @@ QFuture<Result<std::vector<std::string>>> SqlBackend::variableValues(const DataS
     requested.range = range;
     const auto database = readSqlSource(source, m_dialect, {m_pool.limits().timeout, std::min(m_pool.limits().rows, maxValues)});
     const std::string text = withoutSearchFilter(model.string(model["rawSql"].string(model["query"].string())), "%");
-    return thenOn(m_executor, querySql(m_pool, database, text, requested, true).table, [document](const Result<Frame> &table) {
+    const SqlRequest asked = querySql(m_pool, database, text, requested, SqlResultFormat::Texts);
+    return thenOn(m_executor, asked.table, [document](const Result<Frame> &table) {
         return table.and_then([&](const Frame &rows) { return optionsInTable(rows, document.root()["meta"]); });
     });
 }

@@ -5,7 +5,7 @@
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/sql/sqlrows.h"
-#include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 #include <cmath>
 
@@ -65,9 +65,8 @@ struct SqlColumns
         std::vector<std::string> texts;
         for (const Field *label : labels) {
             const Column &column = label->values;
-            texts.push_back(column.isNull(row)                   ? std::string()
-                            : column.type() == FieldType::String ? column.strings()[row]
-                                                                 : plainText(column.asNumber(row).value_or(0)));
+            const bool isTruth = column.type() == FieldType::Boolean && !column.isNull(row);
+            texts.push_back(isTruth ? std::to_string(column.booleans()[row]) : textOfValue(valueAt(column, row)));
         }
         return texts;
     }
@@ -107,16 +106,20 @@ struct SqlColumns
                     const SqlFill &fill) const
     {
         std::optional<double> number;
+        std::string_view digits;
         auto row = rows.begin();
         for (std::size_t i = 0; i < times.size(); ++i) {
-            if (!fill.repeatsPrevious)
+            if (!fill.repeatsPrevious) {
                 number = fill.value;
+                digits = {};
+            }
             while (row != rows.end() && time.times()[*row] == times[i]) {
+                digits = value.digits(*row);
                 number = value.asNumber(*row++);
                 if (i + 1 < times.size() && times[i + 1] == times[i])
                     break;
             }
-            number ? series.append(*number) : series.appendNull();
+            series.appendNumber(number, digits);
         }
     }
 };
@@ -127,11 +130,11 @@ SqlTimes sharedSqlTimes(const Column &time, const RowsByLabels &groups, qint64 s
     SqlTimes times;
     for (const auto &[key, rows] : groups)
         std::ranges::transform(rows, std::back_inserter(times), [&](std::size_t row) { return time.times()[row]; });
-    if (times.empty() || (step > 0 && std::cmp_greater(range.length().count() / step, limit)))
+    if (step > 0 && std::cmp_greater(range.length().count() / step, limit))
         return {};
     if (step > 0) { // align with the rows: TimescaleDB's weeks do not start at the epoch
-        const qint64 from = epochMillisOf(range.from);
-        for (qint64 at = from - ((from - times.front()) % step + step) % step; at <= epochMillisOf(range.to); at += step)
+        const qint64 from = epochMillisOf(range.from), origin = times.empty() ? 0 : times.front();
+        for (qint64 at = from - ((from - origin) % step + step) % step; at <= epochMillisOf(range.to); at += step)
             times.push_back(at);
     }
     if (groups.size() > 1 || step > 0) {
@@ -164,9 +167,11 @@ Result<Frames> seriesOfSqlColumns(const SqlColumns &columns, const std::vector<N
                                   const DataQuery &query)
 {
     bool isCut = false;
-    const RowsByLabels groups = columns.grouped(needsCompleteResponse(query) ? query.mostSeries : maxSqlSeries, isCut);
+    RowsByLabels groups = columns.grouped(needsCompleteResponse(query) ? query.mostSeries : maxSqlSeries, isCut);
     if (isCut && needsCompleteResponse(query))
         return tooManySeries(query.mostSeries);
+    if (fill.value && columns.labels.empty()) // the series are known even without rows
+        groups.try_emplace({});
     if (groups.empty())
         return Frames();
     const qint64 step = notices.empty() ? fill.step.count() : 0; // truncated rows are not gaps
@@ -202,6 +207,14 @@ bool hasSqlSeries(const Frame &table)
     return std::ranges::any_of(table.fields, namesSqlTime) && std::ranges::any_of(table.fields, isValue);
 }
 
+void readWallClockTexts(Frame &table)
+{
+    const auto time = std::ranges::find_if(table.fields, namesSqlTime);
+    const auto hasOffset = [](const std::string &text) { return text.find_first_of("Z+-", std::size("2024-05-15")) != std::string::npos; };
+    if (hasSqlSeries(table) && time->type() == FieldType::String && std::ranges::none_of(time->values.strings(), hasOffset))
+        time->values = asSqlTimes(time->values);
+}
+
 Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query)
 {
     auto time = std::ranges::find_if(table.fields, namesSqlTime);
@@ -222,7 +235,7 @@ Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &quer
     }
     if (columns.values.empty()) { // states over time
         time->name = std::string("Time");
-        return Frames{std::move(table)};
+        return table.rows() == 0 ? Frames() : Frames{std::move(table)};
     }
     return seriesOfSqlColumns(columns, table.meta.notices, fill, query);
 }

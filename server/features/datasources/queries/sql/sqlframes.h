@@ -11,6 +11,9 @@ namespace mdash {
 /// Whether @p table has a column `time` or `time_sec`, and another one with numbers.
 [[nodiscard]] bool hasSqlSeries(const Frame &table);
 
+/// If @p table has series whose time column is text without offsets, converts that column to times, as if they were in UTC.
+void readWallClockTexts(Frame &table);
+
 /// The format `time_series`. Creates a series for each numeric column and each combination of string values, sorted by time and with gaps
 /// filled. Returns one wide frame, or a frame per series if that would be too large. Fails with InvalidInput if there is no time column.
 [[nodiscard]] Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query);

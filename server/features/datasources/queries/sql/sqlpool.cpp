@@ -1,6 +1,8 @@
 #include "features/datasources/queries/sql/sqlpool.h"
 
 #include "base/try.h"
+#include "features/datasources/queries/sql/mysqltimes.h"
+#include "features/datasources/queries/sql/sqlframes.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::StringLiterals;
@@ -111,25 +113,46 @@ void SqlPool::serveNext(Lane &lane)
 
 Result<Frame> SqlPool::execute(const Waiting &waiting, PooledConnection &pooled)
 {
-    using enum SocketWatchdog::AbortReason;
     const SqlJob &job = waiting.job;
-    TRY(begin(waiting, pooled));
-    const SocketWatchdog::Guard guard(m_watch, pooled.connection->socket(), waiting.deadline, job.isUnwanted);
+    // Runs @p work in a transaction. It returns whether the connection can be used again.
+    const auto inSession = [&](const std::function<Result<bool>(SqlConnection &)> &work) -> Result<void> {
+        using enum SocketWatchdog::AbortReason;
+        TRY(begin(waiting, pooled));
+        const SocketWatchdog::Guard guard(m_watch, pooled.connection->socket(), waiting.deadline, job.isUnwanted);
+        const Result<bool> done = work(*pooled.connection);
+        const SocketWatchdog::AbortReason abortReason = guard.abortReason();
+        if (abortReason != None)
+            pooled.toStop = pooled.connection->stoppingStatement();
+        if (abortReason != None || !done.value_or(true) || !pooled.connection->reset())
+            pooled.connection.reset();
+        if (!done)
+            return abortReason == None ? tl::unexpected(done.error()) : sqlAborted(job.source, abortReason);
+        return {};
+    };
+    Frame table;
     SqlRows rows(job.source.limits.rows, job.keepsText, job.memory);
-    const auto done = runSqlJob(job, *pooled.connection, rows);
-    const SocketWatchdog::AbortReason abortReason = guard.abortReason();
-    if (abortReason != None)
-        pooled.toStop = pooled.connection->stoppingStatement();
-    if (abortReason != None || rows.isCut() || !pooled.connection->reset())
-        pooled.connection.reset();
-    if (!done)
-        return abortReason == None ? tl::unexpected(done.error()) : sqlAborted(job.source, abortReason);
-    if (!rows.charged())
-        return tl::unexpected(rows.charged().error());
-    Frame table = rows.takeTable();
-    if (job.source.allowsWrites && !table.meta.notices.empty())
+    const bool hasWallClocks = job.source.dialect == SqlDialect::MySql;
+    const auto placeTimes = [&](SqlConnection &connection) -> Result<bool> {
+        if (job.mayBeSeries)
+            readWallClockTexts(table);
+        return placeMySqlTimes(table, connection).map([] { return true; });
+    };
+    bool isCut = false;
+    const auto fetch = [&](SqlConnection &connection) -> Result<bool> {
+        const auto done = runSqlJob(job, connection, rows);
+        isCut = rows.isCut();
+        if (!done && !isCut)
+            return tl::unexpected(done.error());
+        table = rows.takeTable();
+        return hasWallClocks && !isCut ? placeTimes(connection) : !isCut;
+    };
+    TRY(inSession(fetch));
+    TRY(rows.charged());
+    if (job.source.allowsWrites && isCut)
         table.meta.notices.front().text =
             userText("sql.rolledBack", u"%1 The transaction was rolled back."_s, table.meta.notices.front().text);
+    if (hasWallClocks && isCut) // which has closed the connection
+        TRY(inSession(placeTimes));
     return table;
 }
 

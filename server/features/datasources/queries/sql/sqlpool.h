@@ -18,6 +18,7 @@ struct SqlJob
     SqlSource source;
     std::vector<std::string> statements;
     bool keepsText = false; // see SqlRows
+    bool mayBeSeries = false; // see readWallClockTexts()
     std::shared_ptr<const std::atomic<bool>> isUnwanted{};
     MemoryCharge memory{}; // for the rows
     ConnectionWaits waits{};

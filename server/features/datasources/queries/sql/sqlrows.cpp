@@ -60,7 +60,6 @@ bool SqlRows::beginRow()
 void SqlRows::addCell(std::size_t column, const char *text, std::size_t length)
 {
     Column &values = m_table.fields[column].values;
-    const auto append = [&values](const auto &value) { value ? values.append(*value) : values.appendNull(); };
     m_bytes += values.type() == FieldType::String ? sizeof(std::string) + length : std::max(sizeof(double), length + 4);
     if (!text) {
         values.appendNull();
@@ -70,8 +69,10 @@ void SqlRows::addCell(std::size_t column, const char *text, std::size_t length)
     switch (values.type()) {
     case FieldType::String: values.append(repairedUtf8(cell)); break;
     case FieldType::Boolean: values.append(cell == "t"); break;
-    case FieldType::Number: append(numberInText(cell)); break;
-    case FieldType::Time: append(parseSqlTime(cell)); break;
+    case FieldType::Number: values.appendNumber(numberInText(cell), cell); break;
+    case FieldType::Time:
+        const auto time = parseSqlTime(cell);
+        time ? values.append(*time) : values.appendNull();
     }
 }
 

@@ -14,7 +14,7 @@ class SqlRows
 public:
     static constexpr std::size_t maxBytes = 64u << 20;
 
-    /// With @p keepsText, numbers stay strings as sent by the server, so that ids keep all their digits.
+    /// With @p keepsText, numbers stay strings as sent by the server.
     SqlRows(std::size_t maxRows, bool keepsText, MemoryCharge memory = {})
         : m_maxRows(maxRows), m_keepsText(keepsText), m_memory(std::move(memory))
     {}

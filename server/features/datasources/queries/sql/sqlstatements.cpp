@@ -1,6 +1,7 @@
 #include "features/datasources/queries/sql/sqlstatements.h"
 
 #include "base/asciitext.h"
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <QRegularExpression>
@@ -89,6 +90,19 @@ std::string findReadOnlyReset(std::string_view statement)
     return {};
 }
 
+Result<void> checkKnownSqlVerb(std::string_view word)
+{
+    static const QRegularExpression known(
+        u"^(abort|alter|analyze|attach|backup|begin|call|check|checkpoint|cluster|comment|commit|copy|create|deallocate|declare|delete|"
+        "detach|discard|do|drop|end|exchange|execute|flush|grant|handler|import|insert|install|into|kill|listen|load|lock|merge|notify|"
+        "optimize|parallel|prepare|purge|refresh|reindex|release|rename|repair|replace|reset|restore|revoke|rollback|savepoint|set|"
+        "shutdown|start|stop|system|truncate|unlock|update|use|vacuum|xa)$"_s);
+    if (!std::ranges::all_of(word, isWord) || fromUtf8(word).toLower().contains(known))
+        return {};
+    return fail(ErrorCode::InvalidInput,
+                userText("sql.unknownStatement", u"Syntax error: expected a statement such as SELECT, got \"%1\""_s, word.substr(0, 40)));
+}
+
 tl::unexpected<Error> sqlReadOnlyRejection(std::string_view words)
 {
     return fail(
@@ -111,8 +125,10 @@ Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlDialec
         if (trimmed(itsCode).empty())
             continue;
         const std::string &statement = statements.emplace_back(sql.substr(begin, end - begin));
-        if (const std::string words = findWriteClause(statement, itsCode, dialect); !words.empty() && !allowsWrites)
+        if (const std::string words = findWriteClause(statement, itsCode, dialect); !words.empty() && !allowsWrites) {
+            TRY(checkKnownSqlVerb(words));
             return sqlReadOnlyRejection(words);
+        }
     }
     return statements;
 }

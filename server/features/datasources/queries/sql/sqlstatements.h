@@ -16,6 +16,9 @@ namespace mdash {
 /// which @p statement could do that, or an empty string.
 [[nodiscard]] std::string findReadOnlyReset(std::string_view statement);
 
+/// Fails with InvalidInput if @p word is one word that begins no known statement, which is a typing mistake rather than a write.
+[[nodiscard]] Result<void> checkKnownSqlVerb(std::string_view word);
+
 /// A Forbidden error for a statement with @p words on a read-only data source.
 [[nodiscard]] tl::unexpected<Error> sqlReadOnlyRejection(std::string_view words);
 
