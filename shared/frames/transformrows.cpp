@@ -44,14 +44,16 @@ public:
         condition.m_isNull = value.isNull();
         condition.m_isText = value.isString();
         condition.m_text = value.isString() ? context.replaced(value) : value.isNull() ? std::string() : value.json();
-        condition.m_number = value.isBool() ? (value.boolean() ? 1 : 0) : value.exists() ? numberOfText(condition.m_text) : std::nan("");
+        const double number = value.isBool() ? (value.boolean() ? 1 : 0) : value.exists() ? numberOfText(condition.m_text) : std::nan("");
+        condition.m_number = exactNumber(number, condition.m_text);
         condition.m_lowerText = fromUtf8(condition.m_text).toLower();
         if (condition.m_id == "between" || condition.m_id == "range") {
             const auto from = context.number(options["from"], "from", -std::numeric_limits<double>::infinity());
             const auto to = context.number(options["to"], "to", std::numeric_limits<double>::infinity());
             if (!from || !to)
                 return tl::unexpected(from ? to.error() : from.error());
-            condition.m_range = {*from, *to};
+            const auto written = [&](const JsonValue &limit) { return limit.isString() ? context.replaced(limit) : limit.json(); };
+            condition.m_range = {exactNumber(*from, written(options["from"])), exactNumber(*to, written(options["to"]))};
         } else if (condition.m_id == "regex") {
             auto regex = Regex::compile(condition.m_text);
             if (!regex)
@@ -79,7 +81,7 @@ public:
         if (m_id == "equal" || m_id == "notEqual")
             return equals(column, row) == (m_id == "equal");
         if (m_id != "substring" && m_id != "notSubstring")
-            return isInOrder(operandAt(column, row));
+            return isInOrder(numberAt(column, row));
         if (m_text.empty())
             return m_id == "substring";
         const QString text = column.type() == FieldType::String ? fromUtf8(wordOf(column, row)) : QString();
@@ -87,21 +89,27 @@ public:
     }
 
 private:
+    [[nodiscard]] static Reduced numberAt(const Column &column, std::size_t row)
+    {
+        return exactNumber(operandAt(column, row), column.type() == FieldType::String ? column.strings()[row] : column.digits(row));
+    }
+
     [[nodiscard]] bool equals(const Column &column, std::size_t row) const
     {
         if (m_isNull || column.isNull(row))
             return m_isNull && column.isNull(row);
         if (m_isText && (column.type() == FieldType::String || m_text == "true" || m_text == "false"))
             return wordOf(column, row) == m_text;
-        return operandAt(column, row) == m_number;
+        return std::is_eq(compareNumbers(numberAt(column, row), m_number));
     }
 
-    [[nodiscard]] bool isInOrder(double number) const
+    [[nodiscard]] bool isInOrder(const Reduced &number) const
     {
         if (m_range)
-            return number > m_range->first && number < m_range->second;
-        return (m_id == "greater" && number > m_number) || (m_id == "greaterOrEqual" && number >= m_number) ||
-               (m_id == "lower" && number < m_number) || (m_id == "lowerOrEqual" && number <= m_number);
+            return std::is_gt(compareNumbers(number, m_range->first)) && std::is_lt(compareNumbers(number, m_range->second));
+        const std::partial_ordering order = compareNumbers(number, m_number);
+        return (m_id == "greater" && std::is_gt(order)) || (m_id == "greaterOrEqual" && std::is_gteq(order)) ||
+               (m_id == "lower" && std::is_lt(order)) || (m_id == "lowerOrEqual" && std::is_lteq(order));
     }
 
     std::string m_field;
@@ -110,8 +118,8 @@ private:
     bool m_isText = false;
     std::string m_text;
     QString m_lowerText;
-    double m_number = 0;
-    std::optional<std::pair<double, double>> m_range;
+    Reduced m_number;
+    std::optional<std::pair<Reduced, Reduced>> m_range;
     std::optional<Regex> m_regex;
 };
 

@@ -32,8 +32,8 @@ JsonTree::JsonTree(const JsonValue &value)
         m_value = value.boolean();
     } else if (value.isNumber()) {
         const double number = value.number();
-        if (std::trunc(number) == number && std::abs(number) < 9e15)
-            m_value = static_cast<std::int64_t>(number);
+        if (static_cast<double>(value.integer()) == number && (value.isInteger() || std::abs(number) < 9e15))
+            m_value = static_cast<std::int64_t>(value.integer());
         else
             m_value = number;
     }

@@ -65,6 +65,8 @@ view::Cell dataCellOf(const Reduced &value, const ValueDisplay &display, const D
     view::Cell cell;
     if (const double *number = std::get_if<double>(&value); number && std::isfinite(*number))
         cell.value = *number;
+    else if (const LongNumber *exact = std::get_if<LongNumber>(&value))
+        cell.value = exact->digits;
     else
         cell.text = textOfValue(value);
     // A value mapping may mask a text.

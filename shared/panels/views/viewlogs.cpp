@@ -123,11 +123,7 @@ Labels labelsAt(const LogFields &fields, std::size_t row)
     }
     for (const PanelField *field : fields.others) {
         const Column &values = field->field.values;
-        if (values.type() == FieldType::Boolean && !values.isNull(row))
-            labels.insert_or_assign(field->field.name, values.booleans()[row] ? "true" : "false");
-        else if (values.type() == FieldType::Number && !values.isNull(row))
-            labels.insert_or_assign(field->field.name, plainText(values.numbers()[row]));
-        else if (std::string text = textAt(field, row); !text.empty())
+        if (std::string text = textOfValue(valueAt(values, row)); !text.empty() && values.type() != FieldType::Time)
             labels.insert_or_assign(field->field.name, std::move(text));
     }
     return labels;

@@ -51,7 +51,7 @@ std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<view::Slic
         view::Slice slice;
         slice.name = single.name;
         slice.hidden = hiddenFrom;
-        slice.links = linksFor({*single.frame, *single.field, single.row, shown.number}, input.context);
+        slice.links = linksFor({*single.frame, *single.field, single.row, shown.exact()}, input.context);
         slice.number = *shown.number;
         slice.text = shown.joined();
         slice.colour = single.colour.empty() ? shown.colour : single.colour;

@@ -127,7 +127,7 @@ view::StatItem itemOf(const SingleValue &single, const ViewInput &input, const S
     if (shown.number && std::isfinite(*shown.number))
         item.number = shown.number;
     item.colour = single.colour.empty() ? shown.colour : single.colour;
-    item.links = linksFor({*single.frame, *single.field, single.row, shown.number}, input.context);
+    item.links = linksFor({*single.frame, *single.field, single.row, shown.exact()}, input.context);
     addAffixes(item, input);
     return item;
 }

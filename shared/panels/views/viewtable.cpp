@@ -68,10 +68,8 @@ std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context
 std::vector<double> tableSortKeys(const Column &column)
 {
     std::vector<double> keys =
-        column.type() == FieldType::String ? alphabeticalRanks(column.strings(), Digits::AsNumbers) : std::vector<double>(column.size());
+        column.type() == FieldType::String ? alphabeticalRanks(column.strings(), Digits::AsNumbers) : sortKeysOf(column);
     for (std::size_t row = 0; row < keys.size(); ++row) {
-        if (column.type() != FieldType::String)
-            keys[row] = column.asNumber(row).value_or(0);
         if (column.isNull(row))
             keys[row] = std::nan("");
     }
@@ -153,7 +151,9 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
     const ShownValue shown = column.display.show(valueAt(values, row));
     view::Cell cell;
     cell.text = shown.joined();
-    if (values.type() != FieldType::String && shown.number)
+    if (values.type() == FieldType::Number && !shown.digits.empty())
+        cell.value = shown.digits;
+    else if (values.type() != FieldType::String && shown.number)
         cell.value = *shown.number;
     const bool isGauge = column.cell.starts_with("gauge");
     if (column.cell == "color-text" || isGauge)

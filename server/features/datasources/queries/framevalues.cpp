@@ -1,7 +1,7 @@
 #include "features/datasources/queries/framevalues.h"
 
 #include "base/utf8.h"
-#include "frames/numbertext.h"
+#include "frames/reducers.h"
 #include "panels/queries/namedvalue.h"
 #include "panels/variables/properties.h"
 
@@ -43,11 +43,7 @@ void appendColumnOptions(std::vector<std::string> &options, const Column &texts,
 
 std::string optionTextAt(const Column &column, std::size_t row)
 {
-    if (column.type() == FieldType::String)
-        return column.strings()[row];
-    if (column.type() == FieldType::Boolean)
-        return column.booleans()[row] ? "true" : "false";
-    return plainText(column.asNumber(row).value_or(0));
+    return textOfValue(valueAt(column, row));
 }
 
 Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonValue &meta)

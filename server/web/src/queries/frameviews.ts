@@ -21,6 +21,9 @@ type Line = { name: string; times: number[]; values: (number | null)[] }
 
 const finite = (value: unknown): number | null => (typeof value === 'number' && Number.isFinite(value) ? value : null)
 
+/** A long number comes as a string. */
+const drawn = (value: unknown): number | null => finite(typeof value === 'string' ? Number(value) : value)
+
 /** Pairs every numeric field with the time field of its frame. */
 export function linesOf(frames: Frame[]): Line[] {
   return frames.flatMap((frame) => {
@@ -29,7 +32,7 @@ export function linesOf(frames: Frame[]): Line[] {
     const times = time < 0 ? [] : (frame.data.values[time] ?? []).map(Number)
     return fields.flatMap((field, index) =>
       time >= 0 && field.type === 'number'
-        ? [{ name: seriesName(frame, field), times, values: (frame.data.values[index] ?? []).map(finite) }]
+        ? [{ name: seriesName(frame, field), times, values: (frame.data.values[index] ?? []).map(drawn) }]
         : [],
     )
   })

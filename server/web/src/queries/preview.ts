@@ -3,12 +3,13 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { send } from '../api/client'
 import { array } from '../api/decode'
+import { withLongNumbersQuoted } from '../api/longnumbers'
 import type { Line, MissingSource, PanelView, QueryInfo, TableFilter } from '../api/panelview'
 import { frameDecoder, type Frame } from '../api/queries'
 import { reader, timeZone } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
 import { objectsAt, textAt, valueAt, type JsonObject } from '../editor/json'
-import { readView, type StreamEnd } from '../live/viewstream'
+import { parseLine, readView, type StreamEnd } from '../live/viewstream'
 import { t } from '../ui/i18n'
 import { isBlank } from './languages'
 import { sourceOfTarget } from './targets'
@@ -105,8 +106,12 @@ function requestOf(
   }
 }
 
+/** Views have the digits of long numbers as texts already, but the frames of the stages do not. */
+const parsePreviewLine = (text: string): Line | null => parseLine(text.includes('"kind":"stages"') ? withLongNumbersQuoted(text) : text)
+
 async function readPreview(body: object, onLine: (line: Line) => void, signal: AbortSignal): Promise<StreamEnd> {
-  const requestView = (): Promise<StreamEnd> => readView(send('api/panels/preview', { method: 'POST', body, signal }), onLine, signal)
+  const requestView = (): Promise<StreamEnd> =>
+    readView(send('api/panels/preview', { method: 'POST', body, signal }), onLine, signal, parsePreviewLine)
   const end = await requestView()
   return end.kind === 'moved' ? requestView() : end
 }

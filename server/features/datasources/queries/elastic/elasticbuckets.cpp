@@ -6,6 +6,7 @@
 #include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/sparsetable.h"
 #include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 using namespace Qt::StringLiterals;
 
@@ -167,7 +168,7 @@ private:
                         m_frames.push_back(emptySeries(metric, reading, m_shown.size() > 1 || readings.size() > 1));
                     std::vector<Field> &fields = m_frames[it->second].fields;
                     fields[0].values.append(static_cast<std::int64_t>(integerSetting(buckets[i]["key"])));
-                    reading.value.isNumber() ? fields[1].values.append(reading.value.number()) : fields[1].values.appendNull();
+                    appendNumber(fields[1].values, reading.value.isNumber() ? exactNumber(reading.value) : Reduced());
                 }
                 m_points += readings.size();
                 m_isCut = m_points > 2'000'000 || m_frames.size() > 100'000;

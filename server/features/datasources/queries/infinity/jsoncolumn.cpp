@@ -9,9 +9,11 @@
 #include "features/datasources/queries/protocolbackend.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sql/sqlrows.h"
+#include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 #include <QDateTime>
-
 #include <cmath>
 
 using namespace Qt::Literals::StringLiterals;
@@ -151,8 +153,10 @@ void addJsonColumn(Frame &frame, const JsonColumn &column, const std::vector<Jso
             values.appendNull();
         else if (values.type() == FieldType::String)
             values.append(textSetting(cell));
+        else if (values.type() == FieldType::Number && cell.isNumber())
+            appendNumber(values, exactNumber(cell));
         else if (values.type() == FieldType::Number)
-            append(cell.isNumber() ? cell.number() : formats.number(cell.string()));
+            values.appendNumber(formats.number(cell.string()), cell.string());
         else if (values.type() == FieldType::Time)
             append(timeOfJsonCell(cell, column, formats));
         else

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
+#include "frames/numbertext.h"
 
 namespace mdash {
 
@@ -22,7 +23,7 @@ std::string withSeparateValues(const JsonValue &frame)
             if (isText && (value.isNumber() || value.isBool()))
                 json.value(value.json());
             else if (const auto number = isNumeric && value.isString() ? numberInText(value.string()) : std::nullopt)
-                json.value(*number);
+                longDigits(*number, value.string()).empty() ? json.value(*number) : json.raw(longDigits(*number, value.string()));
             else
                 json.raw(!isText && value.isString() && value.string().empty() ? "null" : value.json());
         }

@@ -48,10 +48,12 @@ std::optional<Column> csvColumnAs(FieldType type, const CsvCells &cells, const R
     for (const std::string_view cell : cells) {
         if (cell.empty())
             column.appendNull();
-        else if (const auto value = read(cell))
-            column.append(*value);
-        else
+        else if (const auto value = read(cell); !value)
             return std::nullopt;
+        else if constexpr (std::is_same_v<decltype(read(cell)), std::optional<double>>)
+            column.appendNumber(value, cell);
+        else
+            column.append(*value);
     }
     return column;
 }
