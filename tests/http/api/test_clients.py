@@ -351,7 +351,7 @@ def test_quotas_that_are_off_say_so(api):
 def test_a_short_address_leads_home_when_it_is_gone(node, api):
     made = ok(api("POST", "/api/short-urls", json={"path": "https://elsewhere.example.org/ü?a=%20b"}))
     assert made["url"].endswith(f"/goto/{made['uid']}?orgId=1")
-    home = made["url"].split("goto/")[0]
+    home = "/"  # without a host, so that the browser keeps the one that it came by
     assert api("GET", f"/goto/{made['uid']}").headers["Location"] == home + "https://elsewhere.example.org/%C3%BC?a=%20b"
     assert api("GET", "/goto/unknown").headers["Location"] == home
     assert requests.get(node.url + f"/goto/{made['uid']}", timeout=30, allow_redirects=False).headers["Location"].endswith("/login")

@@ -26,6 +26,12 @@ Result<void> check(const QString &path)
     return {};
 }
 
+/// Without scheme and host, so that the browser stays at the address that it came by, where it is signed in.
+Response redirectOnSameHost(const QString &url)
+{
+    return Response::redirect(QUrl(url).toEncoded(QUrl::RemoveScheme | QUrl::RemoveAuthority).toStdString()); // a header is ASCII
+}
+
 } // namespace
 
 void ShortUrlsRoutes::declare(Router &router)
@@ -54,9 +60,9 @@ Result<Response> ShortUrlsRoutes::create(const Request &request, const Principal
 Result<Response> ShortUrlsRoutes::follow(const Request &request, const Principal &caller)
 {
     if (!caller.orgId.isSet()) // the home page says why
-        return Response::redirect(QUrl(m_rootUrl + u"?orgId=%1"_s.arg(request.queryInteger("orgId", 0))).toEncoded().toStdString());
+        return redirectOnSameHost(m_rootUrl + u"?orgId=%1"_s.arg(request.queryInteger("orgId", 0)));
     return m_urls.follow(caller.orgId, request.param("uid")).map([this](const std::optional<QString> &path) {
-        return Response::redirect(QUrl(m_rootUrl + path.value_or(QString())).toEncoded().toStdString()); // a header is ASCII
+        return redirectOnSameHost(m_rootUrl + path.value_or(QString()));
     });
 }
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { request } from '../api/client'
 import { object, string } from '../api/decode'
-import { ok } from '../api/result'
+import { ok, type Result } from '../api/result'
 import { user } from '../app/session'
 import { lockedLink } from '../dashboards/sharing/sharelink'
 import { Button } from '../ui/button'
@@ -12,8 +12,12 @@ import { FormError } from '../ui/saving'
 import { useData } from '../ui/usedata'
 import { CopyButton, Footer, ShownText, absoluteUrl, type ShareProps } from './parts'
 
-const shorten = (link: string) =>
-  request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(absoluteUrl('').length) } })
+/** At the browser's address, as the long link is. The server knows only its `root_url`. */
+async function shorten(link: string): Promise<Result<{ url: string }>> {
+  const path = link.slice(absoluteUrl('').length)
+  const made = await request('api/short-urls', object({ url: string }), { method: 'POST', body: { path } })
+  return made.ok ? ok({ url: absoluteUrl(made.value.url.slice(made.value.url.lastIndexOf('goto/'))) }) : made
+}
 
 /** A link to the current view. */
 export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
