@@ -226,3 +226,15 @@ def test_the_period_of_a_search_breaks_the_line_between_rare_points(node):
     with HttpMock(lambda _: result("GetMetricData", found)) as mock:
         [frame] = client(node, mock).query(**METRIC, metricEditorMode=1, expression="SEARCH('Errors', 'Sum', 300)")["frames"]
     assert frame["schema"]["fields"][0]["config"]["interval"] == 300_000
+
+
+def test_an_expression_has_the_period_of_its_input_however_rare_its_points_are(node):
+    times = "".join(f"<member>2023-11-14T{hour:02}:00:00Z</member>" for hour in (0, 1, 2))
+    found = f"""<MetricDataResults><member><Id>queryA</Id><Label>Errors</Label><Values>{"<member>1</member>" * 3}</Values>
+        <Timestamps>{times}</Timestamps><StatusCode>Complete</StatusCode></member></MetricDataResults>"""
+    with HttpMock(lambda _: result("GetMetricData", found)) as mock:
+        source = client(node, mock)
+        queries = [METRIC | {"refId": "A", "metricEditorMode": 1, "expression": "m1*1"}, METRIC | {"refId": "B", "id": "m1"}]
+        body = {**source.range, "queries": [query | {"datasource": source.ref} for query in queries]}
+        [frame] = source.api("POST", "/api/ds/query", json=body).json()["results"]["A"]["frames"]
+    assert frame["schema"]["fields"][0]["config"]["interval"] == 60_000

@@ -47,16 +47,21 @@ Result<void> appendAwsPoints(Frame &frame, const AwsElement &result)
     return {};
 }
 
-/// CloudWatch omits the periods without data, and a line must not be drawn through them. An expression can have a longer period,
-/// which a search names, and which otherwise shows only in its points.
-void setAwsInterval(Frame &frame, const MetricTarget &target)
+/// In seconds. 0 for an expression, unless it has a search that names a period.
+qint64 namedAwsPeriod(const MetricTarget &target)
+{
+    static const QRegularExpression searchPeriod(uR"re(SEARCH\s*\(.*['"]\s*,\s*(\d{1,6})\s*\))re"_s);
+    return target.kind == MetricTarget::Kind::Math ? searchPeriod.match(fromUtf8(target.expression)).captured(1).toLongLong()
+                                                   : target.period;
+}
+
+/// CloudWatch omits the periods without data, and a line must not be drawn through them. An expression has the period of its inputs.
+/// If @p inputPeriod is 0, that shows only in its points.
+void setAwsInterval(Frame &frame, const MetricTarget &target, qint64 inputPeriod)
 {
     Field &time = frame.fields.front();
-    static const QRegularExpression searchPeriod(uR"re(SEARCH\s*\(.*['"]\s*,\s*(\d{1,6})\s*\))re"_s);
-    const bool isMath = target.kind == MetricTarget::Kind::Math;
-    const std::int64_t named = isMath ? searchPeriod.match(fromUtf8(target.expression)).captured(1).toLongLong() : 0;
-    std::int64_t closest = named * 1'000;
-    for (std::size_t row = 1; row < frame.rows() && isMath && named == 0; ++row) {
+    std::int64_t closest = inputPeriod * 1'000;
+    for (std::size_t row = 1; row < frame.rows() && inputPeriod == 0; ++row) {
         const std::int64_t distance = time.values.times()[row] - time.values.times()[row - 1];
         closest = row == 1 ? distance : std::min(closest, distance);
     }
@@ -69,7 +74,7 @@ QString awsMessageText(const AwsElement &message)
 }
 
 /// A series with the status PartialData continues on the next page, under the same label.
-Result<QueryStep> awsMetricFrames(const MetricTarget &target, const AwsPages &pages)
+Result<QueryStep> awsMetricFrames(const MetricTarget &target, qint64 inputPeriod, const AwsPages &pages)
 {
     Frames frames;
     std::multimap<std::string, std::size_t> unfinished;
@@ -95,7 +100,7 @@ Result<QueryStep> awsMetricFrames(const MetricTarget &target, const AwsPages &pa
         unfinished.merge(continuing);
     }
     for (Frame &frame : frames)
-        setAwsInterval(frame, target);
+        setAwsInterval(frame, target, inputPeriod);
     if (!messages.empty() || !unfinished.empty())
         addWarning(frames, missingDataNotice(messages.empty() ? u"PartialData"_s : awsMessageText(*messages.front())));
     signFrames(frames, {}, target.expression);
@@ -125,15 +130,19 @@ Result<QueryStep> cloudWatchQuery(const SourceQuery &asked)
         const std::string_view region = owner["region"].string();
         return region.empty() || region == "default" ? asked.settings["defaultRegion"].string() : region;
     };
+    qint64 inputPeriod = namedAwsPeriod(target);
     for (int number = 1; const JsonValue &other : model["referencedQueries"].elements()) {
-        if (regionOf(other) == regionOf(model)) // AWS reports any other as unknown
-            readMetricTarget(other, query, reader).addTo(form, ++number);
+        if (regionOf(other) != regionOf(model)) // AWS reports it as unknown
+            continue;
+        const MetricTarget input = readMetricTarget(other, query, reader);
+        input.addTo(form, ++number);
+        inputPeriod = std::max(inputPeriod, namedAwsPeriod(input));
     }
     TRY(reader.done());
     if (target.kind == Math || target.kind == Insights ? target.expression.empty() : target.space.empty() || target.name.empty())
         return Frames(); // as an editor leaves it
     const CloudWatchClient client = TRY(CloudWatchClient::of(asked, model["region"].string()));
-    return client.call("GetMetricData", form, std::bind_front(awsMetricFrames, target));
+    return client.call("GetMetricData", form, std::bind_front(awsMetricFrames, target, inputPeriod));
 }
 
 Result<QueryStep> cloudWatchHealth(const SourceQuery &asked)
