@@ -86,6 +86,8 @@ Result<QByteArray> pdfOf(const RenderRequest &request, const Sheet &sheet, const
 void translateMessages(DashboardContent &content)
 {
     const auto translate = [](UserText &text) { text = serverText(text); };
+    for (Notice &notice : content.dashboard.notices)
+        translate(notice.text);
     for (auto &[key, view] : content.views) {
         translate(view.timeInfo);
         for (Notice &notice : view.notices)

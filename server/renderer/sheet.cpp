@@ -69,7 +69,11 @@ void Sheet::drawHeader(const Canvas &canvas) const
             facts += std::exchange(lead, ", ") + text;
     }
     QRectF box(gap, 4, m_request.width - 2 * gap, headerHeight - gap);
-    canvas.text(cut(box, Qt::TopEdge, 26), dashboard.title, {.size = 18, .isBold = true});
+    QRectF head = cut(box, Qt::TopEdge, 26);
+    const std::string warnings = warningsIn(dashboard.notices).join(u' ').toStdString();
+    canvas.text(cut(head, Qt::RightEdge, warnings.empty() ? 0 : head.width() * 0.6), warnings,
+                {11, canvas.theme.ink("orange"), alignedRight});
+    canvas.text(head, dashboard.title, {.size = 18, .isBold = true});
     canvas.text(box, facts, {12, canvas.theme.token("text2")});
 }
 

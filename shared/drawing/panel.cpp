@@ -16,6 +16,16 @@ RowCounts rowsOf(const view::Body &body, double height)
     return {static_cast<int>(table->rows.size()), std::max(1, static_cast<int>((height - tableNote) / tableRow) - fixedRows)};
 }
 
+QStringList warningsIn(const std::vector<Notice> &notices)
+{
+    QStringList warnings;
+    for (const Notice &notice : notices) {
+        if (notice.severity != "info")
+            warnings.append(notice.text);
+    }
+    return warnings;
+}
+
 void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool hasFrame)
 {
     const Clip clip(canvas, area);
@@ -36,10 +46,12 @@ void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool ha
     const bool isEmpty = std::holds_alternative<std::monostate>(view.body) || view.state == view::PanelState::NoData;
     if (view.error && isEmpty)
         return canvas.message(area, view.error->message, canvas.theme.ink("red"));
-    const auto warning = std::find_if(view.notices.begin(), view.notices.end(), [](const Notice &each) { return each.severity != "info"; });
-    if (view.error || warning != view.notices.end())
-        canvas.text(cut(area, Qt::BottomEdge, 16), (view.error ? view.error->message : warning->text).toStdString(),
-                    {11, canvas.theme.ink("orange")});
+    constexpr double warningHeight = 16;
+    const QStringList warnings = (view.error ? QStringList{view.error->message} : QStringList()) + warningsIn(view.notices);
+    const auto lines = std::min(warnings.size(), std::max<qsizetype>(1, static_cast<qsizetype>(area.height() / 2 / warningHeight)));
+    QRectF foot = cut(area, Qt::BottomEdge, static_cast<double>(lines) * warningHeight);
+    for (const QString &warning : warnings.first(lines))
+        canvas.text(cut(foot, Qt::TopEdge, warningHeight), warning.toStdString(), {11, canvas.theme.ink("orange")});
     if (isEmpty)
         return canvas.message(area, view.noValue.empty() ? Canvas::tr("No data") : fromUtf8(view.noValue), quiet);
     if (area.isEmpty())

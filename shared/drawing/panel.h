@@ -17,4 +17,7 @@ struct RowCounts
 /// Draws a panel with its frame and title. A panel without a frame has a transparent background.
 void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool hasFrame);
 
+/// The texts of warnings and errors. A picture has no room for other notices.
+[[nodiscard]] QStringList warningsIn(const std::vector<Notice> &notices);
+
 } // namespace mdash::drawing

@@ -55,7 +55,7 @@ void drawTableFooter(const Canvas &canvas, QRectF &area, const view::TableBody &
     canvas.painter.setPen(canvas.theme.token("text"));
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    const auto textOf = [&](std::size_t column) { return QString::fromStdString(body.footer[column].text); };
+    const auto textOf = [&](std::size_t at) { return widths[at] > 0 ? QString::fromStdString(body.footer[at].text) : QString(); };
     const std::size_t count = std::min(body.footer.size(), widths.size());
     double height = 0;
     for (std::size_t i = 0; i < count; ++i)
@@ -84,9 +84,17 @@ std::vector<double> columnWidths(const view::TableBody &body, const std::vector<
         ofFigures += column.type == "string" ? 0 : widths.back();
         texts += column.type == "string" ? 1 : 0;
     }
-    // Texts are shortened before figures, which say nothing once they are cut.
+    // Texts are left out, from the right, and shortened before figures, which say nothing once they are cut. One stays to name the rows.
+    for (std::size_t i = widths.size(); i-- > 0 && texts > 1 && ofFigures + texts * narrowest > remaining;) {
+        if (body.columns[i].type == "string") {
+            widths[i] = 0;
+            --texts;
+        }
+    }
     const double all = std::accumulate(widths.begin(), widths.end(), 0.0), least = ofFigures + texts * narrowest;
     for (std::size_t i = 0; i < widths.size(); ++i) {
+        if (widths[i] <= 0)
+            continue;
         if (all <= remaining || least > remaining)
             widths[i] = std::max(narrowest, widths[i] * remaining / all);
         else if (body.columns[i].type == "string")
@@ -97,9 +105,12 @@ std::vector<double> columnWidths(const view::TableBody &body, const std::vector<
 
 void noteOmittedColumns(const Canvas &canvas, QRectF &area, std::vector<double> widths)
 {
+    const auto leftOut = std::ranges::count(widths, 0.0);
+    std::erase(widths, 0.0);
     std::partial_sum(widths.begin(), widths.end(), widths.begin());
-    if (const auto whole = std::ranges::upper_bound(widths, area.width() + 1) - widths.begin(); whole < std::ssize(widths))
-        canvas.text(cut(area, Qt::BottomEdge, tableNote), Canvas::tr("%1 of %2 columns").arg(whole).arg(widths.size()).toStdString(),
+    const auto whole = std::ranges::upper_bound(widths, area.width() + 1) - widths.begin(), all = std::ssize(widths) + leftOut;
+    if (whole < all)
+        canvas.text(cut(area, Qt::BottomEdge, tableNote), Canvas::tr("%1 of %2 columns").arg(whole).arg(all).toStdString(),
                     {11, canvas.theme.token("text3"), alignedRight});
 }
 
@@ -159,8 +170,10 @@ void drawBody(const Canvas &canvas, QRectF area, const view::TableBody &body)
         if (box.isEmpty())
             return;
         canvas.painter.fillRect(cut(box, Qt::BottomEdge, 1), canvas.theme.token(rule));
-        for (std::size_t i = 0; i < std::min(cells.size(), widths.size()) && !box.isEmpty(); ++i)
-            drawCell(canvas, cut(box, Qt::LeftEdge, widths[i]), cells[i], body.columns[i]);
+        for (std::size_t i = 0; i < std::min(cells.size(), widths.size()) && !box.isEmpty(); ++i) {
+            if (widths[i] > 0)
+                drawCell(canvas, cut(box, Qt::LeftEdge, widths[i]), cells[i], body.columns[i]);
+        }
     };
     Cells names;
     for (const view::TableColumn &column : body.columns)

@@ -13,6 +13,8 @@
 #include <numeric>
 #include <optional>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -69,6 +71,8 @@ public:
         const auto found = std::find(names.rbegin(), names.rend(), m_field);
         return found == names.rend() ? nullptr : &frame.fields[static_cast<std::size_t>(names.rend() - found) - 1].values;
     }
+
+    [[nodiscard]] const std::string &field() const { return m_field; }
 
     [[nodiscard]] bool holds(const Column &column, std::size_t row) const
     {
@@ -191,6 +195,14 @@ Result<Frames> filterByValue(Frames frames, const TransformContext &context)
     const bool includes = context.text("type") != "exclude";
     const std::size_t needed = context.text("match") == "all" ? conditions.size() : 1;
     const auto names = rememberedNames(frames);
+    const bool hasRows = std::ranges::any_of(frames, [](const Frame &frame) { return frame.rows() > 0; });
+    for (const Condition &condition : conditions) {
+        const auto hasField = [&condition](const std::vector<std::string> &own) { return std::ranges::count(own, condition.field()) > 0; };
+        if (hasRows && context.notices && std::ranges::none_of(names, hasField))
+            context.notices->push_back(
+                {"warning", userText("transformations.filterFieldMissing",
+                                     u"A condition of filterByValue matches no row, because no field is named \"%1\"."_s, condition.field())});
+    }
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const std::vector<std::size_t> counts = holdingCounts(frames[i], names[i], conditions);
         std::vector<std::size_t> kept;

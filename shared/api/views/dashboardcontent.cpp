@@ -24,6 +24,7 @@ const PanelView *DashboardContent::viewOf(const view::Placed &place) const
 Result<DashboardContent> readDashboardContent(const QByteArray &lines)
 {
     DashboardContent content;
+    view::AnnotationsLine annotations;
     for (const QByteArray &line : lines.split('\n')) {
         if (line.isEmpty())
             continue;
@@ -37,7 +38,7 @@ Result<DashboardContent> readDashboardContent(const QByteArray &lines)
         } else if (kind == "variable") {
             content.variables[std::string(root["name"].string())] = readAsFarAsKnown<view::VariableLine>(root);
         } else if (kind == "annotations") {
-            content.annotations = readAsFarAsKnown<view::AnnotationsLine>(root).items;
+            annotations = readAsFarAsKnown<view::AnnotationsLine>(root);
         } else if (kind == "panel") {
             if (auto panel = readAsFarAsKnown<view::PanelLine>(root); panel.view)
                 content.views[{panel.id, panel.repeatIndex}] = *std::move(panel.view);
@@ -45,6 +46,8 @@ Result<DashboardContent> readDashboardContent(const QByteArray &lines)
             content.problem = readUserText(root, "message");
         }
     }
+    content.annotations = std::move(annotations.items);
+    std::ranges::move(annotations.notices, std::back_inserter(content.dashboard.notices));
     return content;
 }
 

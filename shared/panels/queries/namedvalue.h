@@ -5,6 +5,9 @@
 
 namespace mdash {
 
+/// Stands among the values from a data source if it has more than it returned. Whoever uses the values removes it.
+inline constexpr std::string_view cutValuesMark{"\0\0\0cut", 6};
+
 /// A variable value from a data source may have a display name. The name then precedes the value and ends with U+0000.
 /// Another U+0000 and the value's properties may follow.
 struct NamedValue

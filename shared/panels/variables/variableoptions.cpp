@@ -151,6 +151,11 @@ std::vector<VariableOption> customOptions(std::string_view definition)
     return options;
 }
 
+UserText cutVariableNotice(const std::string &name)
+{
+    return userText("variables.optionsCut", u"The variable %1 may lack values: its query did not get a complete result."_s, name);
+}
+
 std::vector<VariableOption> withStaticOptions(std::vector<VariableOption> found, const VariableModel &variable)
 {
     const std::vector<VariableOption> &own = variable.staticOptions;
@@ -218,15 +223,19 @@ Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> 
     std::vector<VariableOption> options;
     options.reserve(values.size());
     if (regex.empty()) {
-        for (const std::string &value : values)
-            options.push_back(optionOfValue(value));
+        for (const std::string &value : values) {
+            if (value != cutValuesMark)
+                options.push_back(optionOfValue(value));
+        }
     } else {
         const auto compiled = Regex::fromDashboard(regex).map([&](const Regex &read) { return OptionFilter{read, regexAppliesToText}; });
         if (!compiled)
             return tl::unexpected(compiled.error());
         RegexBudget watch;
-        for (const std::string &value : values)
-            appendMatches(*compiled, optionOfValue(value), options);
+        for (const std::string &value : values) {
+            if (value != cutValuesMark)
+                appendMatches(*compiled, optionOfValue(value), options);
+        }
         if (watch.hasFailed())
             return tl::unexpected(watch.result().error());
     }

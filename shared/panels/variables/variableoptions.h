@@ -29,6 +29,9 @@ namespace mdash {
 [[nodiscard]] Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort,
                                                                bool regexAppliesToText = false);
 
+/// Says that the data source of the variable @p name has more values than it returned.
+[[nodiscard]] UserText cutVariableNotice(const std::string &name);
+
 /// @p found with the static options of @p variable before, after or sorted among them.
 [[nodiscard]] std::vector<VariableOption> withStaticOptions(std::vector<VariableOption> found, const VariableModel &variable);
 

@@ -4,6 +4,7 @@
 #include "base/queryinterval.h"
 #include "base/try.h"
 #include "panels/queries/labelfilters.h"
+#include "panels/queries/namedvalue.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/properties.h"
 
@@ -293,6 +294,7 @@ void VariableResolver::answer(std::size_t index, const Result<std::vector<std::s
                           : tl::unexpected(values.error());
     if (options && variable.kind == VariableKind::GroupBy)
         std::erase_if(*options, [](const VariableOption &option) { return option.value == "__name__"; });
+    m_resolved[index].isCut = values && std::ranges::count(*values, cutValuesMark) > 0;
     settle(index, std::move(options));
 }
 

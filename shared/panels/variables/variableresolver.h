@@ -33,6 +33,7 @@ struct ResolvedVariable
     UserText error; // of Failed, as a sentence
     bool isReset = false; // a requested value was dropped, because it is no longer an option
     bool hasChanged = false; // its value may differ from the one that the page shows
+    bool isCut = false; // the data source has more values than it returned
 
     [[nodiscard]] bool isDone() const { return state == State::Ready || state == State::Failed; }
 };

@@ -22,6 +22,9 @@ namespace mdash {
 /// The panel types that buildPanelView() draws as they were meant, for what the server claims to support.
 [[nodiscard]] std::vector<std::string_view> supportedPanelTypes();
 
+/// The format in which a text panel with @p options inserts variables.
+[[nodiscard]] std::string_view textPanelFormat(const JsonValue &options);
+
 /// True for panels that show no data of queries: text, lists of dashboards and the like.
 [[nodiscard]] bool showsNoData(std::string_view panelType);
 

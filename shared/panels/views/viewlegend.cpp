@@ -69,6 +69,7 @@ LegendValues legendValues(const view::Legend &legend, const PanelField &field, c
         }
         PanelField withOwnUnit = field;
         withOwnUnit.field.values = Column();
+        withOwnUnit.options.mappings = {}; // they name values of the series, which this is not
         withOwnUnit.options.unit = id == "diffperc" ? "percent" : "none";
         shown.texts.push_back(ValueDisplay(withOwnUnit, context).show(reduced).joined());
     }

@@ -1,3 +1,4 @@
+#include "panels/views/view.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewhtml.h"
 
@@ -106,13 +107,18 @@ std::vector<view::TextNode> formattedMarkdown(const std::string &markdown)
     return isPlain ? std::vector<view::TextNode>() : sanitisedHtml(html);
 }
 
+std::string_view textPanelFormat(const JsonValue &options)
+{
+    return options["mode"].string() != "code" ? "html" : options["code"]["language"].string() == "json" ? "json" : "csv";
+}
+
 void buildText(const ViewInput &input, PanelView &view)
 {
     const JsonValue options = input.options();
     const std::string_view mode = options["mode"].string("markdown");
     std::string text(options["content"].string().substr(0, longestText));
     if (input.context.scope)
-        text = interpolate(text, *input.context.scope, mode != "code" ? "html" : options["code"]["language"].string() == "json" ? "json" : "csv");
+        text = interpolate(text, *input.context.scope, textPanelFormat(options));
     text.resize(std::min(text.size(), longestText));
     view::TextBody body;
     if (mode == "code")

@@ -191,6 +191,12 @@ def test_a_search_links_its_traces_and_spans(scripted):
     assert pane_of(span_row[0]["l"][0]) == pane
 
 
+@pytest.mark.parametrize("matched, is_cut", [(1, False), (2, True)])
+def test_a_table_of_spans_says_if_a_trace_has_more(scripted, matched, is_cut):
+    scripted.body = {"traces": [{"traceID": "ab", "spanSets": [{"matched": matched, "spans": [{"spanID": "03"}]}]}]}
+    assert ("spss is 1" in str(scripted.source.view({"query": "{}", "tableType": "spans", "spss": 1}).get("notices"))) == is_cut
+
+
 @pytest.mark.parametrize("table", ["traces", "spans", "raw"])
 def test_every_panel_type_shows_a_search(scripted, table):
     scripted.body = {"traces": [{"traceID": "ab", "spanSets": [{"spans": [{"spanID": "03"}]}]}, {"traceID": "cd"}]}

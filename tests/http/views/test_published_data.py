@@ -126,6 +126,39 @@ def test_no_route_gives_a_visitor_what_the_panel_withholds(site, case):
     assert site.visitors_view(snapshot) == site.visitors_view(link)
 
 
+def test_a_snapshot_writes_several_values_of_a_variable_as_the_screen_does(site):
+    hosts = {"name": "h", "type": "custom", "query": "a b,<c>", "multi": True, "current": {"value": ["a b", "<c>"]}}
+    named = {"defaults": {"displayName": "$h", "links": [{"title": "$h", "url": "https://example.org/?host=$h"}]}}
+    for panel in (panel_of("text", "", options={"content": "On $h"}), panel_of("stat", "n\n1", fieldConfig=named)):
+        path = site.save(panel, templating={"list": [hosts]})
+        assert site.visitors_view(site.snapshot(path)) == site.owners_view(path)
+
+
+def test_a_snapshot_of_a_pages_moment_keeps_a_panels_own_range_and_its_comparison(site):
+    walk = panel_of("timeseries", "", timeFrom="1h", targets=[{"refId": "A", "scenarioId": "random_walk"}])
+    page = {"from": "now-6h", "to": "now", "now": 1_700_000_100_000, "compareWith": "1d", "window": {"width": 1000, "height": 100}}
+    key = site.call("POST", site.save(walk | {"gridPos": {"x": 0, "y": 50, "w": 12, "h": 8}}) + "/snapshots", page)["key"]
+
+    graph = site.visitors_view(f"/api/snapshots/{key}")["timeseries"]
+    assert (graph["range"], len(graph["series"])) == ({"from": page["now"] - 3_600_000, "to": page["now"]}, 2)
+
+
+def test_a_legends_count_is_not_mapped_like_a_value(site):
+    mapped = {"defaults": {"mappings": [{"type": "value", "options": {"2": {"text": "CRITICAL"}}}]}}
+    panel = panel_of("timeseries", SERIES, fieldConfig=mapped, options={"legend": {"calcs": ["count", "max"]}})
+    assert site.owners_view(site.save(panel))["timeseries"]["series"][0]["legend"] == ["2", "CRITICAL"]
+
+
+def test_a_filter_by_a_missing_column_is_reported(site):
+    def notices(name):
+        condition = {"fieldName": name, "config": {"id": "equal", "options": {"value": "acme"}}}
+        panel = panel_of("table", ORDERS, **step("filterByValue", type="exclude", filters=[condition]))
+        return site.owners_view(site.save(panel)).get("notices")
+
+    assert 'no field is named "client"' in notices("client")[0]["text"]
+    assert not notices("customer")
+
+
 def test_a_hidden_column_that_a_link_shows_stays_in_the_snapshot(site):
     link = {"title": "Write", "url": "mailto:${__data.fields.email}"}
     options = override("email", "custom.hidden", True) | {"defaults": {"links": [link]}}

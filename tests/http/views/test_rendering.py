@@ -234,6 +234,19 @@ def test_a_narrow_table_keeps_its_order_and_totals_and_counts_omitted_columns(ap
     assert "541770" in text and "of 12 columns" in text
 
 
+def test_a_narrow_table_leaves_out_texts_before_its_values(api):
+    rows = "a,b,c,d,e,f,g,h,i,Value\n" + "label," * 9 + "471"
+    table = panel(1, "table", gridPos={"x": 0, "y": 0, "w": 6, "h": 8}, targets=[{"scenarioId": "csv_content", "csvContent": rows}])
+    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "labels", "title": "Labels", "panels": [table]}}).ok
+    text = text_of(api("GET", "/render/d/labels?encoding=pdf").content)
+    assert "471" in text and "of 10 columns" in text
+
+
+def test_an_image_can_repeat_the_moment_of_a_page(api):
+    text = text_of(api("GET", "/render/d/all?encoding=pdf&from=now-1h&to=now&now=1700000100000&tz=utc").content)
+    assert "2023-11-14 21:15 to 2023-11-14 22:15" in text
+
+
 HOST_COLOURS = {"db:1": (255, 0, 255), "web 2": (0, 255, 255), "web-3": (255, 255, 0)}
 
 

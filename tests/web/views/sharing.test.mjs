@@ -80,6 +80,26 @@ it('a snapshot is visible without an account', async () => {
   await owner.page.keyboard.press('Escape')
 })
 
+it('a link and a snapshot have the range that the page shows', async () => {
+  const { page, context } = await openDashboard(set, '/d/mixers')
+  await page.waitForSelector('[data-panel-id="1"][data-state="done"]')
+  const loadedBy = Date.now()
+  const link = () => page.getByLabel('Link', { exact: true }).inputValue()
+
+  await press(page, 'Share')
+  const { searchParams } = new URL(await link())
+  const [from, to] = ['from', 'to'].map((name) => Number(searchParams.get(name)))
+  assert.ok(to <= loadedBy)
+  await page.getByLabel('Shorten link').check()
+  await page.waitForFunction(() => document.querySelector('dialog input')?.value.includes('/goto/'))
+  assert.ok((await link()).startsWith(`${set.mock.url}/goto/`))
+  await press(page, 'Snapshot')
+  await press(page, 'Take snapshot')
+  const { dashboard } = await (await fetch((await link()).replace('dashboard/snapshot', 'api/snapshots'))).json()
+  assert.deepEqual([Date.parse(dashboard.time.from), Date.parse(dashboard.time.to)], [from, to])
+  await context.close()
+})
+
 it('a public dashboard is visible until it is paused', async () => {
   const switchOn = (label) =>
     Promise.all([owner.page.waitForResponse((response) => response.request().method() === 'PATCH'), owner.page.getByLabel(label).click()])

@@ -122,13 +122,6 @@ Frames optionsFrame(std::vector<std::string> values)
     return {Frame{.fields = {plainField("value", Column::strings(std::move(values)))}}};
 }
 
-void noteLimitReached(Frame &frame, std::size_t rows, const char *name, qint64 limit)
-{
-    if (std::cmp_greater_equal(rows, limit))
-        frame.meta.notices.push_back({"info", userText("queries.limitReached", u"There may be more results: the query's %1 is %2."_s,
-                                                       std::string_view(name), limit)});
-}
-
 std::string epochSecondsText(TimePoint time)
 {
     return std::to_string(epochMillisOf(time) / 1'000);

@@ -31,8 +31,6 @@ struct SourceProtocol
 [[nodiscard]] tl::unexpected<Error> responseFailure(const QString &product, const EgressResponse &response);
 
 [[nodiscard]] Frames optionsFrame(std::vector<std::string> values);
-/// Says that there may be more rows than the query's @p limit, which the member @p name sets.
-void noteLimitReached(Frame &frame, std::size_t rows, const char *name, qint64 limit);
 [[nodiscard]] std::string epochSecondsText(TimePoint time);
 
 /// The member @p name of each of @p list, or the element itself if that is a string.

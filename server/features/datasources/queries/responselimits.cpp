@@ -44,6 +44,30 @@ void addWarning(Frames &frames, UserText text)
     (frames.empty() ? frames.emplace_back() : frames.front()).meta.notices.push_back({"warning", std::move(text)});
 }
 
+void addNotices(QueryResult &result, const std::vector<Notice> &notices)
+{
+    if (notices.empty() || (result.frames.empty() && result.error))
+        return;
+    std::vector<Notice> &own = (result.frames.empty() ? result.frames.emplace_back() : result.frames.front()).meta.notices;
+    std::ranges::copy_if(notices, std::back_inserter(own), [&own](const Notice &notice) { return std::ranges::count(own, notice) == 0; });
+}
+
+void noteLimitReached(Frame &frame, std::size_t rows, const char *name, qint64 limit)
+{
+    if (std::cmp_greater_equal(rows, limit))
+        frame.meta.notices.push_back(
+            {"warning", userText("queries.limitReached",
+                                 u"There may be more results: the query's %1 is %2. Raise this limit, or narrow the query."_s,
+                                 std::string_view(name), limit)});
+}
+
+bool mayBeIncomplete(const Frame &frame)
+{
+    return std::ranges::any_of(frame.meta.notices, [](const Notice &notice) {
+        return notice.severity != "info" && notice.text.id() != "expressions.alreadyReduced"_L1;
+    });
+}
+
 void signFrames(Frames &frames, const std::string &refId, const std::string &executed)
 {
     for (Frame &frame : frames)

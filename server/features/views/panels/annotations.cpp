@@ -2,6 +2,7 @@
 
 #include "base/queryinterval.h"
 #include "base/try.h"
+#include "features/datasources/queries/prometheus/promframes.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/queryzone.h"
 #include "features/views/panels/eventqueries.h"
@@ -22,32 +23,6 @@ namespace {
 constexpr qint64 points = 500; // of one series; enough to see when something began
 constexpr Millis kept{10'000};
 
-std::string labelOf(const Labels &labels, std::string_view name)
-{
-    const auto found = labels.find(std::string(name));
-    return found == labels.end() ? std::string() : found->second;
-}
-
-/// @p pattern with `{{ label }}` replaced.
-std::string withLabels(std::string_view pattern, const Labels &labels)
-{
-    std::string out;
-    while (!pattern.empty()) {
-        const auto open = pattern.find("{{");
-        const auto close = open == std::string_view::npos ? open : pattern.find("}}", open);
-        if (close == std::string_view::npos)
-            break;
-        std::string_view name = pattern.substr(open + 2, close - open - 2);
-        while (!name.empty() && name.front() == ' ')
-            name.remove_prefix(1);
-        while (!name.empty() && name.back() == ' ')
-            name.remove_suffix(1);
-        out.append(pattern.substr(0, open)).append(labelOf(labels, name));
-        pattern.remove_prefix(close + 2);
-    }
-    return out.append(pattern);
-}
-
 /// In the order of the labels, as in Grafana.
 std::vector<std::string> tagsOf(std::string_view keys, const Labels &labels)
 {
@@ -63,8 +38,8 @@ std::vector<std::string> tagsOf(std::string_view keys, const Labels &labels)
 AnnotationItem itemFor(const Labels &labels, const AnnotationModel &annotation)
 {
     AnnotationItem item;
-    item.title = withLabels(annotation.model["titleFormat"].string(annotation.name), labels);
-    item.text = withLabels(annotation.model["textFormat"].string(), labels);
+    item.title = withLabelValues(annotation.model["titleFormat"].string(annotation.name), labels);
+    item.text = withLabelValues(annotation.model["textFormat"].string(), labels);
     item.tags = tagsOf(annotation.model["tagKeys"].string(), labels);
     item.colour = colourNamed(annotation.colour);
     return item;
@@ -159,6 +134,13 @@ Result<std::string> writtenEventQuery(const AnnotationModel &annotation, const D
 Notice annotationsFailedNotice()
 {
     return {"warning", userText("panels.annotationsFailed", u"Some annotations could not be loaded."_s)};
+}
+
+Notice annotationsLimitedNotice(const AnnotationModel &annotation, qint64 shown)
+{
+    return {"warning",
+            userText("panels.annotationsLimited", u"Only %1 events of the annotations \"%2\" are shown. Choose a shorter time range."_s,
+                     shown, annotation.name)};
 }
 
 bool readsStoredAnnotations(const AnnotationModel &annotation)

@@ -29,6 +29,7 @@ struct PlannedAnnotation
 
 /// Names no cause.
 [[nodiscard]] Notice annotationsFailedNotice();
+[[nodiscard]] Notice annotationsLimitedNotice(const AnnotationModel &annotation, qint64 shown);
 
 /// Whether it queries the built-in data source.
 [[nodiscard]] bool readsStoredAnnotations(const AnnotationModel &annotation);

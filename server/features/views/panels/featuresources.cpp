@@ -116,9 +116,10 @@ Result<LibraryState> FeatureSources::library(const Principal &caller, const QStr
     });
 }
 
-Result<std::vector<AnnotationItem>> FeatureSources::storedAnnotations(const ViewSubject &subject, const Scope &scope)
+Result<std::vector<AnnotationItem>> FeatureSources::storedAnnotations(const ViewSubject &subject, const Scope &scope,
+                                                                      std::vector<Notice> &notices)
 {
-    return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope);
+    return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope, notices);
 }
 
 Result<std::vector<CorrelationLink>> FeatureSources::correlations(const Principal &caller)

@@ -36,7 +36,8 @@ public:
     Result<std::vector<FormerSource>> formerSources(OrgId orgId) override;
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
-    Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
+    Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope,
+                                                          std::vector<Notice> &notices) override;
     Result<std::vector<CorrelationLink>> correlations(const Principal &caller) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;

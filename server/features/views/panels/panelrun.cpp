@@ -5,11 +5,13 @@
 #include "base/regexbudget.h"
 #include "features/datasources/queries/expressions/expressionengine.h"
 #include "features/datasources/queries/prometheus/promframes.h"
+#include "features/datasources/queries/responselimits.h"
 #include "frames/comparisonframes.h"
 #include "frames/fieldnames.h"
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
+#include "panels/views/viewbuilders.h"
 #include "panels/views/viewdata.h"
 #include "panels/views/viewexemplars.h"
 
@@ -132,7 +134,10 @@ QueryResults takeBorrowed(const PanelPlan &plan, QueryResults &answers, const Vi
             }
         }
         QueryResult &result = results[borrowed.refId] = shownData(borrowed.plan, std::move(theirs), *context.scope, context.zone);
+        std::vector<Notice> ofQueries; // most transformations make new frames
+        addFrameNotices(result.frames, ofQueries);
         result.frames = afterSteps(std::move(result.frames), borrowed.transformations, context);
+        addNotices(result, ofQueries);
         if (borrowed.earlierBy > Millis(0))
             result.frames = asComparisonFrames(std::move(result.frames), borrowed.earlierBy);
     }
@@ -158,10 +163,12 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
     for (auto &[refId, answer] : answers) {
         nameFrames(answer.frames, refId, plan.hasSeveralTables && asksForTable(plan, refId));
         std::ranges::move(takeExemplarFrames(answer.frames), std::back_inserter(collected.exemplars));
-        if (isHidden(plan, refId) && !answer.frames.empty())
-            std::ranges::copy(answer.frames.front().meta.notices, std::back_inserter(collected.ofHidden));
     }
     answers.merge(borrowed);
+    for (const auto &[refId, answer] : answers) {
+        if (isHidden(plan, refId))
+            addFrameNotices(answer.frames, collected.ofHidden);
+    }
     for (const auto &[refId, error] : plan.errors)
         collected.failures.push_back({refId, error});
     bool isCauseHidden = false; // an expression lacks a query that is not shown, so that query's error is what helps
@@ -319,6 +326,7 @@ QueryResult shownData(const PanelPlan &plan, QueryResults answers, const Scope &
     result.frames = std::move(collected.frames);
     if (!collected.failures.empty())
         result.error = collected.failures.front().error;
+    addNotices(result, collected.ofHidden);
     return result;
 }
 

@@ -60,7 +60,9 @@ public:
     /// Of those among @p uids that @p caller may see.
     [[nodiscard]] virtual Result<LibraryState> library(const Principal &caller, const QStringList &uids) = 0;
     /// What the dashboard's annotation queries of the built-in source find; nothing while the database does not answer.
-    [[nodiscard]] virtual Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope) = 0;
+    /// Adds to @p notices for each query that finds more than its limit.
+    [[nodiscard]] virtual Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &subject, const Scope &scope,
+                                                                                std::vector<Notice> &notices) = 0;
     /// Those of the organisation. None in a view that is served from memory, which says so itself.
     [[nodiscard]] virtual Result<std::vector<CorrelationLink>> correlations(const Principal &caller) = 0;
     /// Empty while the database does not answer.

@@ -42,7 +42,8 @@ Result<ViewTime> timeOf(const DashboardModel &model, const ViewRequest &request,
     time.zone = zone.value_or(QTimeZone::utc());
     time.rawFrom = request.from.empty() ? model.time.from : request.from;
     time.rawTo = request.to.empty() ? model.time.to : request.to;
-    if (const auto delay = parseMinInterval(model.time.nowDelay); delay && time.rawTo.starts_with("now"))
+    const bool isDelayed = request.now && !request.reuse; // a page takes its moment from the range that it shows
+    if (const auto delay = parseMinInterval(model.time.nowDelay); delay && time.rawTo.starts_with("now") && !isDelayed)
         now -= *delay;
     const auto range = parseTimeRange(time.rawFrom, time.rawTo, now, {time.zone, weekStartOf(model, request), model.time.fiscalStart});
     if (!range)

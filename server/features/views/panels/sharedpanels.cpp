@@ -1,7 +1,11 @@
 #include "features/views/panels/sharedpanels.h"
 
+#include "features/datasources/queries/responselimits.h"
 #include "features/views/panels/panelrun.h"
 #include "panels/queries/querytext.h"
+#include "panels/upgrade/jsontree.h"
+#include "panels/variables/variableoptions.h"
+#include "panels/views/view.h"
 #include "platform/work/work.h"
 
 #include <set>
@@ -64,6 +68,27 @@ std::string filledPanelObject(const JsonValue &value, const Scope &scope)
     return value.isObject() ? interpolateJson(value, scope, QueryLanguage::None).value_or("{}") : std::string("{}");
 }
 
+/// Inserts variables into @p option and all below it as a panel does when it is drawn. @p format is for texts other than addresses.
+void fillPanelOption(JsonTree &option, std::string_view name, const Scope &scope, std::string_view format)
+{
+    if (option.isString()) {
+        option = name == "url" ? interpolateUrl(option.text(), scope) : interpolate(option.text(), scope, format);
+    } else if (option.isArray()) {
+        for (JsonTree &element : option.writableElements())
+            fillPanelOption(element, name, scope, format);
+    } else if (option.isObject()) {
+        for (auto &[key, member] : option.writableMembers())
+            fillPanelOption(member, key, scope, format);
+    }
+}
+
+std::string filledPanelOptions(const JsonValue &options, const Scope &scope, std::string_view format)
+{
+    JsonTree filled = options.isObject() ? JsonTree(options) : JsonTree::object();
+    fillPanelOption(filled, {}, scope, format);
+    return filled.json();
+}
+
 } // namespace
 
 Error sharedPanelError()
@@ -99,6 +124,10 @@ HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &results)
 QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const Scope &scope, const HiddenNames &names)
 {
     QueryResult data = shownData(plan, std::move(results), scope, plan.zone);
+    for (const UserText &notice : plan.notices) {
+        if (notice.id() == cutVariableNotice({}).id())
+            addNotices(data, {{"warning", notice}});
+    }
     for (Frame &frame : data.frames) {
         frame.meta.executedQueryString.clear();
         frame.meta.customJson.clear();
@@ -106,8 +135,7 @@ QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const S
             if (field.config.extraJson.find("\"datasourceUid\"") != std::string::npos) // visitors cannot follow a link into Explore
                 field.config.extraJson = withMembersOfObject(field.config.extraJson, {{"links", "[]"}});
         }
-        const bool isWarnedOf = std::ranges::count(frame.meta.notices, std::string("warning"), &Notice::severity) > 0;
-        frame.meta.notices.assign(isWarnedOf ? 1 : 0,
+        frame.meta.notices.assign(mayBeIncomplete(frame) ? 1 : 0,
                                   {"warning", userText("panels.dataIncomplete", u"The data of this panel may be incomplete."_s)});
         if (!names.empty())
             hideNamesIn(frame, names, !plan.borrowed.empty());
@@ -175,8 +203,8 @@ void writePanelStyle(JsonWriter &json, const PanelModel &panel, const Scope &sco
 {
     json.member("type", panel.type).member("title", interpolate(panel.title, scope, "text"));
     json.member("description", interpolate(panel.description, scope, "text")).member("transparent", panel.transparent);
-    json.rawMember("options", filledPanelObject(panel.options, scope));
-    json.rawMember("fieldConfig", filledPanelObject(panel.fieldConfig, scope));
+    json.rawMember("options", filledPanelOptions(panel.options, scope, panel.type == "text" ? textPanelFormat(panel.options) : "text"));
+    json.rawMember("fieldConfig", filledPanelOptions(panel.fieldConfig, scope, "text"));
 }
 
 void writePanelPosition(JsonWriter &json, qint64 id, const GridPos &grid)

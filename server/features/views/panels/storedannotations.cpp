@@ -15,7 +15,7 @@ std::vector<AnnotationModel> storedAnnotationQueries(const ViewSubject &view)
             queries.push_back(*each);
     }
     if (std::ranges::none_of(view.dashboard->model->annotations, &AnnotationModel::builtIn))
-        queries.push_back({.colour = "blue", .builtIn = true});
+        queries.push_back({.name = "Annotations & Alerts", .colour = "blue", .builtIn = true});
     return queries;
 }
 
@@ -54,17 +54,24 @@ AnnotationItem itemOfAnnotation(const StoredAnnotation &annotation, const Annota
 
 } // namespace
 
-Result<std::vector<AnnotationItem>> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope)
+Result<std::vector<AnnotationItem>> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope,
+                                                        std::vector<Notice> &notices)
 {
     const DashboardModelPtr &dashboard = view.dashboard->model;
     std::vector<AnnotationItem> items;
     std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find the same annotation
     for (const AnnotationModel &query : storedAnnotationQueries(view)) {
-        const auto filter = storedAnnotationFilter(view, query, scope);
+        auto filter = storedAnnotationFilter(view, query, scope);
         if (!filter)
             continue;
         const std::vector<qint64> panels = panelsOf(query, *dashboard);
-        const std::vector<StoredAnnotation> found = TRY(annotations.shownOn(view.caller, view.stored.id, *filter));
+        const qint64 limit = filter->limit;
+        ++filter->limit; // to learn whether there are more
+        std::vector<StoredAnnotation> found = TRY(annotations.shownOn(view.caller, view.stored.id, *filter));
+        if (std::ssize(found) > limit) {
+            found.resize(static_cast<std::size_t>(limit));
+            notices.push_back(annotationsLimitedNotice(query, limit));
+        }
         for (const StoredAnnotation &annotation : found) {
             const bool isOfPanel = filter->dashboardId != 0 && annotation.panelId != 0;
             if (isOfPanel && !panels.empty() && std::ranges::count(panels, annotation.panelId) == 0)

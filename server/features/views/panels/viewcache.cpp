@@ -118,12 +118,13 @@ std::string annotationsLineOf(const CachedHead &head, const ViewSubject &subject
     };
     if (!std::ranges::all_of(subject.dashboard->model->annotations, isPlain)) // only tags can name a variable
         setBuiltIns(scope, builtInsOf(subject));
-    auto stored = sources.storedAnnotations(subject, scope);
+    std::vector<Notice> notices;
+    auto stored = sources.storedAnnotations(subject, scope, notices);
     if (!stored)
         return annotationsLine(head.annotations, {annotationsFailedNotice()});
     std::vector<AnnotationItem> &items = *stored;
     items.insert(items.end(), head.annotations.begin(), head.annotations.end());
-    return items.empty() && !head.hasAnnotationQueries ? std::string() : annotationsLine(items, {});
+    return items.empty() && !head.hasAnnotationQueries ? std::string() : annotationsLine(items, notices);
 }
 
 } // namespace
@@ -132,7 +133,7 @@ ViewCacheAccess::ViewCacheAccess(ViewCache &cache, const ViewSubject &subject, c
     : m_now(now), m_isMoving(subject.isMoving())
 {
     const ViewRequest &request = subject.request;
-    if (request.inspect || request.stages || request.reuse || !subject.stored.id.isSet())
+    if (request.inspect || request.stages || request.reuse || request.now || !subject.stored.id.isSet())
         return;
     m_cache = &cache;
     m_key = viewKeyOf(subject, sources);

@@ -217,13 +217,19 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     request.inspect = json["inspect"].boolean() || request.data || request.exportTo;
     request.panelsOnly = json["panelsOnly"].boolean();
     request.reuse = json["reuse"].boolean();
-    if (const JsonValue now = json["now"]; request.reuse && now.exists()) {
-        if (now.integer(-1) < 0 || now.integer() >= year2200)
-            return wrong(u"now"_s, now, userText("expected.unixMillis", u"Unix time in milliseconds, before the year 2200"_s));
-        request.now = TimePoint(Millis(now.integer()));
-    }
+    if (request.reuse)
+        request.now = TRY(readViewMoment(json["now"]));
     request.stages = json["stages"].boolean();
     return request;
+}
+
+Result<std::optional<TimePoint>> readViewMoment(const JsonValue &now)
+{
+    if (!now.exists())
+        return std::nullopt;
+    if (now.integer(-1) < 0 || now.integer() >= year2200)
+        return wrong(u"now"_s, now, userText("expected.unixMillis", u"Unix time in milliseconds, before the year 2200"_s));
+    return TimePoint(Millis(now.integer()));
 }
 
 Result<QTimeZone> zoneNamed(std::string_view name)

@@ -61,7 +61,7 @@ struct ViewRequest
     std::optional<QueryDestination> exportTo{}; // implies `inspect`
     bool panelsOnly = false;
     bool reuse = false;
-    std::optional<TimePoint> now; // only with reuse
+    std::optional<TimePoint> now; // with reuse, or the moment of the page that a snapshot or an image repeats
     bool stages = false;
     std::optional<TimeRange> loadedRange; // for variables that refresh only on dashboard load; absent: the present range
     qint64 shownVersion = 0; // this and the following: see view::ShownState
@@ -74,6 +74,9 @@ struct ViewRequest
 
 /// Fails with InvalidInput that names the member, what it is and what was expected; at most 500 panels.
 [[nodiscard]] Result<ViewRequest> readViewRequest(const JsonValue &json);
+
+/// Reads the member or parameter `now`, in Unix milliseconds. Fails with InvalidInput.
+[[nodiscard]] Result<std::optional<TimePoint>> readViewMoment(const JsonValue &now);
 
 /// The zone named @p name: an IANA name, "utc", or "" and "browser", which are UTC where nobody says better.
 /// Fails with InvalidInput.

@@ -2,10 +2,12 @@
 
 #include "base/computation.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/responselimits.h"
 #include "model/failurereason.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
+#include "panels/variables/variableoptions.h"
 #include "panels/views/view.h"
 #include "platform/work/continuation.h"
 #include "platform/work/knowncrashes.h"
@@ -121,6 +123,10 @@ void ViewRun::onVariables()
     placePanels();
     if (!m_layout.isSettled) // else tabs would come and go
         return;
+    for (std::size_t i = 0; i < model().variables.size() && !m_subject.terms.isForVisitor; ++i) {
+        if (variables().variables()[i].isCut)
+            m_layout.notices.push_back(cutVariableNotice(model().variables[i].name));
+    }
     writeDashboard();
     writeVariables();
     addJobs();
@@ -287,6 +293,14 @@ void ViewRun::plan(Job &job, bool isOverLimit)
     }
     if (!job.instance.notice.isEmpty())
         job.plan.notices.push_back(job.instance.notice);
+    if (const auto named = m_subject.dashboard->names.find(&panel); named != m_subject.dashboard->names.end()) {
+        for (const std::string &name : named->second) {
+            const auto index = variables().meantBy(name, panel.section);
+            const ResolvedVariable *resolved = index ? &variables().variables()[*index] : nullptr;
+            if (resolved && resolved->isCut && resolved->choice.all && model().variables[*index].allValue.empty())
+                job.plan.notices.push_back(cutVariableNotice(name));
+        }
+    }
     if (m_subject.request.exportTo != QueryDestination::Explore || !m_subject.mayQuery) // which needs no data
         findSources(job);
     job.missing = job.questions.size();
@@ -355,10 +369,13 @@ void ViewRun::askForAnnotations()
     const ViewTerms &terms = m_subject.terms;
     if (!terms.showsAnnotations)
         return;
-    if (auto stored = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations)
-        m_annotations = *std::move(stored);
-    else
+    auto stored =
+        terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope(), m_annotationNotices) : terms.annotations;
+    const auto wasRecordedInPart = [](const AnnotationModel &query) { return query.model["snapshotIncomplete"].boolean(); };
+    if (!stored || (!terms.asksSources && std::ranges::any_of(model().annotations, wasRecordedInPart)))
         m_annotationNotices.push_back(annotationsFailedNotice());
+    if (stored)
+        m_annotations = *std::move(stored);
     m_storedAnnotationCount = std::ssize(m_annotations);
     const auto enabled = terms.asksSources ? enabledAnnotationsOf(m_subject) : std::vector<const AnnotationModel *>();
     for (const PlannedAnnotation &asked :
@@ -394,10 +411,11 @@ void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult 
     constexpr std::ptrdiff_t mostEvents = 1'000;
     std::vector<AnnotationItem> items = annotationsIn(answer.frames, annotation, model());
     if (std::ssize(items) > mostEvents)
+        m_annotationNotices.push_back(annotationsLimitedNotice(annotation, mostEvents));
+    else if (std::ranges::any_of(answer.frames, mayBeIncomplete))
         m_annotationNotices.push_back(
-            {"warning",
-             userText("panels.annotationsLimited", u"Only %1 events of the annotations \"%2\" are shown. Choose a shorter time range."_s,
-                      mostEvents, annotation.name)});
+            {"warning", userText("panels.annotationsIncomplete",
+                                 u"The annotations \"%1\" may lack events: their query did not get a complete result."_s, annotation.name)});
     std::move(items.end() - std::min(std::ssize(items), mostEvents), items.end(), std::back_inserter(m_annotations));
     if (--*m_missingAnnotations == 0)
         m_stream->write(annotationsLine(m_annotations, m_annotationNotices));

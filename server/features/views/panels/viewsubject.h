@@ -44,8 +44,11 @@ struct ViewSubject
     ViewTerms terms{};
     const DateFormats *dateFormats = nullptr; // null: the built-in ones
 
-    /// Whether the range depends on the present time.
-    [[nodiscard]] bool isMoving() const { return !request.now && (rawFrom.starts_with("now") || rawTo.starts_with("now")); }
+    /// Whether the range depends on the present time. A view that repeats a page's moment rounds its range as the page's view did.
+    [[nodiscard]] bool isMoving() const
+    {
+        return !(request.now && request.reuse) && (rawFrom.starts_with("now") || rawTo.starts_with("now"));
+    }
     [[nodiscard]] MovingEnds movingEnds() const
     {
         return isMoving() ? MovingEnds{followsClock(rawFrom), followsClock(rawTo)} : MovingEnds();

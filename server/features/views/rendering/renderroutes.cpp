@@ -106,12 +106,14 @@ Reply RenderRoutes::render(const Request &request, const Principal &caller)
     RenderParameters given{request};
     const auto panel = readRenderedPanel(given);
     RenderJob job{readRenderRequest(given, panel), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
+    ViewRequest view = renderedViewOf(request, panel);
+    if (const auto now = given.number<qint64>("now", 0, 1, 7'000'000'000'000); now > 0)
+        view.now = TimePoint(Millis(now));
     if (!given.result)
         return Result<Response>(tl::unexpected(given.result.error()));
     const QString requested = given.text("lang").left(40);
     job.renderRequest.language = (requested.isEmpty() ? m_languages.of(caller.orgId, caller.userId).tag() : requested).toStdString();
-    return fileReply(draw(caller, request.param("uid"), job, renderedViewOf(request, panel)),
-                     job.renderRequest.isPdf ? "application/pdf" : "image/png");
+    return fileReply(draw(caller, request.param("uid"), job, std::move(view)), job.renderRequest.isPdf ? "application/pdf" : "image/png");
 }
 
 ViewRequest renderedViewOf(const Request &request, const std::optional<PanelReference> &panel)

@@ -124,6 +124,8 @@ Result<std::string> SnapshotRecorder::dashboard(const ViewOutline &outline) cons
         json.key("time").beginObject().member("from", snapshotTimeText(head["range"]["from"]));
         json.member("to", snapshotTimeText(head["range"]["to"])).endObject();
         json.key("annotations").beginObject().key("list").beginArray().beginObject().member("name", "Annotations").member("enable", true);
+        if (!rawMember(outline.annotations, "notices").empty())
+            json.member("snapshotIncomplete", true);
         json.rawMember("snapshotData", events.empty() ? "[]" : events).endObject().endArray().endObject();
         writeSnapshotVariables(json.key("templating").beginObject().key("list").beginArray(), outline.variables);
         json.endArray().endObject();

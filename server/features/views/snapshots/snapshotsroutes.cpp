@@ -182,24 +182,25 @@ Result<Response> SnapshotsRoutes::post(const Request &request, const Principal &
 
 Reply SnapshotsRoutes::takeSnapshot(const Request &request, const Principal &caller)
 {
-    auto wanted = request.json().and_then([](const JsonDocument &document) {
-        BodyReader body(document.root());
-        return readNewSnapshot(body);
-    });
-    auto shown = wanted.and_then([&](const NewSnapshot &) { return viewRequestIn(request); });
-    const auto loaded = TRY(shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid")); }));
-    wanted->dashboardId = loaded.stored.id.value;
-    shown->openRows = allRowsOpen(*loaded.dashboard->model);
-    shown->openRowClones.clear();
-    shown->everyTab = true;
-    shown->window.reset();
-    shown->data.reset();
-    shown->panelsOnly = false;
-    const auto recorder = std::make_shared<SnapshotRecorder>(loaded.dashboard->model, shown->panels.has_value());
+    const JsonDocument document = TRY(request.json());
+    BodyReader body(document.root());
+    NewSnapshot wanted = TRY(readNewSnapshot(body));
+    ViewRequest shown = TRY(viewRequestIn(request));
+    shown.now = TRY(readViewMoment(document.root()["now"]));
+    const auto loaded = TRY(m_panels.load(caller, request.param("uid")));
+    wanted.dashboardId = loaded.stored.id.value;
+    shown.openRows = allRowsOpen(*loaded.dashboard->model);
+    shown.openRowClones.clear();
+    shown.everyTab = true;
+    if (shown.window) // its width decides the steps of the queries
+        shown.window->second = std::numeric_limits<double>::infinity();
+    shown.data.reset();
+    shown.panelsOnly = false;
+    const auto recorder = std::make_shared<SnapshotRecorder>(loaded.dashboard->model, shown.panels.has_value());
     const auto lines =
-        m_panels.view(caller, loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder), .needsEachPanel = true});
-    return responseAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const ViewOutline &outline) {
-        return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, named, dashboard); });
+        m_panels.view(caller, loaded, shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder), .needsEachPanel = true});
+    return responseAfterView(m_panels, lines, [this, caller, recorder, wanted](const ViewOutline &outline) {
+        return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, wanted, dashboard); });
     });
 }
 

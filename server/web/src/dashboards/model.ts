@@ -19,7 +19,6 @@ import { DashboardSession } from './session'
 import type { Surroundings } from './surroundings'
 import type { VariableValues } from './shownvariables'
 import { absoluteText, between, resolveRange, shareable, shift, zoomOut, type Instants, type RangeText } from './time/range'
-import { isRelative } from './time/timetext'
 import { isZone, zoneName } from './time/zone'
 import { readTabs, readUrl, refreshMs, writeUrl, type UrlChange } from './urlstate'
 import type { DashboardModel } from './dashboardmodel'
@@ -55,15 +54,15 @@ function createSession(uid: string, ask: Ask | undefined, viewedKey: () => strin
   })
 }
 
-/** Moments of a relative range move on with each good answer; absolute ones stand still. */
+/** The moments that the server gave the range at the last refresh. The browser's clock only bridges the time until it answers. */
 function followInstants(session: DashboardSession, range: ReadonlySignal<RangeText>, zone: ReadonlySignal<string>): ReadonlySignal<Instants> {
   return computed(() => {
     const line = session.dashboard.value
     const text = range.value
-    const said = line && line.range.raw.from === text.from && line.range.raw.to === text.to ? { from: line.range.from, to: line.range.to } : null
-    if (said && (!session.lastGood.value || !(isRelative(text.from) || isRelative(text.to)))) return said
+    const said = session.range.value
+    if (said?.raw.from === text.from && said.raw.to === text.to) return { from: said.from, to: said.to }
     const now = session.lastGood.value || Date.now()
-    return resolveRange(text, { now, zone: zone.value, weekStart: line?.weekStart, fiscalStart: line?.fiscalStart }) ?? said ?? { from: now - 6 * 3_600_000, to: now }
+    return resolveRange(text, { now, zone: zone.value, weekStart: line?.weekStart, fiscalStart: line?.fiscalStart }) ?? { from: now - 6 * 3_600_000, to: now }
   })
 }
 

@@ -241,6 +241,19 @@ test('a closed session neither asks nor changes', () => {
   expect(session.dashboard.value).toBeNull()
 })
 
+test('the range moves with a refresh, but not with a panel that comes near later', async () => {
+  const endingAt = (to: number) => dashboard([1, 2], { range: { from: to - 3_600_000, to, raw: { from: 'now-1h', to: 'now' } } })
+  await opened([1, 2], [1])
+  session.refresh()
+  asked[1]!.send(endingAt(9_000_000))
+  asked[1]!.send(panel(1))
+  await asked[1]!.finish(end)
+  session.near([['2', true]])
+  runTimers()
+  asked[2]!.send(endingAt(9_030_000))
+  expect(session.range.value?.to).toBe(9_000_000)
+})
+
 test('a slow panel holds up neither the refreshes of others nor the time range', async () => {
   let now = 5000
   session = new DashboardSession({ ...around(), now: () => now })

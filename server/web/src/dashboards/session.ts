@@ -38,6 +38,8 @@ export class DashboardSession {
   readonly connection = signal<'up' | 'lost'>('up')
   /** When the node last responded, epoch ms of the browser. Its queries may have failed: `cell.at` has the age of values. */
   readonly lastGood = signal(0)
+  /** The range that the server gave the first question of the newest round. That of `dashboard` does not follow a refresh. */
+  readonly range = signal<(DashboardLine['range'] & { round: number }) | null>(null)
   readonly busy = signal(false)
   readonly areStreamsInterrupted = signal(false)
   readonly rows = signal<OpenRows>({})
@@ -322,6 +324,7 @@ export class DashboardSession {
 
   #showLayout(line: DashboardLine, question: Question) {
     this.#times.noteLoad(this.#choice.range, line.range)
+    if (question.round > (this.range.peek()?.round ?? -1)) this.range.value = { ...line.range, round: question.round }
     const shown = this.dashboard.value
     this.refusal.value = null
     if (!isSameJson(shown?.layout, line.layout)) {

@@ -2,8 +2,8 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { request, send as sendRaw } from '../api/client'
 import { object, string } from '../api/decode'
-import { reader } from '../app/session'
 import type { DashboardModel } from '../dashboards/dashboardmodel'
+import { shownMoment } from '../dashboards/sharing/sharelink'
 import { Button } from '../ui/button'
 import { SelectField, TextField } from '../ui/field'
 import { t } from '../ui/i18n'
@@ -13,13 +13,11 @@ import { CopyButton, Footer, PanelChoice, ShownText, absoluteUrl, type ShareProp
 const DAY = 86_400
 
 function createSnapshot(model: DashboardModel, name: string, expires: number, panel: string) {
-  const { variables, timezone, shown } = model.session.baseRequest()
-  const placed = model.session.cells
-    .peek()
-    .find((cell) => cell.key === panel)
-    ?.placed.peek()
-  const panels = placed && [{ id: placed.id, repeatIndex: placed.repeatIndex, width: 1400 }]
-  const body = { name, expires, ...model.range.peek(), ...reader.peek(), timezone, variables, shown, panels }
+  const cell = model.session.cells.peek().find(({ key }) => key === panel)
+  const placed = cell?.placed.peek()
+  const panels = placed && [{ id: placed.id, repeatIndex: placed.repeatIndex, width: cell?.size?.width ?? 1400 }]
+  const screen = { ...model.session.baseRequest(), now: shownMoment(model), window: { width: innerWidth, height: innerHeight } }
+  const body = { name, expires, ...screen, panels }
   return request(`api/dashboards/uid/${encodeURIComponent(model.uid)}/snapshots`, object({ key: string }), { method: 'POST', body })
 }
 

@@ -80,6 +80,11 @@ Result<Frames> elasticFrames(const JsonValue &result, const ElasticTarget &targe
         addWarning(frames, missingDataNotice(failures.empty() ? userText("elasticsearch.shardsMissing", u"some shards did not respond."_s)
                                                               : UserText::from(elasticReason(failures.front()["reason"]))));
     }
+    const JsonValue total = result["hits"]["total"];
+    const std::size_t hits = result["hits"]["hits"].size();
+    const bool hasAll = total["relation"].string() != "gte" && std::cmp_equal(total["value"].integer(total.integer(-1)), hits);
+    if (target.wantsDocuments() && !hasAll)
+        noteLimitReached(frames.front(), hits, target.firstType() == "logs" ? "limit" : "size", target.documentLimit());
     signFrames(frames, target.query.refId, search);
     return frames;
 }
@@ -233,6 +238,8 @@ QFuture<Result<ElasticValues>> ElasticBackend::variableValues(const DataSourceSe
                 const bool isDate = bucket["key_as_string"].isString() && bucket["key"].isNumber() && text != "true" && text != "false";
                 values.push_back(isDate ? NamedValue{text, bucket["key"].json()}.written() : text);
             }
+            if (result["aggregations"]["1"]["sum_other_doc_count"].integer() > 0 || lacksShards(result))
+                values.emplace_back(cutValuesMark);
             return values;
         });
     });

@@ -10,8 +10,6 @@ namespace mdash {
 
 namespace {
 
-constexpr qint64 defaultElasticSize = 500;
-
 std::string_view elasticFilterName(const JsonValue &filter)
 {
     const std::string_view label = filter["label"].string(), text = filter["query"].string();
@@ -110,9 +108,8 @@ private:
     void documents()
     {
         const JsonValue settings = m_target.metrics.front()["settings"];
-        const qint64 size = integerSetting(settings["limit"], integerSetting(settings["size"]));
         const bool ascends = lowered(settings["sortDirection"].string(settings["order"].string())) == "asc";
-        m_json.member("size", size > 0 ? std::min<qint64>(size, 10'000) : defaultElasticSize).key("sort").beginArray().beginObject();
+        m_json.member("size", m_target.documentLimit()).key("sort").beginArray().beginObject();
         open(m_target.options.timeField)
             .member("order", ascends ? "asc" : "desc")
             .member("unmapped_type", "boolean")
@@ -193,9 +190,8 @@ private:
 
     void terms(const JsonValue &settings, const JsonValue &ordering)
     {
-        const qint64 size = integerSetting(settings["size"]);
         const std::string by = textSetting(settings["orderBy"]);
-        m_json.member("size", size > 0 ? size : defaultElasticSize);
+        m_json.member("size", elasticTermsLimit(settings));
         setting("script", settings["script"]);
         if (!by.empty())
             open("order")

@@ -15,6 +15,8 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
+constexpr qint64 defaultElasticSize = 500;
+
 /// An unknown type with a field or a script is sent, and the server validates it. Any other unknown type is rejected here, because it would
 /// be dropped silently.
 void checkElasticMetric(ModelReader &reader, const JsonValue &metric)
@@ -78,6 +80,19 @@ Result<void> checkElasticModel(const ElasticTarget &target)
 bool isElasticPipeline(std::string_view type)
 {
     return type == "moving_avg" || type == "moving_fn" || type == "derivative" || type == "serial_diff" || type == "cumulative_sum";
+}
+
+qint64 elasticTermsLimit(const JsonValue &settings)
+{
+    const qint64 size = integerSetting(settings["size"]);
+    return size > 0 ? size : defaultElasticSize;
+}
+
+qint64 ElasticTarget::documentLimit() const
+{
+    const JsonValue settings = metrics.front()["settings"];
+    const qint64 size = integerSetting(settings["limit"], integerSetting(settings["size"]));
+    return size > 0 ? std::min<qint64>(size, 10'000) : defaultElasticSize;
 }
 
 JsonValue ElasticTarget::metricWithId(std::string_view id) const

@@ -23,11 +23,16 @@ struct ElasticTarget
     [[nodiscard]] JsonValue metricWithId(std::string_view id) const;
     /// The input metric of the pipeline aggregation @p metric.
     [[nodiscard]] JsonValue inputOf(const JsonValue &metric) const;
+    /// How many documents are requested.
+    [[nodiscard]] qint64 documentLimit() const;
 };
 
 /// `metrics` defaults to a count, and `bucketAggs` to a date histogram. Fails with InvalidInput, or with NotImplemented for PPL and similar
 /// query types.
 [[nodiscard]] Result<ElasticTarget> readElasticTarget(const DataQuery &query, const ElasticOptions &options);
+
+/// How many terms are requested for a terms aggregation with @p settings.
+[[nodiscard]] qint64 elasticTermsLimit(const JsonValue &settings);
 
 /// Whether metrics of @p type are computed from another metric.
 [[nodiscard]] bool isElasticPipeline(std::string_view type);

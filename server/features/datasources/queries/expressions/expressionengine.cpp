@@ -2,7 +2,9 @@
 
 #include "base/utf8.h"
 #include "features/datasources/queries/expressions/expressioncommand.h"
+#include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/resultmemory.h"
+#include "panels/views/viewbuilders.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -170,13 +172,18 @@ QueryResults evaluateExpressions(const std::vector<DataQuery> &expressions, Quer
 {
     const MemoryBudget budget = budgetAfter(data, MemoryBudget::Owner::Request);
     auto values = PreparedExpressions(expressions).evaluate(data, budget);
+    std::vector<Notice> ofHidden; // such as that an input was cut
+    for (const std::string &refId : hiddenRefIds) {
+        if (const auto hidden = data.extract(refId))
+            addFrameNotices(hidden.mapped().frames, ofHidden);
+    }
     for (const DataQuery &query : expressions) {
         const auto value = values.extract(query.refId);
-        if (value && std::ranges::find(hiddenRefIds, query.refId) == hiddenRefIds.end())
-            data[query.refId] = resultOfExpression(value.mapped(), query.refId, budget);
+        if (!value || std::ranges::count(hiddenRefIds, query.refId) > 0)
+            continue;
+        QueryResult &result = data[query.refId] = resultOfExpression(value.mapped(), query.refId, budget);
+        addNotices(result, ofHidden);
     }
-    for (const std::string &refId : hiddenRefIds)
-        data.erase(refId);
     return data;
 }
 

@@ -9,6 +9,7 @@
 #include "features/datasources/queries/prometheus/promvariable.h"
 #include "features/datasources/queries/querymodel.h"
 #include "features/datasources/queries/responselimits.h"
+#include "panels/queries/namedvalue.h"
 
 #include <QVersionNumber>
 
@@ -170,7 +171,12 @@ QFuture<Result<std::vector<std::string>>> InfluxBackend::variableValues(const Da
     if (!sent)
         return readyFuture(Result<std::vector<std::string>>(tl::unexpected(sent.error())));
     return ask<std::vector<std::string>>(sent->request, [read = sent->read](EgressResponse response) {
-        return read(std::move(response)).map([](const QueryStep &result) { return influxValues(result.frames); });
+        return read(std::move(response)).map([](const QueryStep &result) {
+            std::vector<std::string> values = influxValues(result.frames);
+            if (std::ranges::any_of(result.frames, mayBeIncomplete))
+                values.emplace_back(cutValuesMark);
+            return values;
+        });
     });
 }
 

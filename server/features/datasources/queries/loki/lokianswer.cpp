@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/protocolbackend.h"
 
 #include <charconv>
 #include <functional>
@@ -81,22 +82,14 @@ Frame lokiLinesFrame(const LokiAnswer &answer, const std::string &refId, const s
         const std::string &first = answer.lines[a].nanoseconds, &second = answer.lines[b].nanoseconds;
         return isForward ? first < second : second < first; // all have 19 digits
     });
-    Column labels(FieldType::String), time(FieldType::Time), line(FieldType::String), nanos(FieldType::String), id(FieldType::String);
+    using enum FieldType;
+    Frame frame = emptyTable({{"labels", String}, {"Time", Time}, {"Line", String}, {"tsNs", String}, {"id", String}});
     for (const std::size_t index : order) {
         const LokiLine &one = answer.lines[index];
-        labels.append(labelTexts[one.stream]);
-        time.append(millisOf(one.nanoseconds));
-        line.append(one.text);
-        nanos.append(one.nanoseconds);
-        id.append(one.nanoseconds + '_' + std::to_string(std::hash<std::string>{}(labelTexts[one.stream] + one.text)));
+        appendRow(frame, labelTexts[one.stream], millisOf(one.nanoseconds), one.text, one.nanoseconds,
+                  one.nanoseconds + '_' + std::to_string(std::hash<std::string>{}(labelTexts[one.stream] + one.text)));
     }
-    Frame frame{.name = {}, .refId = refId, .meta = {}, .fields = {}};
-    const auto add = [&](const char *name, Column &values) { frame.fields.push_back({.name = name, .labels = {}, .values = std::move(values), .config = {}}); };
-    add("labels", labels);
-    add("Time", time);
-    add("Line", line);
-    add("tsNs", nanos);
-    add("id", id);
+    frame.refId = refId;
     frame.meta.preferredVisualisationType = "logs";
     frame.meta.executedQueryString = executed;
     frame.meta.customJson = R"({"frameType":"LabeledTimeValues"})";

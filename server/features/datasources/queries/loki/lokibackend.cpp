@@ -28,7 +28,9 @@ Result<Frames> lokiFrames(EgressResponse response, const LokiTarget &target, con
     if (!answer->isLines)
         return promFrames(std::move(answer->numbers), series);
     Frames frames{lokiLinesFrame(*answer, series.refId, series.executed, target.isForward)};
-    if (target.lines > LokiTarget::maxLines && std::ssize(answer->lines) >= LokiTarget::maxLines)
+    if (target.lines < LokiTarget::maxLines)
+        noteLimitReached(frames.front(), answer->lines.size(), "maxLines", target.lines);
+    else if (std::ssize(answer->lines) >= LokiTarget::maxLines)
         addWarning(frames, userText("loki.linesTruncated", u"Only the first 5,000 lines are shown."_s));
     if (std::ranges::any_of(answer->streams, [](const Labels &labels) { return labels.contains("__error__"); }))
         addWarning(frames, userText("loki.parseErrors", u"Loki could not parse some lines. Their label __error__ names the cause."_s));

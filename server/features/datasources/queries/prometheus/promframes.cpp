@@ -24,22 +24,6 @@ std::string quotedLabel(std::string_view text)
     return result + '"';
 }
 
-std::string fromTemplate(std::string_view text, const Labels &metric)
-{
-    std::string name;
-    for (;;) {
-        const auto begin = text.find("{{");
-        const auto end = begin == std::string_view::npos ? begin : text.find("}}", begin);
-        if (end == std::string_view::npos)
-            return name.append(text);
-        name.append(text.substr(0, begin));
-        const auto label = metric.find(std::string(trimmed(text.substr(begin + 2, end - begin - 2))));
-        if (label != metric.end())
-            name += label->second;
-        text.remove_prefix(end + 2);
-    }
-}
-
 FrameMeta metaOf(const PromTarget &target, std::string type, std::string resultType)
 {
     FrameMeta meta;
@@ -141,6 +125,22 @@ Frame exemplarFrame(std::vector<PromAnswer::Exemplar> all, const PromTarget &tar
 
 } // namespace
 
+std::string withLabelValues(std::string_view text, const Labels &metric)
+{
+    std::string name;
+    for (;;) {
+        const auto begin = text.find("{{");
+        const auto end = begin == std::string_view::npos ? begin : text.find("}}", begin);
+        if (end == std::string_view::npos)
+            return name.append(text);
+        name.append(text.substr(0, begin));
+        const auto label = metric.find(std::string(trimmed(text.substr(begin + 2, end - begin - 2))));
+        if (label != metric.end())
+            name += label->second;
+        text.remove_prefix(end + 2);
+    }
+}
+
 std::string promMetricText(const Labels &metric)
 {
     std::string text;
@@ -167,7 +167,7 @@ std::string promSeriesName(const Labels &metric, const PromTarget &target)
     else if (target.legendFormat.empty())
         name = promMetricText(metric);
     else
-        name = fromTemplate(target.legendFormat, metric);
+        name = withLabelValues(target.legendFormat, metric);
     return name == "{}" ? target.expr : name;
 }
 

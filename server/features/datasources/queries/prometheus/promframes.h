@@ -8,6 +8,8 @@ namespace mdash {
 /// Marks the instant frames of a query of the type Both, in panels.
 inline constexpr std::string_view instantRefIdSuffix = "-Instant";
 
+/// @p text with each `{{ label }}` replaced.
+[[nodiscard]] std::string withLabelValues(std::string_view text, const Labels &metric);
 /// Series name by its legend format; empty = the reader derives it from the labels.
 [[nodiscard]] std::string promSeriesName(const Labels &metric, const PromTarget &target);
 /// `name{a="b", c="d"}`, labels sorted, values quoted.

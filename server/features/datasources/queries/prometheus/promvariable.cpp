@@ -7,8 +7,10 @@
 #include "base/regex.h"
 #include "base/regexbudget.h"
 #include "base/utf8.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/prometheus/promanswer.h"
 #include "panels/queries/labelfilters.h"
+#include "panels/queries/namedvalue.h"
 
 #include <charconv>
 #include <cmath>
@@ -195,11 +197,18 @@ std::vector<std::string> promSampleTexts(const PromAnswer &answer)
 
 Result<std::vector<std::string>> readPromValues(const PromVariable &variable, std::string body, int status)
 {
+    const auto valuesOf = [&variable](const std::vector<std::string> &texts, bool isCut) {
+        Result<std::vector<std::string>> values = promValuesOf(variable, texts);
+        if (values && isCut)
+            values->emplace_back(cutValuesMark);
+        return values;
+    };
     if (variable.kind == PromVariable::Kind::QueryResult) {
         const auto answer = parsePromAnswer(std::move(body), status);
         if (!answer)
             return tl::unexpected(answer.error());
-        return promValuesOf(variable, promSampleTexts(*answer));
+        const auto saysCut = [](const Notice &notice) { return mentionsMissingData(notice.text.toStdString()); };
+        return valuesOf(promSampleTexts(*answer), std::ranges::any_of(answer->notices, saysCut));
     }
     const auto document = parseList(body, status);
     if (!document)
@@ -213,7 +222,9 @@ Result<std::vector<std::string>> readPromValues(const PromVariable &variable, st
     }
     if (variable.kind == PromVariable::Kind::LabelNames && !variable.selector.empty())
         std::erase(found, "__name__");
-    return promValuesOf(variable, found);
+    const auto saysCut = [](const JsonValue &warning) { return mentionsMissingData(noticeOfWarning(warning.text()).toStdString()); };
+    const JsonValue list = document->root();
+    return valuesOf(found, list["isPartial"].boolean() || std::ranges::any_of(list["warnings"].elements(), saysCut));
 }
 
 } // namespace mdash

@@ -6,6 +6,7 @@
 #include "features/datasources/queries/datasourcehttp.h"
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/victorialogs/logsqlframes.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -58,13 +59,17 @@ Result<QueryStep> victoriaLogsVariable(const SourceQuery &asked)
         .add("end", epochSecondsText(query.range.to));
     if (type == "fieldValue")
         form.add("field", reader.text("field", model["field"]));
-    if (const qint64 limit = reader.count("limit", model["limit"], 0); limit > 0 && type == "fieldValue")
+    const qint64 given = reader.count("limit", model["limit"], 0), limit = type == "fieldValue" ? given : 0;
+    if (limit > 0)
         form.add("limit", std::to_string(limit));
     TRY(reader.done());
     EgressRequest request = TRY(logsQlRequest(asked, type == "fieldName" ? "field_names" : "field_values", form));
-    return QueryStep(std::move(request), [](const EgressResponse &response) {
-        return jsonOfResponse(u"VictoriaLogs"_s, response).map([](const JsonDocument &list) {
-            return optionsFrame(textsIn(list.root()["values"].elements(), "value"));
+    return QueryStep(std::move(request), [limit](const EgressResponse &response) {
+        return jsonOfResponse(u"VictoriaLogs"_s, response).map([limit](const JsonDocument &list) {
+            Frames options = optionsFrame(textsIn(list.root()["values"].elements(), "value"));
+            if (limit > 0)
+                noteLimitReached(options.front(), options.front().rows(), "limit", limit);
+            return options;
         });
     });
 }

@@ -1,7 +1,7 @@
 import { searchWithoutToken } from '../../api/client'
 import { tabOrganisation } from '../../api/organisation'
 import { shownTheme } from '../../app/theme'
-import { absoluteText } from '../time/range'
+import { absoluteText, resolveRange } from '../time/range'
 import type { DashboardModel } from '../dashboardmodel'
 import { panelReference } from '../panelmenu/panelactions'
 import { writeUrl } from '../urlstate'
@@ -27,9 +27,19 @@ export function lockedLink(model: DashboardModel, options: LinkOptions): string 
   return `${location.origin}${location.pathname.replace(/playlists\/play\/.*/, `d/${model.uid}`)}?${params.toString()}`
 }
 
+/** The server's time at the last refresh. With it, a relative range gives what is on the screen, also in panels with their own range. */
+export function shownMoment(model: DashboardModel): number {
+  const [text, shown] = [model.range.peek(), model.instants.peek()]
+  const now = Date.now() - (model.session.baseRequest().variablesAge ?? 0)
+  const resolved = resolveRange(text, { now, zone: model.zone.peek() })
+  const moving = (['to', 'from'] as const).find((end) => /^now[^/]*$/.test(text[end]))
+  return moving && resolved ? now + shown[moving] - resolved[moving] : now
+}
+
 /** Path of the dashboard, or of one panel, as the server renders it: in the zone and theme that are on the screen. */
 export function renderPath(model: DashboardModel, { locked, encoding, panel }: { locked: boolean; encoding: 'png' | 'pdf'; panel?: string }): string {
-  const query = new URL(lockedLink(model, { locked, theme: shownTheme.peek() })).searchParams
+  const query = new URL(lockedLink(model, { locked: false, theme: shownTheme.peek() })).searchParams
+  if (locked) query.set('now', String(shownMoment(model)))
   const size = panel ? { panelId: panel, width: '1000', height: '500' } : encoding === 'png' ? { width: '1440', height: '-1' } : {}
   for (const [name, value] of Object.entries({ tz: model.zone.peek(), encoding, ...size })) query.set(name, value)
   return `render/${panel ? 'd-solo' : 'd'}/${encodeURIComponent(model.uid)}/_?${query}`

@@ -93,6 +93,15 @@ Result<QueryStep> tempoTrace(const SourceQuery &asked, const std::string &id)
     });
 }
 
+void noteOmittedSpans(Frame &frame, const JsonValue &traces, qint64 spansPerSet)
+{
+    const auto isCut = [](const JsonValue &set) { return std::cmp_greater(set["matched"].integer(), set["spans"].size()); };
+    for (const JsonValue &trace : traces.elements()) {
+        if (isCut(trace["spanSet"]) || std::ranges::any_of(trace["spanSets"].elements(), isCut))
+            return noteLimitReached(frame, frame.rows(), "spss", spansPerSet);
+    }
+}
+
 Result<QueryStep> tempoSearch(const SourceQuery &asked, const std::string &traceQl, ModelReader &reader)
 {
     const qint64 limit = reader.count("limit", asked.model["limit"], 20), spansPerSet = reader.count("spss", asked.model["spss"], 3);
@@ -107,6 +116,8 @@ Result<QueryStep> tempoSearch(const SourceQuery &asked, const std::string &trace
                                              : tempoTracesTable(root["traces"], uid, isForPanel);
             frame.meta.executedQueryString = traceQl;
             noteLimitReached(frame, root["traces"].size(), "limit", limit);
+            if (table == "spans")
+                noteOmittedSpans(frame, root["traces"], spansPerSet);
             return Frames{std::move(frame)};
         });
 }
