@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "frames/reducers.h"
+#include "features/datasources/queries/responselimits.h"
 #include "panels/queries/namedvalue.h"
 #include "panels/variables/properties.h"
 
@@ -62,6 +63,8 @@ Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonVa
         return fail(ErrorCode::InvalidInput, userText("queries.variableColumnMissing", u"Variable query: the result has no column \"%1\""_s,
                                                       valueField.empty() ? textField : valueField));
     }
+    if (mayBeIncomplete(table))
+        options.emplace_back(cutValuesMark);
     return options;
 }
 

@@ -115,8 +115,10 @@ Reply QueriesRoutes::options(const Request &request, const Principal &caller)
             return tl::unexpected(found.error());
         return Response::json(jsonBody([&found](JsonWriter &json) {
             json.beginArray();
-            for (const std::string &value : *found)
-                json.value(NamedValue::read(value).value);
+            for (const std::string &value : *found) {
+                if (value != cutValuesMark)
+                    json.value(NamedValue::read(value).value);
+            }
             json.endArray();
         }));
     });

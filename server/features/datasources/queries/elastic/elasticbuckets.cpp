@@ -94,6 +94,11 @@ public:
         if (m_isCut)
             addWarning(m_frames, missingDataNotice(userText("elasticsearch.resultTruncated",
                                                             u"Only the first 2,000,000 points or 100,000 series are shown."_s)));
+        for (const auto &[field, limit] : m_cutTerms)
+            addWarning(m_frames,
+                       userText("elasticsearch.termsLimited",
+                                u"The result has only %1 values of %2. To get the others, raise the limit (size) of that grouping."_s,
+                                limit, field));
         return std::move(m_frames);
     }
 
@@ -117,6 +122,8 @@ private:
         if (isTime && isLast)
             return addSeries(own["buckets"].elements(),
                              static_cast<std::size_t>(std::max<qint64>(0, integerSetting(group["settings"]["trimEdges"]))));
+        if (own["sum_other_doc_count"].integer() > 0 && std::cmp_greater_equal(own["buckets"].size(), elasticTermsLimit(group["settings"])))
+            m_cutTerms.emplace(group["field"].text(u"script"_s), own["buckets"].size());
         const auto enter = [&](Key key, const JsonValue &bucket) {
             m_keys.push_back(std::move(key));
             descend(bucket, depth + 1);
@@ -240,6 +247,7 @@ private:
     SparseTable m_table;
     std::size_t m_points = 0;
     bool m_isCut = false;
+    std::map<QString, std::size_t> m_cutTerms; // the limit of each field that has more terms
 };
 
 } // namespace
