@@ -371,6 +371,7 @@ void ViewRun::askForAnnotations()
         return;
     auto stored =
         terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope(), m_annotationNotices) : terms.annotations;
+    m_storedNoticeCount = m_annotationNotices.size();
     const auto wasRecordedInPart = [](const AnnotationModel &query) { return query.model["snapshotIncomplete"].boolean(); };
     if (!stored || (!terms.asksSources && std::ranges::any_of(model().annotations, wasRecordedInPart)))
         m_annotationNotices.push_back(annotationsFailedNotice());
@@ -516,7 +517,7 @@ std::optional<TimePoint> ViewRun::sharedUntil(const std::vector<QueryFlights::Ti
 void ViewRun::shareHead()
 {
     const auto until = sharedUntil(m_annotationTickets);
-    if (!until || !m_annotationNotices.empty() || m_jobs.size() > mostPanels)
+    if (!until || m_annotationNotices.size() > m_storedNoticeCount || m_jobs.size() > mostPanels)
         return;
     const auto [before, after] = splitAtRange(m_dashboardLine, m_subject.range);
     CachedHead shared;

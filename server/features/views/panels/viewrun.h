@@ -112,6 +112,7 @@ private:
     std::vector<AnnotationItem> m_annotations;
     std::ptrdiff_t m_storedAnnotationCount = 0; // they come first
     std::vector<Notice> m_annotationNotices;
+    std::size_t m_storedNoticeCount = 0; // they come first too, and each request finds its own
     std::vector<MemoryCharge> m_unsent;
     std::size_t m_asking = 0; // queries and drawings of panels under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn
