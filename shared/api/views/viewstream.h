@@ -53,6 +53,7 @@ struct ViewRequest
     std::string timezone; // empty uses the dashboard's time zone
     std::optional<std::int64_t> loadedFrom, loadedTo; // the range when the page was loaded, for variables that refresh only on load
     std::string compareWith; // replaces `timeCompare` of each time series panel: a duration such as 1d, or __previousPeriod
+    std::string rounded; // the ends of an absolute range to round like `now`: from, to or to-from
     std::string browserZone; // the browser's time zone, used if the dashboard's is `browser` or unset
     std::string weekStart; // used if the dashboard sets none: sunday or saturday; anything else means Monday
     std::map<std::string, std::vector<std::string>>
@@ -289,6 +290,7 @@ inline constexpr auto members<view::ViewRequest> = MemberList{member("from", &vi
                                                               member("to", &view::ViewRequest::to),
                                                               sparse("timezone", &view::ViewRequest::timezone),
                                                               sparse("compareWith", &view::ViewRequest::compareWith),
+                                                              sparse("rounded", &view::ViewRequest::rounded),
                                                               sparse("browserZone", &view::ViewRequest::browserZone),
                                                               member("loadedFrom", &view::ViewRequest::loadedFrom),
                                                               member("loadedTo", &view::ViewRequest::loadedTo),

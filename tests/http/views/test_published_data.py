@@ -143,6 +143,18 @@ def test_a_snapshot_of_a_pages_moment_keeps_a_panels_own_range_and_its_compariso
     assert (graph["range"], len(graph["series"])) == ({"from": page["now"] - 3_600_000, "to": page["now"]}, 2)
 
 
+def test_a_locked_range_is_rounded_as_it_was_while_it_moved(site):
+    target = {"refId": "A", "scenarioId": "csv_metric_values", "stringInput": "1,2"}  # the last value is at the end of the query's range
+    path = site.save(panel_of("table", "", interval="1m", targets=[target]))
+
+    def end_of_query(**more):
+        lines = site.api("POST", path + "/view", json={"from": "1699978405000", "to": "1700000005000", **more}).text.splitlines()
+        view = next(line["view"] for line in map(json.loads, lines) if line["kind"] == "panel")
+        return view["table"]["rows"][-1][0]["v"]
+
+    assert (end_of_query(), end_of_query(rounded="to-from")) == (1_700_000_005_000, 1_700_000_000_000)
+
+
 def test_a_legends_count_is_not_mapped_like_a_value(site):
     mapped = {"defaults": {"mappings": [{"type": "value", "options": {"2": {"text": "CRITICAL"}}}]}}
     panel = panel_of("timeseries", SERIES, fieldConfig=mapped, options={"legend": {"calcs": ["count", "max"]}})

@@ -90,6 +90,7 @@ it('a link and a snapshot have the range that the page shows', async () => {
   const { searchParams } = new URL(await link())
   const [from, to] = ['from', 'to'].map((name) => Number(searchParams.get(name)))
   assert.ok(to <= loadedBy)
+  assert.equal(searchParams.get('rounded'), 'to-from')
   await page.getByLabel('Shorten link').check()
   await page.waitForFunction(() => document.querySelector('dialog input')?.value.includes('/goto/'))
   assert.ok((await link()).startsWith(`${set.mock.url}/goto/`))

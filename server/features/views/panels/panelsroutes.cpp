@@ -25,6 +25,7 @@ ViewRequest viewInAddress(const Request &request)
     const auto text = [&](const char *name) { return request.query(name).value_or(QString()).toStdString(); };
     ViewRequest view{.from = text("from"), .to = text("to"), .timezone = text("timezone")};
     view.compareWith = text("compareWith");
+    view.rounded = text("rounded");
     const QUrlQuery query(QString::fromStdString(request.rawQuery).replace(u'+', u"%20"_s)); // browsers write a blank so
     for (const auto &[name, value] : query.queryItems(QUrl::FullyDecoded)) {
         if (name.startsWith("var-"_L1))

@@ -200,6 +200,7 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     request.timezone = json["timezone"].string();
     request.browserZone = json["browserZone"].string();
     request.compareWith = json["compareWith"].string();
+    request.rounded = json["rounded"].string();
     request.weekStart = json["weekStart"].string();
     if (json["window"].isObject())
         request.window = {std::clamp(json["window"]["width"].number(1'000), 100.0, 20'000.0), std::clamp(json["window"]["height"].number(1'000), 100.0, 20'000.0)};

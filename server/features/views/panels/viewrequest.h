@@ -69,6 +69,7 @@ struct ViewRequest
     std::vector<std::string> changedVariables;
     bool hasTimeChanged = false;
     std::string compareWith{};
+    std::string rounded{}; // names the ends of a locked range that followed the clock: `from`, `to` or both
     Millis variablesAge{0}; // in no key, because a view with older options is not shared
 };
 

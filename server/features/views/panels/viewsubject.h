@@ -47,11 +47,12 @@ struct ViewSubject
     /// Whether the range depends on the present time. A view that repeats a page's moment rounds its range as the page's view did.
     [[nodiscard]] bool isMoving() const
     {
-        return !(request.now && request.reuse) && (rawFrom.starts_with("now") || rawTo.starts_with("now"));
+        return !(request.now && request.reuse) && (rawFrom.starts_with("now") || rawTo.starts_with("now") || !request.rounded.empty());
     }
     [[nodiscard]] MovingEnds movingEnds() const
     {
-        return isMoving() ? MovingEnds{followsClock(rawFrom), followsClock(rawTo)} : MovingEnds();
+        const auto isRounded = [this](const char *end) { return request.rounded.find(end) != std::string::npos; };
+        return isMoving() ? MovingEnds{followsClock(rawFrom) || isRounded("from"), followsClock(rawTo) || isRounded("to")} : MovingEnds();
     }
     [[nodiscard]] bool isPublished() const { return terms.isPublished(); }
     /// Why a data source could not be reached. Not in views that are published, stored or mailed.

@@ -11,7 +11,7 @@
     const range = from || to ? { from: from || 'now-6h', to: to || 'now' } : { from: '', to: '' }
     const tabs = Object.fromEntries([...query].filter(([key]) => key.endsWith('dtab')))
     const body = { ...range, tabs, reveal: query.get('viewPanel') ?? query.get('panelId') ?? query.get('inspect') ?? '', ...(zone ? { timezone: zone } : {}), browserZone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...JSON.parse(stored('mdash.calendar') || '{}'), variables, window: { width: innerWidth, height: innerHeight } }
-    if (query.get('compareWith')) body.compareWith = query.get('compareWith')
+    for (const key of ['compareWith', 'rounded']) if (query.get(key)) body[key] = query.get(key)
     const orgId = Number(/[?&]orgId=(\d+)(&|$)/.exec(location.search)?.[1]) || history.state?.orgId
     const answer = fetch(`${base}api/dashboards/uid/${encodeURIComponent(uid)}/view`, {
       method: 'POST', credentials: 'same-origin', headers: { 'Content-Type': 'application/json', Accept: 'application/x-ndjson', ...(orgId && { 'X-Grafana-Org-Id': orgId }) }, body: JSON.stringify(body),

@@ -124,14 +124,14 @@ function followUrl({ session, url, change }: DashboardModel): { write(variables:
     before = choiceText()
   })
   const stop = effect(() => {
-    const { range, timezone, compareWith, variables, viewPanel } = url.value
+    const { range, timezone, compareWith, rounded, variables, viewPanel } = url.value
     const [tabs, reveal] = [readTabs(place.value.query), viewPanel ?? place.value.query.get('inspect') ?? '']
     const wanted = choiceText()
     const mayOpenSection = reveal !== revealed && untracked(() => session.dashboard.value?.sections || revealed || !findCell(session.cells.value, reveal))
     if ((wanted === before && !mayOpenSection) || ours() !== uid) return
     before = wanted
     revealed = reveal
-    untracked(() => session.open({ range, timezone, compareWith, variables, sections: { tabs, reveal } }))
+    untracked(() => session.open({ range, timezone, compareWith, rounded, variables, sections: { tabs, reveal } }))
   })
   return { write, stop }
 }

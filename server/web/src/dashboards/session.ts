@@ -19,6 +19,7 @@ export type Choice = {
   range: RangeText | null
   timezone: string | null
   compareWith?: string | undefined
+  rounded?: string | undefined
   variables: Record<string, string[]>
   sections?: Pick<ViewRequest, 'tabs' | 'reveal'>
 }
@@ -198,11 +199,11 @@ export class DashboardSession {
 
   /** What every request for this page has in common. */
   baseRequest(): ViewRequest {
-    const { range, timezone, compareWith, variables, sections } = this.#choice
+    const { range, timezone, compareWith, rounded, variables, sections } = this.#choice
     return {
       from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables, ...sections,
       ...(compareWith ? { compareWith } : {}), ...this.#times.inRequest(range, this.#around.now()), ...(this.#shown.state && { shown: this.#shown.state }),
-      ...this.rows.value, ...(this.annotations.switches.value && { annotations: this.annotations.switches.value }),
+      ...(rounded ? { rounded } : {}), ...this.rows.value, ...(this.annotations.switches.value && { annotations: this.annotations.switches.value }),
     }
   }
 

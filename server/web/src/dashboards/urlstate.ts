@@ -7,6 +7,8 @@ export type DashboardUrl = {
   timezone: string | null
   /** The earlier period that graphs also show. Empty or absent: as saved in each panel */
   compareWith?: string | undefined
+  /** The ends of a locked range that followed the clock. The server rounds them as it did then. */
+  rounded?: string | undefined
   refresh: string | null
   variables: Record<string, string[]>
   /** Panel shown alone: see findCell() */
@@ -33,6 +35,7 @@ export function readUrl(params: URLSearchParams): DashboardUrl {
     range: readWindow(params) ?? (from || to ? { from: from || 'now-6h', to: to || 'now' } : null),
     timezone: params.get('timezone') || params.get('tz'),
     compareWith: params.get('compareWith') || undefined,
+    rounded: params.get('rounded') || undefined,
     refresh: params.get('refresh'),
     variables,
     viewPanel: (params.get('viewPanel') ?? params.get('panelId'))?.replace(/^panel-(?!.*\$)/, '') || null,
@@ -53,8 +56,7 @@ function set(params: URLSearchParams, key: string, value: string | null) {
 export function writeUrl(search: string, change: UrlChange): string {
   const params = new URLSearchParams(search)
   if (change.range !== undefined) {
-    params.delete('time')
-    params.delete('time.window')
+    for (const key of ['time', 'time.window', 'rounded']) params.delete(key)
     set(params, 'from', change.range?.from ?? null)
     set(params, 'to', change.range?.to ?? null)
   }

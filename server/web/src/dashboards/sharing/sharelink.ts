@@ -1,7 +1,7 @@
 import { searchWithoutToken } from '../../api/client'
 import { tabOrganisation } from '../../api/organisation'
 import { shownTheme } from '../../app/theme'
-import { absoluteText, resolveRange } from '../time/range'
+import { absoluteText, resolveRange, type RangeText } from '../time/range'
 import type { DashboardModel } from '../dashboardmodel'
 import { panelReference } from '../panelmenu/panelactions'
 import { writeUrl } from '../urlstate'
@@ -13,6 +13,8 @@ export type LinkOptions = {
   viewPanel?: string | null
 }
 
+const movingEnds = (range: RangeText) => (['to', 'from'] as const).filter((end) => /^now[^/]*$/.test(range[end]))
+
 /** Address of what is on the screen: organisation, range, zone and every variable's value. */
 export function lockedLink(model: DashboardModel, options: LinkOptions): string {
   const variables = Object.fromEntries(model.session.variables.peek().filter((one) => one.type !== 'constant' && one.state === 'ready').map((one) => [one.name, one.current.value]))
@@ -21,6 +23,8 @@ export function lockedLink(model: DashboardModel, options: LinkOptions): string 
     ...(options.locked ? { refresh: null } : {}),
   })
   const params = new URLSearchParams(search)
+  const rounded = model.url.peek().rounded ?? (options.locked ? movingEnds(model.range.peek()).join('-') : '')
+  if (rounded) params.set('rounded', rounded)
   if (tabOrganisation()) params.set('orgId', String(tabOrganisation()))
   if (options.theme) params.set('theme', options.theme)
   else params.delete('theme')
@@ -32,7 +36,7 @@ export function shownMoment(model: DashboardModel): number {
   const [text, shown] = [model.range.peek(), model.instants.peek()]
   const now = Date.now() - (model.session.baseRequest().variablesAge ?? 0)
   const resolved = resolveRange(text, { now, zone: model.zone.peek() })
-  const moving = (['to', 'from'] as const).find((end) => /^now[^/]*$/.test(text[end]))
+  const [moving] = movingEnds(text)
   return moving && resolved ? now + shown[moving] - resolved[moving] : now
 }
 
