@@ -201,8 +201,13 @@ void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
         if (writesAlerts)
             writer.adoptAlerts();
         persistResults(rule);
-        if (const auto now = m_caches.time.now(); now && writesAlerts && rule->rule()->rule.isPaused)
+        const auto now = m_caches.time.now();
+        if (!now || !rule->rule()->rule.isPaused)
+            return;
+        if (writesAlerts)
             writer.writeAlerts(*now, [](const auto &) {});
+        else if (rule->rule()->settings.recording && rule->written() && rule->isHeld() && m_caches.shared.mayWriteSeries())
+            writer.write({.tick = *now}, [](const auto &) {}); // its series end
     });
 }
 

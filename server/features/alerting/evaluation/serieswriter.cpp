@@ -169,6 +169,12 @@ Result<std::vector<SeriesWriter::Write>> SeriesWriter::writesOf(const AlertOutco
 
 void SeriesWriter::write(const AlertOutcome &outcome, Done done)
 {
+    // A rule that was paused only briefly continues after its stale markers, because Prometheus refuses older samples.
+    if (const auto previous = m_tracked->written(); previous && previous->labels.empty() && previous->tick > outcome.tick) {
+        AlertOutcome resumed = outcome;
+        resumed.tick = previous->tick + Millis(1);
+        return write(resumed, std::move(done));
+    }
     const auto current = std::make_shared<WrittenSeries>(writtenSeriesOf(m_targetUid, outcome));
     std::vector<std::string> ended;
     if (const auto previous = m_tracked->written(); previous && previous->targetUid == m_targetUid)
