@@ -91,6 +91,15 @@ def test_a_native_histogram_is_recorded(scenario, prometheus):
     assert query(prometheus, "latency:sum")[0]["histogram"][1] == query(prometheus, "latency")[0]["histogram"][1]
 
 
+def test_the_series_of_a_paused_rule_end_until_it_is_resumed(scenario, prometheus):
+    wait_until(lambda: query(prometheus, "latency:sum"), 45, "the recorded series", 0.2)
+    [rule] = [each for each in scenario.call("GET", f"{PROVISIONING}/alert-rules") if each["title"] == "latency:sum"]
+    for is_paused in True, False:
+        scenario.call("PUT", f"{PROVISIONING}/alert-rules/{rule['uid']}", {**rule, "isPaused": is_paused})
+        wait_until(lambda paused=is_paused: bool(query(prometheus, "latency:sum")) != paused, 45, f"isPaused: {is_paused}", 0.2)
+    assert not rule_states(scenario)["latency:sum"].get("lastError")
+
+
 def test_a_failed_write_of_alerts_is_shown_and_stops_no_alert(scenario):
     assert scenario.notified("Unwritable", 1)[0]["status"] == "firing"
     wait_until(lambda: "ALERTS: failed to write" in rule_states(scenario)["Unwritable"].get("lastError", ""), 45, "the warning", 0.5)
@@ -131,6 +140,9 @@ def test_an_exported_rule_keeps_its_kind(scenario):
     rule["data"][0]["model"]["expr"] = 'vector(0) or label_replace(vector(0), "a", "b", "", "")'
     instances = scenario.call("POST", "/api/alerting/preview", {"rule": {**rule, "labels": {}, "folderUID": "ops"}})["instances"]
     assert sorted((each["labels"] for each in instances), key=len) == [{"alertname": "Off"}, {"alertname": "Off", "a": "b"}]
+    rule["data"][0]["model"]["expr"] = "latency"
+    preview = scenario.call("POST", "/api/alerting/preview", {"rule": {**rule, "labels": {}, "folderUID": "ops"}})
+    assert "native histogram is shown as 0" in preview["warning"]
 
 
 def test_a_series_that_ends_during_a_restart_gets_a_stale_marker(scenario, prometheus, node):

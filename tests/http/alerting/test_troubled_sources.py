@@ -93,6 +93,10 @@ def test_the_preview_explains_dropped_series_equal_labels_and_classic_conditions
                    "evaluator": {"type": "gt", "params": [1]}} for ref in "AB"]
     result = run("v\n5", "v", {"type": "classic_conditions", "conditions": conditions})
     assert result["health"] == "nodata" and "logic-or" in result["warning"]
+    for count in 100, 101:
+        table = "host,v" + "".join(f"\nh{number},5" for number in range(count))
+        result = run(table, "v\n0", {"type": "classic_conditions", "conditions": conditions})
+        assert ("first 100 of 101 matching series" in result.get("warning", "")) == (count > 100)
 
 
 def test_one_alert_reports_each_troubled_source_and_no_rule_is_left_out_or_resolved(scenario):

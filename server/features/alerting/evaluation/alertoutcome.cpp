@@ -24,6 +24,13 @@ using EvaluationError = AlertOutcome::EvaluationError;
 using Condition = AlertOutcome::Condition;
 using Values = PreparedExpressions::Values;
 
+constexpr std::size_t maxClassicMatches = 100;
+
+void addOutcomeNotice(AlertOutcome &outcome, const UserText &notice)
+{
+    outcome.notices = outcome.notices.isEmpty() ? notice : joinTexts({outcome.notices, notice}, u"; "_s);
+}
+
 UserText tooMany(std::size_t count)
 {
     return userText("evaluation.tooManySeries", u"%1 series: the limit for a rule is %2"_s, count, AlertOutcome::maxInstances);
@@ -155,11 +162,10 @@ Condition conditionOf(const std::optional<double> &value)
 /// The series that matched classic conditions, as `B0`, `B1`, …
 AlertValues classicMatchesOf(const std::string &refId, const std::string &matches)
 {
-    constexpr std::size_t limit = 100;
     const auto document = JsonDocument::parse(matches, {.bytes = matches.size()});
     const auto all = document ? document->root().elements() : std::vector<JsonValue>();
     AlertValues values;
-    for (std::size_t i = 0; i < std::min(all.size(), limit); ++i) {
+    for (std::size_t i = 0; i < std::min(all.size(), maxClassicMatches); ++i) {
         bool isNumber = false;
         const double value = all[i]["value"].text().toDouble(&isNumber);
         values.push_back({refId + std::to_string(i), storableLabels(readLabels(all[i]["labels"].json())),
@@ -294,7 +300,11 @@ AlertOutcome evaluateQuery(const PreparedRule &rule, TimePoint tick, const Query
     const bool mayBeEmpty = rule.settings.recording || (rule.rule.noDataState == NoDataState::Ok && rule.settings.missingEvaluations == 1);
     if (series->empty() && !mayBeEmpty)
         return {tick, {}, withoutData(rule, data), {}, noticesOf(data, {})};
-    return {tick, *std::move(series), {}, {}, noticesOf(data, {})};
+    AlertOutcome outcome{tick, *std::move(series), {}, {}, noticesOf(data, {})};
+    if (!rule.settings.recording && std::ranges::any_of(data.at(refId).frames, isNativeHistogram))
+        addOutcomeNotice(outcome, userText("evaluation.histogramValue",
+                                           u"the value of a native histogram is shown as 0: use histogram_count or histogram_quantile"_s));
+    return outcome;
 }
 
 bool hasNativeHistogram(const QueryResults::value_type &result)
@@ -344,7 +354,14 @@ AlertOutcome evaluateCondition(const PreparedRule &rule, TimePoint tick, const Q
             tick, {}, evaluationErrorOf(rule, condition, userText("evaluation.condition", u"condition %1"_s, condition), series.error())};
     if (series->empty())
         return {tick, {}, withoutData(rule, data), {}, noticesOf(data, values)};
-    return {tick, *std::move(series), {}, {}, noticesOf(data, values)};
+    AlertOutcome outcome{tick, *std::move(series), {}, {}, noticesOf(data, values)};
+    if (outcome.series.front().values.size() < maxClassicMatches)
+        return outcome;
+    const std::string &matches = evaluated->second->customJson;
+    if (const auto all = JsonDocument::parse(matches, {.bytes = matches.size()}); all && all->root().size() > maxClassicMatches)
+        addOutcomeNotice(outcome, userText("evaluation.classicMatchesCut", u"$values has only the first %1 of %2 matching series"_s,
+                                           maxClassicMatches, all->root().size()));
+    return outcome;
 }
 
 } // namespace
