@@ -13,6 +13,8 @@
 #include "features/datasources/queries/sql/sqlrows.h"
 
 #include <QRegularExpression>
+#include <ranges>
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -138,7 +140,8 @@ Result<JsonDocument> clickHouseResult(const EgressResponse &response)
     return responseFailure(clickHouse, response);
 }
 
-Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, const std::string &serverZone, const QTimeZone &zoneOfDays)
+Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, const std::string &serverZone, const QTimeZone &zoneOfDays,
+                              std::vector<QString> *types = nullptr)
 {
     constexpr std::size_t maxRows = 1'000'000;
     const JsonDocument result = TRY(clickHouseResult(response));
@@ -147,6 +150,8 @@ Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, co
     for (const JsonValue &column : result.root()["meta"].elements()) {
         const ClickHouseColumn read = TRY(clickHouseColumn(column["type"].text(), serverZone, zoneOfDays));
         columns.push_back(read);
+        if (types)
+            types->push_back(column["type"].text());
         rows.addColumn(column["name"].string(), columns.back().type);
     }
     for (const JsonValue &row : result.root()["data"].elements()) {
@@ -161,6 +166,39 @@ Result<Frame> clickHouseTable(const EgressResponse &response, bool keepsText, co
         }
     }
     return rows.takeTable();
+}
+
+bool hasRepeatedHour(const Column &times, const QTimeZone &zone)
+{
+    constexpr qint64 hour = 3'600'000;
+    const auto offsetAt = [&zone](qint64 time) { return zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(time, Qt::UTC)); };
+    std::set<qint64> hours;
+    for (std::size_t row = 0; row < times.size(); ++row) {
+        if (!times.isNull(row))
+            hours.insert(times.times()[row] / hour * hour);
+    }
+    return std::ranges::any_of(hours, [&](qint64 start) { return offsetAt(start - hour) > offsetAt(start + hour); });
+}
+
+/// What a result that was written without the node's settings may have lost.
+std::vector<Notice> doubtsOfClickHouseTable(const Frame &table, const std::vector<QString> &types, const std::string &serverZone)
+{
+    std::vector<Notice> notices;
+    for (std::size_t i = 0; i < std::min(types.size(), table.fields.size()); ++i) {
+        const Field &field = table.fields[i];
+        const auto isNull = [&field](std::size_t row) { return field.values.isNull(row); };
+        if (types[i].contains("Float"_L1) && std::ranges::any_of(std::views::iota(std::size_t(0), table.rows()), isNull))
+            notices.push_back({"info", userText("clickhouse.nullMayBeNaN",
+                                                u"%1: an empty value may be NaN or infinite, which this server returns as null."_s,
+                                                field.name)});
+        const auto column = clickHouseColumn(types[i], serverZone, QTimeZone::utc());
+        if (column && column->zone && field.type() == FieldType::Time && hasRepeatedHour(field.values, *column->zone))
+            notices.push_back(
+                {"info", userText("clickhouse.repeatedHour",
+                                  u"%1: times at the end of summer time may be an hour off. Convert them to UTC with toTimeZone()."_s,
+                                  field.name)});
+    }
+    return notices;
 }
 
 struct ClickHouseCall
@@ -199,9 +237,20 @@ struct ClickHouseCall
                     if (zone.rows() != 1 || zone.fields.front().type() != FieldType::String)
                         return upstreamFailure(clickHouse, response.status);
                     return QueryStep(get(sql), [*this, name = zone.fields.front().values.strings().front()](const EgressResponse &result) {
-                        return clickHouseTable(result, keepsText, name, zoneOfDays).and_then(finish);
+                        return framesWithDoubts(result, name);
                     });
                 }};
+    }
+
+    [[nodiscard]] Result<Frames> framesWithDoubts(const EgressResponse &response, const std::string &serverZone) const
+    {
+        std::vector<QString> types;
+        Frame table = TRY(clickHouseTable(response, keepsText, serverZone, zoneOfDays, &types));
+        const std::vector<Notice> doubts = doubtsOfClickHouseTable(table, types, serverZone);
+        Frames frames = TRY(finish(std::move(table))); // it takes a notice of the table for a cut
+        if (!frames.empty())
+            std::ranges::copy(doubts, std::back_inserter(frames.front().meta.notices));
+        return frames;
     }
 
     [[nodiscard]] EgressRequest get(const std::string &statement) const
