@@ -4,7 +4,9 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/datasources/queries/cloudwatch/metrictarget.h"
+#include "features/datasources/queries/completeness.h"
 #include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 #include "features/datasources/queries/sql/sqlrows.h"
 #include "panels/upgrade/jsontree.h"
 
@@ -99,7 +101,10 @@ QueryStep listAwsNamespaces(const CloudWatchClient &client, const FormText &form
         for (const AwsElement *metric : awsMembers(pages, "Metrics"))
             names.insert((*metric)["Namespace"].text);
         names.erase("");
-        return optionsFrame({names.begin(), names.end()});
+        Frames frames = optionsFrame({names.begin(), names.end()});
+        if (isCut)
+            addWarning(frames, missingDataNotice(u"NextToken"_s));
+        return frames;
     };
     return client.call("ListMetrics", form, read, maxPages);
 }

@@ -6,7 +6,7 @@ import type { QueryLanguage } from './language'
 
 // Each topic is a type of variable query.
 const REGION = text('region', msg('sigv4.region'), { topic: 'regions', defaultValue: 'default' })
-const NAMESPACE = text('namespace', msg('query.namespace'), { topic: 'namespaces', example: 'AWS/EC2' })
+const NAMESPACE = text('namespace', msg('query.namespace'), { topic: 'namespaces', example: 'AWS/EC2', help: msg('query.namespaceHelp') })
 const METRIC = text('metricName', msg('query.metric'), { topic: 'metrics' })
 const STATISTIC = text('statistic', msg('query.statistic'), { topic: 'statistics', defaultValue: 'Average' })
 const PERIOD = text('period', msg('query.period'), { example: '300' })
