@@ -225,6 +225,21 @@ describe('a stored dashboard', () => {
     await checkAppearance('json')
   })
 
+  it('keeps the digits of long integers', async () => {
+    const numbers = '"fieldConfig":{"defaults":{"max":9007199254740993}},"ids":[-7340982211456700021,"7340982211456700021"]'
+    const panel = `${JSON.stringify(note(1, 'One')).slice(0, -1)},${numbers}}`
+    const data = Buffer.from(`{"dashboard":{"uid":"long","title":"Long","schemaVersion":39,"panels":[${panel}]}}`)
+    await page.request.post(`${node.url}/api/dashboards/db`, { data, headers: { 'Content-Type': 'application/json' } })
+    await edit('long')
+    await retitle('One', 'Renamed')
+    await page.locator('[data-draft="kept"]').waitFor()
+    await page.reload()
+    await save()
+    const text = await (await page.request.get(`${node.url}/api/dashboards/uid/long`)).text()
+    for (const part of ['"Renamed"', '"max":9007199254740993', '[-7340982211456700021,"7340982211456700021"]'])
+      assert.ok(text.includes(part), text)
+  })
+
   it('merges the draft of a closed tab with changes that another user saved', async () => {
     const other = await page.context().newPage()
     await edit('both', { panels: [note(1, 'One'), note(2, 'Two', 12)] })

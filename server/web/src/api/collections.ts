@@ -1,6 +1,7 @@
 // Playlists, library panels, snapshots and public dashboards.
 import { request, withQuery } from './client'
 import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
+import { requestExact } from './exactjson'
 import { countedList, mapResult, sendWrite, PAGE_SIZE, plainList, type PageLoader } from './lists'
 
 const item = object({ type: string, value: string })
@@ -39,12 +40,13 @@ const libraryPage = object({ result: object({ totalCount: number, elements: arra
 
 export const listLibraryPanels: PageLoader<LibraryPanel> = async ({ query, page }, signal) => {
   const path = withQuery('api/library-elements', { kind: PANEL_KIND, searchString: query, page, perPage: PAGE_SIZE })
-  return mapResult(await request(path, libraryPage, { signal }), ({ result }) => ({ rows: result.elements, total: result.totalCount }))
+  const response = await requestExact(path, libraryPage, { signal })
+  return mapResult(response, ({ result }) => ({ rows: result.elements, total: result.totalCount }))
 }
 export const libraryPanelsIn = (folderFilterUIDs: string[]) =>
-  request(withQuery('api/library-elements', { folderFilterUIDs, perPage: 5000 }), libraryPage)
+  requestExact(withQuery('api/library-elements', { folderFilterUIDs, perPage: 5000 }), libraryPage)
 export const getLibraryPanel = async (uid: string, signal: AbortSignal) =>
-  mapResult(await request(libraryPath(uid), object({ result: libraryPanel }), { signal }), ({ result }) => result)
+  mapResult(await requestExact(libraryPath(uid), object({ result: libraryPanel }), { signal }), ({ result }) => result)
 export const connectionsOf = async (uid: string) =>
   mapResult(
     await request(`${libraryPath(uid)}/connections`, object({ result: array(connection) }), { patient: false }),

@@ -1,6 +1,7 @@
 // Stored dashboards. What is drawn of them comes by the view stream.
 import { request } from './client'
 import { ignored, number, object, record, string, unknown, withDefault, type Decoded, refined } from './decode'
+import { requestExact } from './exactjson'
 import * as Api from '../../generated/decoders'
 import type { Result } from './result'
 
@@ -13,9 +14,11 @@ export type Saved = Decoded<typeof savedDecoder>
 
 const path = (uid: string): string => `api/dashboards/uid/${encodeURIComponent(uid)}`
 
-export const getDashboard = (uid: string, signal?: AbortSignal): Promise<Result<StoredDashboard>> => request(path(uid), storedDecoder, signal ? { signal } : {})
+export const getDashboard = (uid: string, signal?: AbortSignal): Promise<Result<StoredDashboard>> =>
+  requestExact(path(uid), storedDecoder, { signal })
 /** `stored`: in whichever schema it has; one of schema v2 says its `apiVersion`. */
-export const getDashboardAs = (uid: string, apiVersion: 'stored' | 'v1' | 'v2'): Promise<Result<StoredDashboard>> => request(`${path(uid)}?apiVersion=${apiVersion}`, storedDecoder)
+export const getDashboardAs = (uid: string, apiVersion: 'stored' | 'v1' | 'v2'): Promise<Result<StoredDashboard>> =>
+  requestExact(`${path(uid)}?apiVersion=${apiVersion}`, storedDecoder)
 export const deleteDashboard = (uid: string): Promise<Result<null>> => request(path(uid), ignored, { method: 'DELETE' })
 
 export type SaveOptions = { folderUid?: string; message?: string; overwrite?: boolean }
@@ -32,7 +35,7 @@ const conversionDecoder = refined(Api.DashboardConversion, { dashboard: record(u
 export type Conversion = Decoded<typeof conversionDecoder>
 /** `dashboard`: any form, or the text of a JSON or YAML file. */
 export const convertDashboard = (dashboard: unknown, to: 'classic' | 'upgraded' | 'v2' | 'stored'): Promise<Result<Conversion>> =>
-  request('api/dashboards/convert', conversionDecoder, { method: 'POST', body: { dashboard, to } })
+  requestExact('api/dashboards/convert', conversionDecoder, { method: 'POST', body: { dashboard, to } })
 
 export type ImportInput = { name: string; type: string; pluginId: string; value: string }
 export const importDashboard = (dashboard: Record<string, unknown>, inputs: ImportInput[], folderUid: string, overwrite: boolean): Promise<Result<Decoded<typeof importedDecoder>>> =>

@@ -1,4 +1,6 @@
 // Copies a panel between dashboards, together with the variables that it uses.
+import { withLongNumbersMarked } from '../api/exactjson'
+import { indentedJson } from '../api/longnumbers'
 import { keep, kept } from '../app/kept'
 import { user } from '../app/session'
 import { copyText } from '../ui/clipboard'
@@ -24,7 +26,7 @@ export function copyPanel(draft: DashboardDraft, name: string): void {
   const needed = new Set<JsonObject>([panel])
   for (const part of needed) for (const variable of all) if (usesVariable(part, textAt(variable, 'name'))) needed.add(variable)
   keep(storageKey(), JSON.stringify({ panel, variables: all.filter((variable) => needed.has(variable)) }))
-  void copyText(JSON.stringify(panel, null, 2))
+  void copyText(indentedJson(JSON.stringify(panel)))
   toast(t('edit.copied', panelTitle(draft, name)))
 }
 
@@ -39,7 +41,7 @@ export async function copyStoredPanel(uid: string, key: string): Promise<void> {
 /** Returns the panel last copied in this browser, or the panel parsed from the JSON in `text`. */
 export function copiedPanel(text?: string): CopiedPanel | undefined {
   const last = parseJson(kept(storageKey()) ?? '')
-  const panel = text === undefined ? objectAt(last, 'panel') : objectAt(parseJson(text))
+  const panel = text === undefined ? objectAt(last, 'panel') : objectAt(parseJson(withLongNumbersMarked(text)))
   if (panel['type'] === 'row' || !(textAt(panel, 'type') || textAt(panel, 'libraryPanel.uid'))) return undefined
   return { panel, variables: isDeepEqual(panel, objectAt(last, 'panel')) ? objectsAt(last, 'variables') : [] }
 }

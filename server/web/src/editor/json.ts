@@ -46,10 +46,10 @@ function replaceAt(root: Json | undefined, [step, ...rest]: readonly (string | n
 export const withValue = <Root extends Json>(root: Root, path: Path, value: Json | undefined): Root =>
   valueAt(root, path) === value ? root : (replaceAt(root, stepsOf(path), value) as Root)
 
-/** Numbers and booleans are converted to strings. Any other non-string value gives an empty string. */
+/** Numbers, also those of exactjson.ts, and booleans are converted to strings. Any other non-string value gives an empty string. */
 export function textAt(root: Json | undefined, path: Path = ''): string {
   const value = valueAt(root, path)
-  return value === undefined || typeof value === 'object' ? '' : String(value)
+  return value === undefined || typeof value === 'object' ? '' : String(value).replace(/^\uFDD0/, '')
 }
 
 export function listAt(root: Json | undefined, path: Path = ''): Json[] {

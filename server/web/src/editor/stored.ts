@@ -3,6 +3,7 @@ import * as Api from '../../generated/decoders'
 import { request, withQuery } from '../api/client'
 import { convertDashboard } from '../api/dashboards'
 import { array, ignored, number, object, record, string, withDefault, type Decoded, type Decoder, refined } from '../api/decode'
+import { requestExact } from '../api/exactjson'
 import { fail, ok, type Result } from '../api/result'
 import { organisationId } from '../app/session'
 import { typeWords } from '../dashboards/paneltype'
@@ -81,9 +82,9 @@ export async function upgradePanel(panel: JsonObject, schemaVersion = STABLE_SCH
 /** Loads the dashboard in the schema in which it is stored. */
 export async function loadStored(uid: string, signal?: AbortSignal): Promise<Result<Stored>> {
   const options = signal ? { signal } : {}
-  let response = await request(pathOf(uid), storedDecoder, options)
+  let response = await requestExact(pathOf(uid), storedDecoder, options)
   if (response.ok && response.value.meta.storedVersion.startsWith('v2'))
-    response = await request(`${pathOf(uid)}?apiVersion=v2`, storedDecoder, options)
+    response = await requestExact(`${pathOf(uid)}?apiVersion=v2`, storedDecoder, options)
   if (!response.ok) return response
   const { dashboard, meta } = response.value
   const asStored = withoutIdentity(dashboard)
@@ -115,7 +116,7 @@ export const listVersions = (uid: string, limit: number, signal?: AbortSignal): 
   request(withQuery(`${pathOf(uid)}/versions`, { limit }), array(versionDecoder), signal && { signal })
 
 export async function loadVersion(uid: string, version: number, asV2: boolean, signal: AbortSignal): Promise<Result<JsonObject>> {
-  const response = await request(
+  const response = await requestExact(
     withQuery(`${pathOf(uid)}/versions/${version}`, { apiVersion: asV2 ? 'v2' : '' }),
     object({ data: jsonObject }),
     { signal },

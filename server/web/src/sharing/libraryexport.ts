@@ -1,5 +1,5 @@
-import { request } from '../api/client'
 import { isRecord, number, object, string, unknown } from '../api/decode'
+import { requestExact } from '../api/exactjson'
 import { ok, type Result } from '../api/result'
 
 const elementDecoder = object({ result: object({ uid: string, name: string, kind: number, model: unknown }) })
@@ -15,7 +15,7 @@ function libraryUids(container: unknown): string[] {
 export async function withLibraryPanels(dashboard: Record<string, unknown>): Promise<Result<Record<string, unknown>>> {
   const paths = [...new Set(libraryUids(dashboard))].map((uid) => `api/library-elements/${encodeURIComponent(uid)}`)
   const elements = new Map<string, unknown>()
-  for (const response of await Promise.all(paths.map((path) => request(path, elementDecoder)))) {
+  for (const response of await Promise.all(paths.map((path) => requestExact(path, elementDecoder)))) {
     if (response.ok) elements.set(response.value.result.uid, response.value.result)
     else if (response.error.status !== 404 && response.error.status !== 403) return response
   }

@@ -1,4 +1,5 @@
 import { getDashboardAs } from '../../api/dashboards'
+import { indentedJson } from '../../api/longnumbers'
 import { errorSentence } from '../../ui/errors'
 import { toast } from '../../ui/toast'
 import { download } from './download'
@@ -12,7 +13,7 @@ export function downloadDashboard(dashboard: Record<string, unknown>): void {
   const file = String(apiVersion).includes('/v2')
     ? { apiVersion, kind: 'Dashboard', metadata: { name: uid }, spec }
     : { ...dashboard, id: null, derivedFrom: undefined }
-  download(new Blob([JSON.stringify(file, null, 2), '\n'], { type: 'application/json' }), String(dashboard['title']), 'json')
+  download(new Blob([indentedJson(JSON.stringify(file)), '\n'], { type: 'application/json' }), String(dashboard['title']), 'json')
 }
 
 /** Downloads the stored dashboard as a file. */

@@ -1,4 +1,5 @@
 // Validates dashboard JSON. Fields not listed here may have any value, and null is treated as absent.
+import { isLongNumber } from '../../api/exactjson'
 import { t } from '../../ui/i18n'
 import { isObject, listAt, objectAt, objectsAt, textAt, valueAt, type Json, type JsonObject } from '../json'
 import { isV2 } from './dashboarddraft'
@@ -27,7 +28,7 @@ const flag = rule(
   () => t('edit.schemaFlag'),
 )
 const number = rule(
-  (value) => typeof value === 'number',
+  (value) => typeof value === 'number' || isLongNumber(value),
   () => t('edit.schemaNumber'),
 )
 const between = (min: number, max: number): Rule =>

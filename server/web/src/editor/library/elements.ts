@@ -1,6 +1,7 @@
 // API calls for library panels.
-import { request, withQuery } from '../../api/client'
+import { withQuery, type RequestOptions } from '../../api/client'
 import { array, number, object, string, withDefault, type Decoded } from '../../api/decode'
+import { requestExact } from '../../api/exactjson'
 import { ok, type Result } from '../../api/result'
 import type { JsonObject } from '../json'
 import { jsonObject } from '../stored'
@@ -26,8 +27,8 @@ export const referenceTo = ({ uid, name, model }: LibraryPanel): JsonObject => (
   libraryPanel: { uid, name },
 })
 
-async function element(path: string, options?: Parameters<typeof request>[2]): Promise<Result<LibraryPanel>> {
-  const response = await request(path, object({ result: elementDecoder }), options)
+async function element(path: string, options?: RequestOptions): Promise<Result<LibraryPanel>> {
+  const response = await requestExact(path, object({ result: elementDecoder }), options)
   return response.ok ? ok(response.value.result) : response
 }
 
@@ -35,7 +36,7 @@ export const loadLibraryPanel = (uid: string): Promise<Result<LibraryPanel>> => 
 export const createLibraryPanel = (name: string, folderUid: string, panel: JsonObject): Promise<Result<LibraryPanel>> =>
   element(PATH, { method: 'POST', body: { name, folderUid, kind: PANEL_KIND, model: modelOf(panel) } })
 export const findLibraryPanels = (searchString: string, signal: AbortSignal): Promise<Result<Decoded<typeof pageDecoder>>> =>
-  request(withQuery(PATH, { searchString, kind: PANEL_KIND, perPage: 20 }), pageDecoder, { signal })
+  requestExact(withQuery(PATH, { searchString, kind: PANEL_KIND, perPage: 20 }), pageDecoder, { signal })
 
 export const saveLibraryPanel = ({ uid, version, model }: LibraryPanel): Promise<Result<LibraryPanel>> =>
   element(`${PATH}/${encodeURIComponent(uid)}`, { method: 'PATCH', body: { kind: PANEL_KIND, version, model } })

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { parseExact } from '../../api/exactjson'
+import { indentedJson } from '../../api/longnumbers'
 import type { Result } from '../../api/result'
 import { CodeField } from '../../queries/codefield'
 import type { Editing } from '../../queries/form/settingfields'
@@ -14,7 +16,7 @@ import codeIcon from 'icon:code'
 async function readPanel(text: string): Promise<Result<JsonObject>> {
   let panel: unknown
   try {
-    panel = JSON.parse(text)
+    panel = parseExact(text)
   } catch (problem) {
     return validationFailure(t('edit.noJson', (problem as Error).message))
   }
@@ -29,7 +31,7 @@ export function PanelJson({ value: { id, gridPos, ...panel }, onValue }: Editing
   const title = t('option.panelJson')
   return (
     <>
-      <Button small icon={codeIcon} name={title} onClick={() => setText(JSON.stringify(panel, null, 2))} />
+      <Button small icon={codeIcon} name={title} onClick={() => setText(indentedJson(JSON.stringify(panel)))} />
       {text !== undefined && (
         <FormDialog
           title={title}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { msg, t } from '../../ui/i18n'
 import type { Change } from '../document/changes'
-import type { Json } from '../json'
+import { textAt, type Json } from '../json'
 
 const VERBS = {
   added: ['ok', msg('edit.added')],
@@ -15,7 +15,7 @@ const MAX_VALUE_LENGTH = 2000
 const MAX_EXPANDED = 6
 
 export function valueText(value: Json | undefined): string {
-  const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value ?? null)
+  const text = textAt(value) || JSON.stringify(value ?? null).replace(/"\uFDD0([-.\d]+)"/g, '$1')
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
 }
 

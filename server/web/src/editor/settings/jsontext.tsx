@@ -1,6 +1,8 @@
 // Edits the draft as JSON. Valid JSON replaces the draft, and invalid JSON changes nothing.
 import type { JSX } from 'preact'
 import { useMemo, useRef, useState } from 'preact/hooks'
+import { parseExact } from '../../api/exactjson'
+import { indentedJson } from '../../api/longnumbers'
 import { fail, ok, type Result } from '../../api/result'
 import { CodeField } from '../../queries/codefield'
 import { Button } from '../../ui/button'
@@ -26,7 +28,7 @@ const isOlderDialect = (json: JsonObject): boolean =>
 async function read(text: string, known: Set<string>): Promise<Result<JsonObject, string[]>> {
   let parsed: unknown
   try {
-    parsed = JSON.parse(text)
+    parsed = parseExact(text)
   } catch (problem) {
     return fail([t('edit.noJson', (problem as Error).message)])
   }
@@ -45,7 +47,7 @@ export function JsonText(): JSX.Element {
   const known = useMemo(() => new Set(schemaProblems(stored.json).map(withoutIndexes)), [stored])
   const [typed, setTyped] = useState<{ text: string; means: JsonObject; problems: string[] }>()
   const newest = useRef('')
-  const { text, problems } = typed?.means === json ? typed : { text: JSON.stringify(json, null, 2), problems: [] }
+  const { text, problems } = typed?.means === json ? typed : { text: indentedJson(JSON.stringify(json)), problems: [] }
   const onChange = async (next: string): Promise<void> => {
     newest.current = next
     setTyped({ text: next, means: json, problems })

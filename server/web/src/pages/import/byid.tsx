@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { request } from '../../api/client'
 import { object, record, unknown } from '../../api/decode'
+import { requestExact } from '../../api/exactjson'
+import { indentedJson } from '../../api/longnumbers'
 import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
@@ -19,9 +20,9 @@ export function ImportById({ onLoaded }: { onLoaded: (json: string) => void }): 
     const id = idIn(typed)
     if (!id) return setState({ error: t('import.idExpected') })
     setState({ busy: true })
-    const response = await request(`api/gnet/dashboards/${id}`, object({ json: record(unknown) }), { patient: false })
+    const response = await requestExact(`api/gnet/dashboards/${id}`, object({ json: record(unknown) }), { patient: false })
     if (response.ok) {
-      onLoaded(JSON.stringify(response.value.json, null, 2))
+      onLoaded(indentedJson(JSON.stringify(response.value.json)))
       return setState({})
     }
     // The server's own message describes the response from grafana.com.

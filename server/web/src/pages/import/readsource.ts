@@ -1,5 +1,6 @@
 import { convertDashboard } from '../../api/dashboards'
 import { isRecord } from '../../api/decode'
+import { parseExact } from '../../api/exactjson'
 import { errorSentence } from '../../ui/errors'
 import { isReadError, reportOn, type Capabilities, type ReadError, type Report } from './capability'
 
@@ -27,7 +28,7 @@ async function readOnServer(source: unknown, capabilities: Capabilities | undefi
 export async function readSource(source: string, capabilities: Capabilities | undefined): Promise<Report | ReadError> {
   let parsed: unknown
   try {
-    parsed = JSON.parse(source.trim())
+    parsed = parseExact(source.trim())
   } catch (problem) {
     return /^\s*[{[]/.test(source)
       ? { problem: 'notJson', detail: problem instanceof Error ? problem.message : String(problem) }

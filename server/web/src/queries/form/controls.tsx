@@ -1,6 +1,7 @@
 // Controls for single-value settings.
 import type { JSX } from 'preact'
 import { useId, useState } from 'preact/hooks'
+import { parseExact } from '../../api/exactjson'
 import { listAt, textAt, type Json } from '../../editor/json'
 import { ListField, ParsedField, PickField, plainChoices } from '../../pages/alerting/forms/fields'
 import type { ChoiceProps } from '../../ui/choiceprops'
@@ -77,7 +78,8 @@ export function NumberControl({ setting, label, value, onValue }: ControlProps):
   const [min, max] = setting.bounds ?? [-Number.MAX_VALUE, Number.MAX_VALUE]
   const parse = (typed: string): Json | undefined => {
     const read = parseNumber(typed) ?? NaN
-    return typed === '' ? null : read >= min && read <= max ? read : undefined
+    const exact = /^-?[1-9]\d*$/.test(typed) && Number.isFinite(read) ? (parseExact(typed) as Json) : read
+    return typed === '' ? null : read >= min && read <= max ? exact : undefined
   }
   return (
     <ParsedField<Json>

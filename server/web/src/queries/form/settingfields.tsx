@@ -27,7 +27,7 @@ function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Elem
   // Sort on blur, because a row would jump while its number is being typed.
   const sortWhenLeft = (event: FocusEvent): void => {
     if (typeof order !== 'object' || rows.box.current?.contains(event.relatedTarget as Node | null)) return
-    const rank = (element: Json): number => Number(valueAt(element, order.by) ?? -Number.MAX_VALUE)
+    const rank = (element: Json): number => Number(textAt(element, order.by) || -Number.MAX_VALUE)
     const sorted = elements.toSorted((a, b) => rank(a) - rank(b))
     if (!isDeepEqual(sorted, elements)) onValue(sorted)
   }

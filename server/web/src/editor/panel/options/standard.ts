@@ -17,7 +17,7 @@ import {
 } from '../../../queries/form/setting'
 import { RESOLUTION } from '../../../queries/resolution'
 import { msg, type PlainId } from '../../../ui/i18n'
-import { objectAt, valueAt } from '../../json'
+import { objectAt, textAt, valueAt } from '../../json'
 import type { Section } from './declaration'
 import { MAPPINGS } from './mappings'
 
@@ -155,7 +155,7 @@ const STEPS = list(
       msg('option.addThreshold'),
       (steps) => ({
         color: 'orange',
-        value: steps.length > 0 ? Math.max(...steps.map((step) => Number(valueAt(step, 'value')) || 0)) + 10 : null,
+        value: steps.length > 0 ? Math.max(...steps.map((step) => Number(textAt(step, 'value')) || 0)) + 10 : null,
       }),
     ],
     help: msg('optionHelp.thresholds'),
