@@ -1600,6 +1600,8 @@ qtTrId("alerting.policyTree");
 qtTrId("gallery.traces");
 //% "Namespace"
 qtTrId("query.namespace");
+//% "In an account with more than 10,000 metrics, the list may lack your own namespaces. You can still type them."
+qtTrId("query.namespaceHelp");
 //% "Statistic"
 qtTrId("query.statistic");
 //% "Period"

@@ -15,6 +15,8 @@ The steps of the plugin's browser half:
 - Without effect here: converting queries of version 3, because that keeps rawSql and format, which are all that we run.
 - Without effect here: pointing a span's link at another trace, because it only changes the plugin's own links.
 """
+import json
+
 import pytest
 from mockservices.httpmock import HttpMock
 from sourceservers.largesources import OldClickHouse, current_clickhouse
@@ -112,3 +114,17 @@ def test_an_old_server_and_a_read_only_account_give_the_same_times(node):
                 "a": [BEGIN], "b": [BEGIN], "n": [5]}
             assert "Syntax error" in source.query(rawSql="SELECT 1 1")["error"]
         assert "credentials" in client(node, old, "wrong", username="reader").health()
+
+
+@pytest.mark.parametrize("kind, value, notice", [
+    ("Float64", None, "may be NaN"), ("Float64", 1, None), ("Nullable(Int8)", None, None),
+    ("DateTime", "2023-10-29 02:30:00", "an hour off"), ("DateTime", "2023-10-29 01:59:59", None),
+    ("DateTime", "2023-10-29 03:00:00", None), ("DateTime('UTC')", "2023-10-29 00:30:00", None)])
+def test_a_server_that_refuses_the_settings_gets_a_notice_for_an_ambiguous_value(node, kind, value, notice):
+    def table(of, cell):
+        return 200, json.dumps({"meta": [{"name": "v", "type": of}], "data": [[cell]]})
+
+    responses = iter([(500, "Code: 164. Cannot modify 'readonly' setting"), table("String", "Europe/Berlin"), table(kind, value)])
+    with HttpMock(lambda _: next(responses)) as old:
+        [frame] = client(node, old).query(rawSql="SELECT v", format=1)["frames"]
+    assert [notice in each["text"] for each in frame["schema"]["meta"].get("notices", [])] == ([True] if notice else [])

@@ -213,6 +213,13 @@ def test_metrics_count_an_omitted_value_as_zero_and_rules_need_all_of_them(scrip
     assert "too many series" in str(scripted.source.alerts(**model))
 
 
+def test_a_panel_says_that_it_omits_exemplars(scripted):
+    for exemplars in [], [{"value": 1, "timestampMs": "1000"}]:
+        scripted.body = {"series": [each | {"exemplars": exemplars} for each in METRICS["series"]]}
+        view = scripted.source.view({"query": "{} | rate()", "exemplars": len(exemplars)})
+        assert ("exemplars, which are not drawn" in str(view.get("notices"))) == bool(exemplars)
+
+
 def test_the_service_graph_comes_from_prometheus(node, scripted):
     assert "serviceMap" in scripted.source.query(queryType="serviceMap")["error"]
     with HttpMock(service_graph_metrics) as metrics:

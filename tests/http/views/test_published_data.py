@@ -148,8 +148,7 @@ def test_a_locked_range_is_rounded_as_it_was_while_it_moved(site):
     path = site.save(panel_of("table", "", interval="1m", targets=[target]))
 
     def end_of_query(**more):
-        lines = site.api("POST", path + "/view", json={"from": "1699978405000", "to": "1700000005000", **more}).text.splitlines()
-        view = next(line["view"] for line in map(json.loads, lines) if line["kind"] == "panel")
+        view = view_in(site.api("POST", path + "/view", json={"from": "1699978405000", "to": "1700000005000", **more}).text)
         return view["table"]["rows"][-1][0]["v"]
 
     assert (end_of_query(), end_of_query(rounded="to-from")) == (1_700_000_005_000, 1_700_000_000_000)

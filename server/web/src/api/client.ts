@@ -100,7 +100,7 @@ async function once(path: string, options: RequestOptions): Promise<Result<Respo
   try {
     const response = await fetch(basePath() + path.replace(/^\//, ''), {
       method: options.method ?? 'GET', headers, credentials: 'same-origin', redirect: 'follow',
-      ...(options.body === undefined ? {} : { body: JSON.stringify(options.body) }),
+      ...(options.body === undefined ? {} : { body: JSON.stringify(options.body).replace(/"\uFDD0([-.\d]+)"/g, '$1') }), // exactjson.ts
       ...(options.signal ? { signal: options.signal } : {}),
     })
     noteAnswer(response, performance.now() - began, Date.now())

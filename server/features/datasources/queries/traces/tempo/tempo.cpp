@@ -122,6 +122,11 @@ Result<QueryStep> tempoSearch(const SourceQuery &asked, const std::string &trace
         });
 }
 
+bool hasTempoExemplars(const JsonValue &series)
+{
+    return series["exemplars"].size() > 0;
+}
+
 Result<QueryStep> tempoMetrics(const SourceQuery &asked, const std::string &traceQl, ModelReader &reader)
 {
     const auto &[source, query, settings, model] = asked;
@@ -132,6 +137,9 @@ Result<QueryStep> tempoMetrics(const SourceQuery &asked, const std::string &trac
     return askTempo(source, isInstant ? "api/metrics/query" : "api/metrics/query_range", form,
                     [isInstant, traceQl, own = query](const JsonValue &root) {
                         Frames frames = tempoSeries(root["series"], own, isInstant);
+                        if (own.appliesFormat && std::ranges::any_of(root["series"].elements(), hasTempoExemplars))
+                            frames.front().meta.notices.push_back(
+                                {"info", userText("tempo.exemplars", u"Tempo has returned exemplars, which are not drawn."_s)});
                         signFrames(frames, own.refId, traceQl);
                         return frames;
                     });
