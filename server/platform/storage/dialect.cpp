@@ -37,6 +37,7 @@ constexpr std::array braced = {
            "BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY"_L1}},
     Token{"ownid"_L1, {""_L1, "OVERRIDING SYSTEM VALUE"_L1, ""_L1}}, // after the columns of an INSERT that sets a {serial} one
     Token{"forupdate"_L1, {""_L1, "FOR UPDATE"_L1, "FOR UPDATE"_L1}},
+    Token{"unindexed"_L1, {"+"_L1, ""_L1, ""_L1}},
     Token{"skiplocked"_L1, {""_L1, "SKIP LOCKED"_L1, "SKIP LOCKED"_L1}},
 };
 

@@ -72,6 +72,17 @@ Result<void> appendRequestedChanges(StateChangeList &list, const std::vector<Pas
     return {};
 }
 
+/// The rules whose state changes the caller may read. Empty for all rules, and for more than a statement can name.
+Result<QStringList> readableRuleUids(const Principal &caller, AlertStatesService &states)
+{
+    constexpr std::size_t maxParameters = 30'000;
+    if (caller.role == OrgRole::Admin)
+        return QStringList();
+    const ReadableAlerts readable = TRY(states.readableOnDashboard(caller, {})); // without a dashboard, all rules
+    const auto uids = readable.uids.value_or(std::set<QString>());
+    return uids.size() > maxParameters ? QStringList() : QStringList(uids.begin(), uids.end());
+}
+
 } // namespace
 
 Result<TimePoint> alertInstantOf(std::string_view name, const QString &text, TimePoint now, TimePoint otherwise)
@@ -107,7 +118,7 @@ void AlertHistoryWorker::declare(Router &router)
 /// In the Grafana-compatible variant, parameters have Grafana's names and times are in seconds.
 Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, const Principal &caller, bool isOfField)
 {
-    constexpr qint64 defaultValue = 1'000, maximum = 10'000, pageSize = 4'000, maxSearched = 200'000;
+    constexpr qint64 defaultValue = 1'000, maximum = 10'000, firstPageSize = 100, pageSize = 4'000, maxSearched = 200'000;
     const QString ruleUid = request.query(isOfField ? "ruleUID" : "rule").value_or(QString());
     const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
     ReadableAlerts readable;
@@ -131,17 +142,23 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
     }
     const qint64 requested = request.queryInteger("limit", 0), limit = requested > 0 ? std::min(requested, maximum) : defaultValue;
     StateChangeList list;
-    for (qint64 offset = 0, size = std::min(limit, pageSize); std::ssize(list.transitions) < limit;
-         offset += std::exchange(size, pageSize)) {
-        if (offset >= maxSearched)
+    std::optional<AlertInstance> previous;
+    for (qint64 searched = 0, size = std::min(limit, firstPageSize); std::ssize(list.transitions) < limit;) {
+        if (searched >= maxSearched)
             return fail(ErrorCode::TooLarge,
                         userText("history.tooManyToSearch",
                                  u"More than %1 state changes would have to be searched: choose a rule or a shorter time range"_s,
                                  maxSearched));
-        const auto found = TRY(m_store.transitions(caller.orgId, uids, from - Millis(1), to, size, offset));
+        const auto found = TRY(m_store.transitions(caller.orgId, uids, from - Millis(1), to, size, previous ? &*previous : nullptr));
         TRY(appendRequestedChanges(list, found, request, caller, m_alerting.states));
         if (std::ssize(found) < size)
             break;
+        // Naming the rules makes the database sort all their changes, so it pays only if most others must be skipped.
+        if (!previous && uids.isEmpty() && std::ssize(list.transitions) < size / 4)
+            uids = TRY(readableRuleUids(caller, m_alerting.states));
+        previous = found.back().instance;
+        searched += size;
+        size = std::ssize(list.transitions) == searched ? std::min(limit - searched, pageSize) : pageSize;
     }
     list.transitions.resize(std::min(list.transitions.size(), static_cast<std::size_t>(limit)));
     return list;

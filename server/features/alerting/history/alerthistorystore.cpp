@@ -3,7 +3,9 @@
 #include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/delivery/overduework.h"
+#include "features/alerting/routing/notificationconfigstore.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/conditions.h"
 
 using namespace Qt::StringLiterals;
 
@@ -26,9 +28,15 @@ constexpr Columns transitionColumns({"t.org_id",
                                      "t.routes",
                                      "i.last_tick",
                                      {"present", "CASE WHEN i.last_tick > t.tick THEN i.labels END"}});
-const QString selectTransition = transitionColumns.select(
-    u"FROM alert_transition t"
-    " LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s);
+
+/// @p transitions is a table or a subquery.
+QString selectTransitionsIn(const QString &transitions)
+{
+    return transitionColumns.select(
+        u"FROM %1 t LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s.arg(
+            transitions));
+}
+const QString selectTransition = selectTransitionsIn(u"alert_transition"_s);
 
 PastInstance readPastInstance(const Row &row)
 {
@@ -48,20 +56,34 @@ PastInstance readPastInstance(const Row &row)
     return {std::move(instance), alertStateOf(row.text(transitionColumns["from_state"])), row.utf8(transitionColumns["routes"])};
 }
 
+/// For the last transition of an instance up to @p at.
+PastInstance readInstanceAt(TimePoint at, const Row &row)
+{
+    PastInstance past = readPastInstance(row);
+    // Choosing another policy tree changes a label without a transition.
+    if (!row.isNull(transitionColumns["present"]) && row.integer(transitionColumns["last_tick"]) <= epochMillisOf(at) &&
+        past.instance.isFiring())
+        past.instance.labels = readLabels(row.utf8(transitionColumns["present"]));
+    return past;
+}
+
 } // namespace
 
 Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
-                                                                 qint64 limit, qint64 offset)
+                                                                 qint64 limit, const AlertInstance *previous)
 {
-    SqlValues values{orgId, epochMillisOf(after), epochMillisOf(to)};
-    values.insert(values.end(), ruleUids.begin(), ruleUids.end());
-    values.insert(values.end(), {limit, offset});
-    const QString ofRules =
-        ruleUids.isEmpty() ? QString() : u" AND t.rule_uid IN (%1)"_s.arg(QStringList(ruleUids.size(), u"?"_s).join(u','));
-    return m_database.select(selectTransition +
-                                 u" WHERE t.org_id = ? AND t.tick > ? AND t.tick <= ?%1"
-                                 " ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s.arg(ofRules),
-                             values, readPastInstance);
+    // Without rules, the index of the ticks has the order, so that only one page is read.
+    SqlConditions where(ruleUids.isEmpty() ? u"{unindexed}org_id = ?"_s : u"org_id = ?"_s, {orgId});
+    where.add(u"tick > ? AND tick <= ?"_s, {epochMillisOf(after), epochMillisOf(previous ? previous->since : to)});
+    if (previous)
+        where.add(u"tick < ? OR (rule_uid, labels_hash) < (?, ?)"_s,
+                  {epochMillisOf(previous->since), previous->ruleUid, SqlValue::text(previous->labelsHash)});
+    if (!ruleUids.isEmpty())
+        where.addAnyOf(u"rule_uid"_s, SqlValues(ruleUids.begin(), ruleUids.end()));
+    where.values.emplace_back(limit);
+    const QString order = u" ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC"_s;
+    return m_database.select(selectTransitionsIn(u"(SELECT * FROM alert_transition t%1%2 LIMIT ?)"_s.arg(where.sql, order)) + order,
+                             where.values, readPastInstance);
 }
 
 Result<std::vector<PastInstance>> AlertHistoryStore::lastTransitions(OrgId orgId, const QString &ruleUid, const std::string &labelsHash,
@@ -72,21 +94,34 @@ Result<std::vector<PastInstance>> AlertHistoryStore::lastTransitions(OrgId orgId
         {orgId, ruleUid, SqlValue::text(labelsHash), epochMillisOf(to)}, readPastInstance);
 }
 
-Result<std::vector<PastInstance>> AlertHistoryStore::instancesAt(OrgId orgId, TimePoint at, const QString &ruleUid)
+Result<std::vector<PastInstance>> AlertHistoryStore::instancesAt(OrgId orgId, TimePoint at)
 {
     return m_database.select(
         selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
                            " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
-                           " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
+                           " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ?)"
                            " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
-        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor), ruleUid}, [at](const Row &row) {
-            PastInstance past = readPastInstance(row);
-            // Choosing another policy tree changes a label without a transition.
-            if (!row.isNull(transitionColumns["present"]) && row.integer(transitionColumns["last_tick"]) <= epochMillisOf(at) &&
-                past.instance.isFiring())
-                past.instance.labels = readLabels(row.utf8(transitionColumns["present"]));
-            return past;
-        });
+        {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor)}, std::bind_front(readInstanceAt, at));
+}
+
+Result<std::vector<PastInstance>> AlertHistoryStore::instancesOfRule(OrgId orgId, const PastAlerting &past, const QString &ruleUid)
+{
+    const qint64 at = epochMillisOf(past.at);
+    QString lastTicks = u"SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition"
+                        " WHERE org_id = ? AND rule_uid = ? AND tick <= ? GROUP BY rule_uid, labels_hash"_s;
+    SqlValues values{orgId, ruleUid, at};
+    if (!configOf(orgId, past.document).inhibitRules.empty()) { // an alert that was firing then still is, or has changed since
+        lastTicks += u" UNION SELECT k.rule_uid, k.labels_hash, (SELECT p.tick FROM alert_transition p WHERE p.org_id = ?"
+                     " AND p.rule_uid = k.rule_uid AND p.labels_hash = k.labels_hash AND p.tick <= ? ORDER BY p.tick DESC LIMIT 1)"
+                     " FROM (SELECT rule_uid, labels_hash FROM alert_instance WHERE org_id = ? AND state <> 'Normal'"
+                     " UNION SELECT rule_uid, labels_hash FROM alert_transition WHERE {unindexed}org_id = ? AND tick > ?) AS k"_s;
+        values.insert(values.end(), {orgId, at, orgId, orgId, at});
+    }
+    values.insert(values.end(), {orgId, ruleUid});
+    const QString last = u"(SELECT a.* FROM (%1) AS l CROSS JOIN alert_transition a WHERE a.org_id = ? AND a.rule_uid = l.rule_uid"
+                         " AND a.labels_hash = l.labels_hash AND a.tick = l.tick AND (a.to_state <> 'Normal' OR a.rule_uid = ?))"_s;
+    return m_database.select(selectTransitionsIn(last.arg(lastTicks)) + u" ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s, values,
+                             std::bind_front(readInstanceAt, past.at));
 }
 
 Result<void> AlertHistoryStore::readDocument(OrgId orgId, PastAlerting &past)
@@ -145,16 +180,17 @@ Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, T
 
 Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, TimePoint at, const QString &ruleUid)
 {
-    auto instances = TRY(instancesAt(orgId, at, ruleUid));
-    auto silences = TRY(SilencesStore(m_database).list(orgId, at - endedKeptFor));
-    auto notified = TRY(messages(orgId, at, ruleUid));
-    PastAlerting past{.at = at, .instances = std::move(instances), .silences = std::move(silences), .messages = std::move(notified)};
+    PastAlerting past{.at = at};
+    TRY(readDocument(orgId, past));
+    past.instances = TRY(ruleUid.isEmpty() ? instancesAt(orgId, at) : instancesOfRule(orgId, past, ruleUid));
+    past.silences = TRY(SilencesStore(m_database).list(orgId, at - endedKeptFor));
+    past.messages = TRY(messages(orgId, at, ruleUid));
     // A flush that keeps failing is scheduled in the future, so it is only known to be overdue at present.
     TRY(m_database.forEach(u"SELECT g.group_id FROM alert_group g WHERE g.org_id = ? AND (g.next_flush_at < ? OR SCANNOW < ?) AND "_s +
                                isFlushOverdueSql(),
                            {orgId, epochMillisOf(at - flushOverdueAfter), epochMillisOf(at + flushRetryDelay)},
                            [&](const Row &row) { past.overdueGroups.insert(row.utf8(0)); }));
-    return readDocument(orgId, past).map([&] { return std::move(past); });
+    return past;
 }
 
 } // namespace mdash

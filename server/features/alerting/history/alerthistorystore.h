@@ -54,19 +54,21 @@ public:
 
     explicit AlertHistoryStore(Database &database) : m_database(database) {}
 
-    /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules.
+    /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules. A page goes on from the
+    /// transition @p previous, which ended the page before it.
     [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, TimePoint after, TimePoint to,
-                                                                qint64 limit, qint64 offset = 0);
+                                                                qint64 limit, const AlertInstance *previous = nullptr);
     /// The last two transitions of one instance up to @p to, newest first.
     [[nodiscard]] Result<std::vector<PastInstance>> lastTransitions(OrgId orgId, const QString &ruleUid, const std::string &labelsHash,
                                                                     TimePoint to);
-    /// PastAlerting::instances of asOf().
-    [[nodiscard]] Result<std::vector<PastInstance>> instancesAt(OrgId orgId, TimePoint at, const QString &ruleUid = {});
-    /// If @p ruleUid is given, the result has all instances that this rule ever had, and its last notifications instead of those of all
-    /// groups.
+    /// PastAlerting::instances of asOf() without a rule.
+    [[nodiscard]] Result<std::vector<PastInstance>> instancesAt(OrgId orgId, TimePoint at);
+    /// If @p ruleUid is given, the result has all instances that this rule ever had, of the others only those that may inhibit them,
+    /// and its last notifications instead of those of all groups.
     [[nodiscard]] Result<PastAlerting> asOf(OrgId orgId, TimePoint at, const QString &ruleUid = {});
 
 private:
+    Result<std::vector<PastInstance>> instancesOfRule(OrgId orgId, const PastAlerting &past, const QString &ruleUid);
     Result<void> readDocument(OrgId orgId, PastAlerting &past);
     Result<std::vector<PastNotification>> messages(OrgId orgId, TimePoint at, const QString &ruleUid);
 
