@@ -6,6 +6,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+constexpr std::ptrdiff_t chargeStep = 256 << 10; // keeps most checks away from the node's shared counters
+
 std::chrono::microseconds threadTime()
 {
     timespec used{};
@@ -17,6 +19,12 @@ Computation::Computation(Limits limits)
     : m_outer(innermost), m_limits(std::move(limits)), m_sliceEnd(std::chrono::steady_clock::now() + slice)
 {
     innermost = this;
+}
+
+Computation::Computation(Limits limits, OfAnyCode) : Computation(std::move(limits))
+{
+    m_isOfAnyCode = true;
+    m_charged = 4 * chargeStep; // free of charge, so that small requests are served by a node whose budget is used up
 }
 
 Computation::~Computation()
@@ -33,14 +41,13 @@ void Computation::stop(const Error &error)
 
 void Computation::reserve(std::size_t bytes)
 {
-    constexpr std::ptrdiff_t step = 256 << 10; // keeps most checks away from the node's shared counters
     const std::ptrdiff_t needed =
         std::max<std::ptrdiff_t>(0, m_bytes + static_cast<std::ptrdiff_t>(std::min<std::size_t>(bytes, PTRDIFF_MAX / 2)));
-    if (needed <= m_charged && needed + 4 * step >= m_charged)
+    if (needed <= m_charged && needed + 4 * chargeStep >= m_charged)
         return;
-    if (const auto room = m_limits.memory.resize(static_cast<std::size_t>(needed + step)); !room)
+    if (const auto room = m_limits.memory.resize(static_cast<std::size_t>(needed + chargeStep)); !room)
         stop(room.error());
-    m_charged = needed + step;
+    m_charged = needed + chargeStep;
 }
 
 void Computation::endSlice()
@@ -68,6 +75,17 @@ void Computation::check()
     reserve(0);
     if (std::chrono::steady_clock::now() >= m_sliceEnd)
         endSlice();
+}
+
+Result<void> Computation::withinLimits()
+{
+    try {
+        if (innermost && innermost->m_isOfAnyCode)
+            innermost->check();
+        return {};
+    } catch (const LimitReached &limit) {
+        return tl::unexpected(limit.error);
+    }
 }
 
 } // namespace mdash

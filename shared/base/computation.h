@@ -38,7 +38,13 @@ public:
         std::function<void(Micros, std::size_t)> onSlice{};
     };
 
+    /// For code that holds locks or changes shared state. operator new refuses nothing, so only checkpoints and the database stop it.
+    /// Budgets that it creates are charged to the node, because they may outlive it.
+    struct OfAnyCode
+    {};
+
     explicit Computation(Limits limits);
+    Computation(Limits limits, OfAnyCode);
     ~Computation();
     Q_DISABLE_COPY_MOVE(Computation)
 
@@ -46,7 +52,12 @@ public:
     [[nodiscard]] static Computation *current() { return innermost; }
     /// Throws LimitReached if a limit is reached, or was reached before. Call it before the result is used.
     void check();
-    [[nodiscard]] bool measuresMemory() const { return static_cast<bool>(m_limits.memory); }
+    /// As check() for the thread's computation, if that is OfAnyCode, but it returns the error.
+    [[nodiscard]] static Result<void> withinLimits();
+    [[nodiscard]] bool isOfAnyCode() const { return m_isOfAnyCode; }
+    [[nodiscard]] bool measuresMemory() const { return m_limits.memory && !m_isOfAnyCode; }
+    /// What it has allocated and not freed.
+    [[nodiscard]] std::size_t heldBytes() const { return static_cast<std::size_t>(std::max<std::ptrdiff_t>(m_bytes, 0)); }
     /// The most bytes that it has held at once.
     [[nodiscard]] std::size_t peakBytes() const { return static_cast<std::size_t>(m_peak); }
 
@@ -73,6 +84,7 @@ private:
     const Limits m_limits;
     std::ptrdiff_t m_bytes = 0, m_peak = 0, m_charged = 0; // m_bytes is negative if it has freed more of its input than it has allocated
     int m_countdown = 0; // checkpoints until the next check
+    bool m_isOfAnyCode = false;
     std::chrono::steady_clock::time_point m_sliceEnd;
     std::optional<Micros> m_cpuTimeAtStart;
     std::optional<Error> m_error;

@@ -52,7 +52,7 @@ using LimitedPools = QVarLengthArray<LimitedPool, 3>;
 LimitedPools poolsOf(MemoryBudget::Owner owner)
 {
     if (Computation::current() && Computation::current()->measuresMemory())
-        return {}; // it charges the node for the same bytes
+        return {}; // the computation charges the node for the same bytes
     LimitedPools pools{{&memoryOfNode, memoryLimits.node}};
     if (owner == MemoryBudget::Owner::Node)
         return pools;

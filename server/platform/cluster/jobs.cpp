@@ -1,5 +1,6 @@
 #include "platform/cluster/jobs.h"
 
+#include "base/try.h"
 #include "platform/storage/tabledeclaration.h"
 #include "platform/work/work.h"
 
@@ -25,7 +26,11 @@ const QString isFree = u" j.due_at <= SCANNOW AND NOT EXISTS (SELECT 1 FROM clus
 PeriodicJob guardedJob(QString name, std::chrono::milliseconds interval, std::function<Result<qint64>(Database &)> batch)
 {
     return {std::move(name), interval, [batch = std::move(batch)](Database &database, const JobGuard &guard) {
-                return database.transact([&](Transaction &) { return guard().and_then([&] { return batch(database); }); });
+                return database.transact([&](Transaction &) -> Result<qint64> {
+                    const qint64 rows = TRY(batch(database));
+                    TRY(guard()); // last, because it locks the lease's row, and the heartbeat waits for the lease's renewal
+                    return rows;
+                });
             }};
 }
 

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// First statement of each transaction of a job. Fails with Conflict when another node has taken the job over: roll back.
+/// A statement of each transaction of a job. Fails with Conflict when another node has taken the job over: roll back.
 using JobGuard = std::function<Result<void>()>;
 
 /// Something that is done once in the cluster every so often, by whichever ready node comes first.
@@ -14,14 +14,14 @@ struct PeriodicJob
 {
     QString name; // such as "sessions"; ≤ 100 characters. Its lease is "job:<name>"
     std::chrono::milliseconds interval{};
-    /// Does one batch, at most Jobs::batchRows rows and about 50 ms, in one transaction that begins with the guard. Answers
+    /// Does one batch, at most Jobs::batchRows rows and about 50 ms, in one transaction that calls the guard. Answers
     /// how many rows it did; it is called again while that is Jobs::batchRows or more. A crash repeats a batch.
     std::function<Result<qint64>(Database &, const JobGuard &)> batch;
     /// A job that is over when it has succeeded, first due this long after a node of the cluster knew it.
     std::optional<std::chrono::milliseconds> onceAfter = std::nullopt;
 };
 
-/// A job of single statements: @p batch changes at most Jobs::batchRows rows, inside a transaction that begins with the guard.
+/// A job of single statements: @p batch changes at most Jobs::batchRows rows, inside a transaction that ends with the guard.
 [[nodiscard]] PeriodicJob guardedJob(QString name, std::chrono::milliseconds interval, std::function<Result<qint64>(Database &)> batch);
 
 /// The jobs that this node knows, and their rows in cluster_job. Used by one thread, but for what says otherwise.

@@ -7,6 +7,7 @@
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -261,11 +262,8 @@ Result<bool> NodesStore::closeFinding(const QString &id, const QString &node)
 
 Result<qint64> NodesStore::removeGone(qint64 most)
 {
-    const auto removed =
-        m_database.execute(u"DELETE FROM cluster_node WHERE node_id IN (SELECT node_id FROM (SELECT node_id FROM cluster_node"
-                           " WHERE heartbeat_at < SCANNOW - ? LIMIT ?) AS gone)"
-                           " AND NOT EXISTS (SELECT 1 FROM cluster_finding WHERE id = 'no-redundancy')"_s,
-                           {goneKeptFor, most});
+    const QString isGone = u"heartbeat_at < SCANNOW - ? AND NOT EXISTS (SELECT 1 FROM cluster_finding WHERE id = 'no-redundancy')"_s;
+    const auto removed = pruneRows(m_database, {u"cluster_node"_s, isGone, {goneKeptFor}, {u"node_id"_s}}, most);
     if (!removed)
         return removed;
     return m_database.execute(u"DELETE FROM cluster_node_config WHERE node_id NOT IN (SELECT node_id FROM cluster_node)"_s, {})
@@ -274,9 +272,7 @@ Result<qint64> NodesStore::removeGone(qint64 most)
 
 Result<qint64> NodesStore::removeOldHistory(qint64 most)
 {
-    return m_database.execute(u"DELETE FROM cluster_history WHERE id IN (SELECT id FROM (SELECT id FROM cluster_history"
-                              " WHERE happened_at < SCANNOW - ? LIMIT ?) AS old)"_s,
-                              {historyKeptFor, most});
+    return pruneRows(m_database, {u"cluster_history"_s, u"happened_at < SCANNOW - ?"_s, {historyKeptFor}}, most);
 }
 
 } // namespace mdash

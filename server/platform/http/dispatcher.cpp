@@ -10,6 +10,7 @@
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
 #include "platform/http/websocket.h"
+#include "platform/work/cpulimit.h"
 #include "platform/work/knowncrashes.h"
 #include "platform/work/workers.h"
 
@@ -88,10 +89,45 @@ bool copes(const Route &route, const Authentication &who)
     return route.withoutDatabase == WithoutDatabase::Serves || (route.withoutDatabase == WithoutDatabase::Remembers && who.principal.staleFor);
 }
 
+bool isOfLink(const Route &route)
+{
+    return route.access.kind == Access::Kind::Public && route.pattern.find("/:code") != std::string::npos;
+}
+
+/// Whether @p route gets only the viewers' share of the workers.
+bool sharesWorkers(const Route &route)
+{
+    if (route.effect.kind() != Effect::Kind::Read)
+        return route.limits == RouteLimits::ForViewers;
+    if (route.access.kind == Access::Kind::Public) // sign-in and metrics need a worker under any load
+        return isOfLink(route);
+    // So do sessions, silences, and the pages on which an operator finds the cause of the load.
+    return route.onCopy != OnCopy::OwnSession && route.onCopy != OnCopy::Silences && route.access.action != "cluster:read";
+}
+
+Computation::Limits limitsOfRead(const Route &route, const Job &job)
+{
+    constexpr Computation::Micros cpuTimeInBulk = std::chrono::minutes(2);
+    constexpr std::chrono::milliseconds grace(500); // a client that has closed only its sending side still reads a quick response
+    const auto hasClientLeft = [&job, grace] {
+        return job.request.isUnwanted && *job.request.isUnwanted && std::chrono::steady_clock::now() > job.arrival + grace;
+    };
+    if (route.limits == RouteLimits::InBulk)
+        return {.cpuTime = std::max(cpuTimeInBulk, cpuTimeLimit.load()), .isUnwanted = hasClientLeft};
+    return {.cpuTime = cpuTimeLimit, .memory = MemoryCharge(MemoryBudget(MemoryBudget::Owner::Request)), .isUnwanted = hasClientLeft};
+}
+
+/// False for what goes on after the handler has returned, and so cannot simply be dropped.
+bool isComplete(const Reply &reply)
+{
+    const auto *ready = std::get_if<Result<Response>>(&reply);
+    return ready && (!*ready || (!(*ready)->upgrade && !std::holds_alternative<std::shared_ptr<BodyStream>>((*ready)->body)));
+}
+
 /// The visitors of one public link are one caller, whoever they are and however they spell its token.
 std::optional<std::string> linkOf(const Route &route, const Request &request)
 {
-    if (route.access.kind != Access::Kind::Public || !route.isForViewers)
+    if (!isOfLink(route) || !sharesWorkers(route))
         return std::nullopt;
     return "link:" + shortHashOf(request.param("code").toLower().remove(u'-').toStdString());
 }
@@ -104,9 +140,9 @@ std::string nameOfCaller(const Principal &caller)
 }
 
 /// A link's visitors cannot choose their queries, and would each bring another time range.
-std::string variantOf(const Request &request, bool isOfLink)
+std::string variantOf(const Request &request, bool isVisitor)
 {
-    return shortHashOf(isOfLink ? request.param("panelId").toStdString() : request.path + request.rawQuery + shortHashOf(request.body));
+    return shortHashOf(isVisitor ? request.param("panelId").toStdString() : request.path + request.rawQuery + shortHashOf(request.body));
 }
 
 /// The response to an exception has always had the code's own messageId.
@@ -121,15 +157,19 @@ Error asRequestError(Error error)
 Reply guarded(const Route &route, const Request &request, const Principal &caller)
 {
     const auto link = linkOf(route, request);
+    const bool isForViewer = sharesWorkers(route);
     const auto label = makeLabel({.kind = WorkKind::Request,
                                   .orgId = link ? 0 : caller.orgId.value,
                                   .object = route.pattern,
-                                  .variant = route.isForViewers ? variantOf(request, link.has_value()) : std::string(),
+                                  .variant = isForViewer ? variantOf(request, link.has_value()) : std::string(),
                                   .caller = link.value_or(nameOfCaller(caller)),
-                                  .isForViewer = route.isForViewers});
+                                  .isForViewer = isForViewer});
     auto reply = containedUnlessRefused(label, [&] {
         workFailPoint(FailPoint::WorkRequest);
-        return Result<Reply>(tl::in_place, route.handler(request, caller));
+        Result<Reply> handled(tl::in_place, route.handler(request, caller));
+        if (route.effect.kind() == Effect::Kind::Read && isComplete(*handled))
+            Computation::current()->check(); // the handler may have done without what a limit has cut off
+        return handled;
     });
     return reply ? *std::move(reply) : Reply(tl::unexpected(asRequestError(reply.error())));
 }
@@ -139,7 +179,7 @@ Reply guarded(const Route &route, const Request &request, const Principal &calle
 Work Dispatcher::workOf(const Job &job, const Route *route) const
 {
     const Request &request = job.request;
-    WorkLabel label{.kind = WorkKind::Request, .object = route ? route->pattern : "unknown", .isForViewer = route && route->isForViewers};
+    WorkLabel label{.kind = WorkKind::Request, .object = route ? route->pattern : "unknown", .isForViewer = route && sharesWorkers(*route)};
     if (label.isForViewer)
         label.caller = linkOf(*route, request).value_or(nameOfCaller(m_recentCallers.guess(request)));
     const auto respond = [reply = std::weak_ptr(job.reply), path = request.path, trace = request.traceId](const Error &error) {
@@ -231,6 +271,9 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
 {
     const Route &route = routeOf(context, job);
     const bool isPublic = route.access.kind == Access::Kind::Public;
+    std::optional<Computation> limited;
+    if (route.effect.kind() == Effect::Kind::Read)
+        limited.emplace(limitsOfRead(route, job), Computation::OfAnyCode());
     if (who.error && !copes(route, who))
         return tl::unexpected(*who.error);
     if (!who.redirect.empty() && !isPublic)

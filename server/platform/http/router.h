@@ -58,6 +58,9 @@ enum class OnCopy {
     PostedAlerts, // whatever the limits on reads, but not with a session
 };
 
+/// Which limits a route has; see "Every read is bounded" in server/features/README.md.
+enum class RouteLimits : quint8 { OfEffect, ForViewers, InBulk };
+
 /// One line declares a route completely.
 struct Route
 {
@@ -92,14 +95,20 @@ struct Route
     /// What the handler will likely read for such a caller; it goes to the database with the question who calls. May be empty.
     ReadAhead readAhead{};
     OnCopy onCopy = OnCopy::Reads; // set by Router::add()
-    bool isForViewers = false; // set by forViewers()
+    RouteLimits limits = RouteLimits::OfEffect;
 };
 
-/// For a route that queries or draws data. Such routes together cannot take every worker, their callers take turns, and a request that
-/// has crashed a node is refused.
+/// For a route that queries or draws data, but may also write. It shares the workers with the reads.
 [[nodiscard]] inline Route forViewers(Route route)
 {
-    route.isForViewers = true;
+    route.limits = RouteLimits::ForViewers;
+    return route;
+}
+
+/// For a read whose size is that of what is stored, such as an export. It gets more CPU time, and limits its memory itself.
+[[nodiscard]] inline Route inBulk(Route route)
+{
+    route.limits = RouteLimits::InBulk;
     return route;
 }
 

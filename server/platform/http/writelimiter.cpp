@@ -10,7 +10,7 @@ constexpr std::chrono::seconds slowWriteWait{1};
 
 bool mayWrite(const Route &route)
 {
-    return route.effect.kind() != Effect::Kind::Read && !route.isForViewers && !route.access.action.ends_with(":query");
+    return route.effect.kind() != Effect::Kind::Read && route.limits != RouteLimits::ForViewers && !route.access.action.ends_with(":query");
 }
 
 bool WriteLimiter::post(WorkerPool::Job job)

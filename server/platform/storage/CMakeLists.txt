@@ -22,7 +22,7 @@ mdash_add_library(mdash_storage HOT
             drivers/serverhandle.cpp drivers/sqlitedriver.cpp drivers/sqlitehandle.cpp drivers/sqlitestatement.cpp drivers/statements.cpp
             backfill.cpp certificateexpiry.cpp connectionusage.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
             pipeline.cpp schemarelease.cpp schemastore.cpp sharedreads.cpp sqlfailure.cpp sqlitecopy.cpp statementlog.cpp transaction.cpp
-            hostsurvey.cpp serverchoice.cpp serverfacts.cpp succession.cpp successionentry.cpp
+            hostsurvey.cpp interruptibleread.cpp pruning.cpp serverchoice.cpp serverfacts.cpp succession.cpp successionentry.cpp
             writerqueue.cpp writemonitor.cpp foreigndatabase.cpp columns.cpp idletimeout.cpp affectedobjects.cpp tabledeclaration.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc
     LINKS mdash_base Qt6::Core Qt6::Sql

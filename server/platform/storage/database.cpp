@@ -1,8 +1,11 @@
 #include "platform/storage/database.h"
 
+#include "base/computation.h"
+#include "base/try.h"
 #include "platform/storage/databaseprivate.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/idletimeout.h"
+#include "platform/storage/interruptibleread.h"
 #include "platform/storage/serverchoice.h"
 
 #include <QRandomGenerator>
@@ -155,13 +158,21 @@ Result<void> Database::forEach(const QString &sql, const SqlValues &values, cons
         return {};
     }
     const bool repeatable = sql.startsWith("SELECT"_L1);
+    const bool mayStop = repeatable && !d->inTransaction;
+    const auto withinLimits = [&] { return mayStop ? Computation::withinLimits() : Result<void>(); };
+    TRY(withinLimits());
     const auto running = d->execute(sql, values, repeatable);
     if (!running)
         return tl::unexpected(running.error());
     Statement &statement = running->statement();
     const Row row(statement);
-    while (statement.next())
+    const auto next = [&] {
+        const InterruptibleRead interruptible(mayStop);
+        return statement.next();
+    };
+    while (withinLimits() && next())
         read(row);
+    TRY(withinLimits());
     if (statement.error().isValid())
         return tl::unexpected(d->failed(statement.error(), sql));
     return {};

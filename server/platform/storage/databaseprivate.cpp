@@ -1,9 +1,11 @@
 #include "platform/storage/databaseprivate.h"
 
+#include "base/computation.h"
 #include "base/try.h"
 #include "platform/storage/connectionusage.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/drivers/statements.h"
+#include "platform/storage/interruptibleread.h"
 #include "platform/storage/pooler.h"
 #include "platform/storage/serverchoice.h"
 #include "platform/storage/sqlitesubstitute.h"
@@ -250,6 +252,7 @@ void Database::Private::use(const ChosenConnection &opened)
     if (!options.isAuxiliary)
         ++openDatabaseConnections;
     socket = socketOf(connection);
+    cancellation = cancellationOf(connection);
     if (options.gate)
         heldSocket = options.gate->sockets.hold(socket);
     if (options.kind == DatabaseKind::Sqlite)
@@ -294,9 +297,25 @@ Result<Database::Private::Running> Database::Private::executeOnce(const QString 
     if (!statement)
         return tl::unexpected(statement.error());
     const auto watched = watchCommit(sql);
+    const InterruptibleRead read(!inTransaction && sql.startsWith("SELECT"_L1));
     if (!(*statement)->execute(values))
-        return tl::unexpected(failed((*statement)->error(), sql));
+        return tl::unexpected(read.wasGivenUp() ? cancelStatement() : failed((*statement)->error(), sql));
     return Running(*std::move(statement), std::move(mine));
+}
+
+/// The driver has cut the connection, which a server notices only when it has rows to send.
+Error Database::Private::cancelStatement()
+{
+    if (options.kind != DatabaseKind::Sqlite) {
+        const InterruptibleRead uninterrupted(false);
+        const quint64 ofStatement = generation;
+        const QString sql = cancellation;
+        close();
+        if (ensureOpen() && generation == ofStatement)
+            std::ignore = runUnprepared(options, connection, sql); // it may have ended by now
+    }
+    lastFailure = SqlFailure::None;
+    return Computation::withinLimits().error();
 }
 
 SqlFailure Database::Private::refusalOf(const QString &sql) const

@@ -63,6 +63,7 @@ struct Database::Private
     std::atomic<qint64> statementNanoseconds = 0;
     const std::shared_ptr<std::atomic<qint64>> awaited = std::make_shared<std::atomic<qint64>>(0);
     qint64 awaitedCount = 0;
+    QString cancellation; // see cancellationOf(); a connection that is cut no longer tells
 
     /// Notes why the last statement failed.
     [[nodiscard]] Error failed(SqlFailure failure);
@@ -101,6 +102,8 @@ private:
     void protectMariadbBatch(std::list<Queued> &batch);
     Result<void> sendBatch(std::list<Queued> &batch);
     Result<void> receiveBatch(const std::list<Queued> &batch);
+    /// Ends on the server what an InterruptibleRead has given up, and returns the reason.
+    [[nodiscard]] Error cancelStatement();
     void logOnce(const QString &failure);
     void beginStatement();
     [[nodiscard]] bool areWritesStalled() const;

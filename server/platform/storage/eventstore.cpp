@@ -2,6 +2,7 @@
 
 #include "platform/storage/database.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QRandomGenerator>
@@ -69,10 +70,10 @@ Result<qint64> newestEventId(Database &database)
 
 Result<qint64> removeOldEvents(Database &database, qint64 most)
 {
-    return database.execute(u"DELETE FROM cluster_event WHERE id IN (SELECT id FROM (SELECT e.id FROM cluster_event e,"
-                            " (SELECT MAX(id) AS id FROM cluster_event) newest WHERE e.id < newest.id"
-                            " AND (e.created_at < SCANNOW - ? OR e.id <= newest.id - ?) ORDER BY e.id LIMIT ?) AS old)"_s,
-                            {keptForMs, keptRows, most});
+    return deleteSelected(database, u"cluster_event"_s, {u"id"_s},
+                          u"SELECT e.id FROM cluster_event e, (SELECT MAX(id) AS id FROM cluster_event) newest WHERE e.id < newest.id"
+                          " AND (e.created_at < SCANNOW - ? OR e.id <= newest.id - ?) ORDER BY e.id LIMIT ?"_s,
+                          {keptForMs, keptRows, most});
 }
 
 } // namespace mdash

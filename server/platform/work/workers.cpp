@@ -143,7 +143,8 @@ void WorkerPool::Shared::runJob(Worker &worker, Waiting next, std::unique_lock<s
     const auto step = [&, cpuLimit = cpuLimitOfViewers] {
         std::optional<Computation> limited;
         if (isForViewer)
-            limited.emplace(Computation::Limits{.cpuTime = cpuLimit});
+            limited.emplace(Computation::Limits{.cpuTime = cpuLimit, .memory = MemoryCharge(MemoryBudget(MemoryBudget::Owner::Request))},
+                            Computation::OfAnyCode());
         next.job(worker);
     };
     lock.unlock();

@@ -35,7 +35,7 @@ public:
     WorkerPool(const WorkerPool &) = delete;
     WorkerPool &operator=(const WorkerPool &) = delete;
 
-    /// At most @p threads work for viewers at once, and each such job ends after @p cpuLimit. Call before the first post().
+    /// At most @p threads work for viewers at once, and each such job has @p cpuLimit and a request's memory. Call before post().
     void limitViewers(int threads, std::chrono::microseconds cpuLimit);
     /// False when the queue is full, or is four times as long as there are workers while its first job waits for more than a
     /// second, as behind a slow database: the caller answers 503. Viewers have a queue of their own, in which callers take turns.

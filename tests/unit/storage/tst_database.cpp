@@ -1,6 +1,8 @@
 #include "support/testdatabase.h"
 
+#include "base/computation.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 
 using namespace mdash;
 using namespace Qt::Literals::StringLiterals;
@@ -23,7 +25,9 @@ private Q_SLOTS:
     void select_readsNulls();
     void select_readsLargestIds();
     void select_canBeNested();
+    void select_endsWhenItIsUnwanted();
     void selectOne_answersNothingForNoRow();
+    void pruneRows_deletesOneBatchOfWhatMeetsTheCondition();
     void transact_rollsBackOnFailure();
     void transact_rollsBackOnException();
     void transact_refusesToNest();
@@ -214,6 +218,40 @@ void TestDatabaseClass::select_canBeNested()
     }));
 
     QCOMPARE(seen, u"aa ab ac ba bb bc ca cb cc "_s);
+}
+
+void TestDatabaseClass::select_endsWhenItIsUnwanted()
+{
+    TEST_DATABASE(tested);
+    Database &database = tested;
+    createThings(database);
+    for (int i = 0; i < 30; ++i)
+        QVERIFY(database.execute(insertName, {QString::number(i)}));
+    const QString endless = u"SELECT MAX(a.id + b.id + c.id + d.id + e.id + f.id + g.id + h.id)"
+                            " FROM thing a, thing b, thing c, thing d, thing e, thing f, thing g, thing h"_s;
+    {
+        const Computation read({.isUnwanted = [] { return true; }}, Computation::OfAnyCode());
+        QCOMPARE(database.forEach(endless, {}, [](const Row &) {}).error().detail.english(), u"The computation was cancelled");
+        QVERIFY(database.transact([&](Transaction &) { return database.execute(insertName, {u"written all the same"_s}); }));
+    }
+    QCOMPARE(count(database), 31);
+    QVERIFY(database.run(u"DROP TABLE thing"_s)); // it would time out on the lock of a statement that is still running
+}
+
+void TestDatabaseClass::pruneRows_deletesOneBatchOfWhatMeetsTheCondition()
+{
+    TEST_DATABASE(tested);
+    Database &database = tested;
+    createThings(database);
+    QVERIFY(database.transact([&](Transaction &) {
+        for (int i = 0; i < 70; ++i)
+            std::ignore = database.execute(u"INSERT INTO thing (name, number) VALUES (?, ?)"_s, {QString::number(i), i});
+        return Result<void>();
+    }));
+    const RowsToPrune old{u"thing"_s, u"number < ?"_s, {65}, {u"id"_s, u"name"_s}};
+    for (const qint64 deleted : {60, 5, 0})
+        QCOMPARE(pruneRows(database, old, 60).value_or(-1), deleted);
+    QCOMPARE(count(database), 5);
 }
 
 void TestDatabaseClass::selectOne_answersNothingForNoRow()

@@ -96,8 +96,8 @@ BacktestWorker::BacktestWorker(WorkerBase &worker, Dependencies deps)
 void BacktestWorker::declare(Router &router)
 {
     m_previews.declare(router);
-    router.add(forViewers({Method::Post, "/api/alerting/backtest", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
-                           handler(this, &BacktestWorker::runBacktest)}));
+    router.add({Method::Post, "/api/alerting/backtest", Access::to("alert.rules:write"), Effect::reads(), 4_MiB,
+                handler(this, &BacktestWorker::runBacktest)});
 }
 
 Result<void> BacktestWorker::readWindow(BacktestPlan &plan, const JsonValue &body, OrgId orgId)

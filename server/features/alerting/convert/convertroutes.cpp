@@ -136,7 +136,7 @@ void ConvertRoutes::declare(Router &router)
     for (const std::string all : {"/api/convert/prometheus/config/v1/rules", "/api/convert/api/prom/rules"}) {
         const std::string oneNamespace = all + "/:namespace", oneGroup = oneNamespace + "/:group";
         for (const std::string &path : {all, oneNamespace, oneGroup})
-            router.add({Method::Get, path, read, 1_KiB, handler(this, &ConvertRoutes::get)});
+            router.add(inBulk({Method::Get, path, read, 1_KiB, handler(this, &ConvertRoutes::get)}));
         for (const std::string &path : {all, oneNamespace})
             router.add({Method::Post, path, write, changes.worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB,
                         handler(this, &ConvertRoutes::post)});

@@ -1,5 +1,6 @@
 #include "features/alerting/editing/rulecatalogue.h"
 
+#include "base/computation.h"
 #include "base/try.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
@@ -74,6 +75,7 @@ Result<std::shared_ptr<const RuleCatalogue::Snapshot>> RuleCatalogue::read(Alert
         return known;
     if (!known || known->change > change)
         known = std::make_shared<const Snapshot>();
+    const Computation withoutLimits({}); // other requests need it too, even if this one ends
     return snapshotAfter(*known, store, orgId, change).map([&](Snapshot next) {
         auto snapshot = std::make_shared<const Snapshot>(std::move(next));
         lock.lock();

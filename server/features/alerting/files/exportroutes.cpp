@@ -223,16 +223,16 @@ void ExportRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), readSecrets = Access::to("alert.provisioning.secrets:read");
     const std::string base = "/api/v1/provisioning";
-    router.add({Method::Get, base + "/alert-rules/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
+    router.add(inBulk({Method::Get, base + "/alert-rules/export", read, 1_KiB, handler(this, &ExportRoutes::rules)}));
     router.add({Method::Get, base + "/alert-rules/:uid/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/folder/:folderUid/rule-groups/:group/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/contact-points/export", readSecrets, 1_KiB, handler(this, &ExportRoutes::contactPoints)});
-    router.add({Method::Get, "/api/alerting/export", readSecrets, 1_KiB, handler(this, &ExportRoutes::everything)});
+    router.add(inBulk({Method::Get, "/api/alerting/export", readSecrets, 1_KiB, handler(this, &ExportRoutes::everything)}));
     router.add({Method::Get, base + "/policies/export", read, 1_KiB, handler(this, &ExportRoutes::policies)});
     router.add({Method::Get, base + "/mute-timings/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
     router.add({Method::Get, base + "/mute-timings/:name/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
-    router.add({Method::Get, "/api/ruler/grafana/api/v1/export/rules", Access::to("alert.rules:read"), 1_KiB,
-                handler(this, &ExportRoutes::rules)});
+    router.add(inBulk({Method::Get, "/api/ruler/grafana/api/v1/export/rules", Access::to("alert.rules:read"), 1_KiB,
+                       handler(this, &ExportRoutes::rules)}));
 }
 
 Result<Response> ExportRoutes::rules(const Request &request, const Principal &caller)

@@ -54,7 +54,7 @@ void ProvisionedRulesRoutes::declare(Router &router)
     const std::string rules = "/api/v1/provisioning/alert-rules", group = "/api/v1/provisioning/folder/:folderUid/rule-groups/:group";
     const Effect changesRule = Effect::writes({"alert-rule", "uid", rules + "/:uid"});
     const Effect changesGroup = Effect::writes({"rule-group", "folderUid", group});
-    router.add({Method::Get, rules, read, 1_KiB, handler(this, &ProvisionedRulesRoutes::list)});
+    router.add(inBulk({Method::Get, rules, read, 1_KiB, handler(this, &ProvisionedRulesRoutes::list)}));
     router.add({Method::Post, rules, write, changesRule, 2_MiB, handler(this, &ProvisionedRulesRoutes::create), WithoutDatabase::Fails,
                 "alert_rule"});
     router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &ProvisionedRulesRoutes::get)});

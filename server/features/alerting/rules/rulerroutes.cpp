@@ -1,5 +1,6 @@
 #include "features/alerting/rules/rulerroutes.h"
 
+#include "api/codec/describedjson.h"
 #include "base/commontexts.h"
 #include "base/try.h"
 #include "features/alerting/templates/templateprint.h"
@@ -67,8 +68,8 @@ void RulerRoutes::declare(Router &router)
     const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
     const std::string rules = "/api/ruler/grafana/api/v1/rules";
     const Effect changes = Effect::command("rule-group", "folder");
-    router.add({Method::Get, rules, read, 1_KiB, handler(this, &RulerRoutes::list)});
-    router.add({Method::Get, rules + "/:folder", read, 1_KiB, handler(this, &RulerRoutes::listFolder)});
+    router.add(inBulk({Method::Get, rules, read, 1_KiB, handler(this, &RulerRoutes::list)}));
+    router.add(inBulk({Method::Get, rules + "/:folder", read, 1_KiB, handler(this, &RulerRoutes::listFolder)}));
     router.add({Method::Get, rules + "/:folder/:group", read, 1_KiB, handler(this, &RulerRoutes::getGroup)});
     router.add({Method::Post, rules + "/:folder", write,
                 changes.wideningAccess().worded(userText("auditAction.saved", u"{actor} saved {object}"_s)), 16_MiB,

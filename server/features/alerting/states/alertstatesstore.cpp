@@ -5,6 +5,7 @@
 #include "features/alerting/states/evaluationprogress.h"
 #include "features/alerting/states/uidcondition.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <QSet>
@@ -240,19 +241,18 @@ Result<void> AlertStatesStore::remove(OrgId orgId, const QString &ruleUid, qint6
 Result<qint64> AlertStatesStore::removeOld(qint64 limit)
 {
     constexpr qint64 historyRetention = Millis(std::chrono::days(30)).count(), endedRetention = Millis(std::chrono::minutes(15)).count();
-    const auto history = TRY(m_database.execute(
-        u"DELETE FROM alert_transition WHERE (org_id, rule_uid, labels_hash, tick) IN (SELECT org_id, rule_uid, labels_hash,"
-        " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition t WHERE tick < SCANNOW - ?"
+    const QStringList ofAlert{u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s};
+    const auto history = TRY(deleteSelected(
+        m_database, u"alert_transition"_s, ofAlert + QStringList{u"tick"_s},
+        u"SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition t WHERE tick < SCANNOW - ?"
         " AND (to_state = 'Normal' OR EXISTS (SELECT 1 FROM alert_transition n WHERE n.org_id = t.org_id AND n.rule_uid = t.rule_uid"
-        " AND n.labels_hash = t.labels_hash AND n.tick > t.tick AND n.tick < SCANNOW - ?)) ORDER BY tick LIMIT ?) AS old)"_s,
+        " AND n.labels_hash = t.labels_hash AND n.tick > t.tick AND n.tick < SCANNOW - ?)) ORDER BY tick LIMIT ?"_s,
         {historyRetention, historyRetention, limit}));
-    return m_database
-        .execute(u"DELETE FROM alert_instance WHERE (org_id, rule_uid, labels_hash) IN (SELECT org_id, rule_uid, labels_hash FROM"
-                 " (SELECT i.org_id, i.rule_uid, i.labels_hash FROM alert_instance i WHERE i.state = 'Normal' AND i.last_tick < SCANNOW - ?"
-                 " AND NOT EXISTS (SELECT 1 FROM alert_group_member m WHERE m.org_id = i.org_id AND m.rule_uid = i.rule_uid"
-                 " AND m.labels_hash = i.labels_hash) LIMIT ?) AS old)"_s,
-                 {endedRetention, limit})
-        .map([&](qint64 instances) { return std::max(instances, history); });
+    const QString hasEnded = u"state = 'Normal' AND last_tick < SCANNOW - ? AND NOT EXISTS (SELECT 1 FROM alert_group_member m"
+                             " WHERE m.org_id = alert_instance.org_id AND m.rule_uid = alert_instance.rule_uid"
+                             " AND m.labels_hash = alert_instance.labels_hash)"_s;
+    const auto instances = TRY(pruneRows(m_database, {u"alert_instance"_s, hasEnded, {endedRetention}, ofAlert}, limit));
+    return std::max(instances, history);
 }
 
 Result<EvaluationProgress> AlertStatesStore::progress()

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
@@ -217,12 +218,12 @@ Result<qint64> ResourcesStore::pruneMetadata(Database &database, qint64 limit)
     for (const ResourceGroup &group : resourceGroups()) {
         if (!group.content)
             continue;
-        const QString sql =
-            u"DELETE FROM resource_metadata WHERE kind = %1 AND object_id IN (SELECT object_id FROM (SELECT m.object_id"
-            " FROM resource_metadata m WHERE m.kind = %1 AND NOT EXISTS (SELECT 1 FROM %2 o WHERE o.id = m.object_id) AND"
-            " NOT EXISTS (SELECT 1 FROM content_change c WHERE c.kind = %1 AND c.object_id = m.object_id) LIMIT ?) AS gone)"_s;
-        auto rows =
-            TRY(database.execute(sql.arg(static_cast<int>(*group.content)).arg(ContentColumns::of(*group.content).table), {limit - count}));
+        const QString isOrphan =
+            u"kind = %1 AND NOT EXISTS (SELECT 1 FROM %2 o WHERE o.id = resource_metadata.object_id) AND"
+            " NOT EXISTS (SELECT 1 FROM content_change c WHERE c.kind = %1 AND c.object_id = resource_metadata.object_id)"_s
+                .arg(static_cast<int>(*group.content))
+                .arg(ContentColumns::of(*group.content).table);
+        auto rows = TRY(pruneRows(database, {u"resource_metadata"_s, isOrphan, {}, {u"object_id"_s}}, limit - count));
         count += rows;
     }
     return count;

@@ -12,12 +12,13 @@ namespace mdash {
 void TransferRoutes::declare(Router &router)
 {
     const Access writes = Access::to("dashboards:create|dashboards:write");
-    router.add({Method::Get, "/api/content/export", Access::to("dashboards:read"), 0, handler(this, &TransferRoutes::exportSelection)});
+    router.add(inBulk({Method::Get, "/api/content/export", Access::to("dashboards:read"), 0,
+                       handler(this, &TransferRoutes::exportSelection)}));
     router.add({Method::Post, "/api/content/import", writes,
                 Effect::writes({"content"}).worded(userText("auditAction.imported", u"{actor} imported {object}"_s)), maxTransferMiB << 20,
                 std::bind_front(&TransferRoutes::import, this, ImportMode::Write)});
-    router.add({Method::Post, "/api/content/import/preview", writes, Effect::reads(), maxTransferMiB << 20,
-                std::bind_front(&TransferRoutes::import, this, ImportMode::Preview)});
+    router.add(inBulk({Method::Post, "/api/content/import/preview", writes, Effect::reads(), maxTransferMiB << 20,
+                       std::bind_front(&TransferRoutes::import, this, ImportMode::Preview)}));
 }
 
 Result<Response> TransferRoutes::exportSelection(const Request &request, const Principal &caller)

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/dashboards/content/trashstore.h"
+#include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -56,9 +57,7 @@ Result<void> ChangeLogStore::recordDeleted(ContentKind kind, OrgId orgId, qint64
 
 Result<qint64> ChangeLogStore::prune(qint64 limit)
 {
-    return m_database.execute(u"DELETE FROM content_change WHERE id IN (SELECT id FROM"
-                              " (SELECT id FROM content_change WHERE updated_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                              {TrashStore::retention, limit});
+    return pruneRows(m_database, {u"content_change"_s, u"updated_at < SCANNOW - ?"_s, {TrashStore::retention}}, limit);
 }
 
 } // namespace mdash

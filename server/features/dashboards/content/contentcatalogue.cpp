@@ -1,5 +1,7 @@
 #include "features/dashboards/content/contentcatalogue.h"
 
+#include "base/computation.h"
+
 namespace mdash {
 namespace {
 
@@ -49,6 +51,7 @@ Result<void> ContentCatalogue::refresh(ContentStore &store, OrgId orgId, Held &h
     const std::unique_lock lock(held.mutex);
     if (held.seq >= *seq && now - held.loadedAt < longestGap)
         return {};
+    const Computation withoutLimits({}); // other requests need it too, even if this one ends
     const bool isWhole = held.seq < 0 || now - held.loadedAt >= longestGap;
     auto changes = store.changesSince(orgId, isWhole ? 0 : held.seq);
     if (!changes)

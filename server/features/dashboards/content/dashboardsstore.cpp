@@ -4,6 +4,7 @@
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -185,9 +186,10 @@ Result<void> DashboardsStore::pruneVersions(DashboardId id, int last)
 
 Result<qint64> DashboardsStore::pruneAllVersions(int kept, qint64 most)
 {
-    return m_database.execute(u"DELETE FROM dashboard_version WHERE id IN (SELECT id FROM (SELECT v.id FROM dashboard d"
-                              " JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version <= d.version - ? LIMIT ?) AS old)"_s,
-                              {kept, most});
+    return deleteSelected(
+        m_database, u"dashboard_version"_s, {u"id"_s},
+        u"SELECT v.id FROM dashboard d JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version <= d.version - ? LIMIT ?"_s,
+        {kept, most});
 }
 
 Result<std::optional<std::string>> DashboardsStore::data(DashboardId id, int version)

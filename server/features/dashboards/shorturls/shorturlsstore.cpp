@@ -1,5 +1,6 @@
 #include "features/dashboards/shorturls/shorturlsstore.h"
 
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -33,9 +34,7 @@ Result<std::optional<QString>> ShortUrlsStore::follow(OrgId orgId, const QString
 Result<qint64> ShortUrlsStore::removeUnused(qint64 most)
 {
     const qint64 age = std::chrono::milliseconds(unusedKeptFor).count();
-    return m_database.execute(u"DELETE FROM short_url WHERE id IN (SELECT id FROM (SELECT id FROM short_url"
-                              " WHERE used_at = 0 AND created_at < SCANNOW - ? LIMIT ?) AS old)"_s,
-                              {age, most});
+    return pruneRows(m_database, {u"short_url"_s, u"used_at = 0 AND created_at < SCANNOW - ?"_s, {age}}, most);
 }
 
 } // namespace mdash

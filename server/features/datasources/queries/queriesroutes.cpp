@@ -57,7 +57,7 @@ void QueriesRoutes::declare(Router &router)
 {
     const Access asks = Access::to("datasources:query");
     router.add(routeForQueries("/api/ds/query", asks, 4_MiB, handler(this, &QueriesRoutes::query)));
-    router.add(forViewers({Method::Get, "/api/datasources/uid/:uid/options", asks, 0, handler(this, &QueriesRoutes::options)}));
+    router.add({Method::Get, "/api/datasources/uid/:uid/options", asks, 0, handler(this, &QueriesRoutes::options)});
     for (const Method method : {Method::Get, Method::Post}) {
         for (const char *pattern : {"/api/datasources/uid/:uid/health", "/api/datasources/:id/health"})
             router.add(

@@ -1,6 +1,7 @@
 #include "features/datasources/queryhistory/queryhistorystore.h"
 
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -101,9 +102,7 @@ Result<void> QueryHistoryStore::remove(const QueryHistoryOwner &owner, const QSt
 Result<qint64> QueryHistoryStore::removeOld(qint64 most)
 {
     const qint64 age = std::chrono::milliseconds(keptFor).count();
-    return m_database.execute(u"DELETE FROM query_history WHERE id IN (SELECT id FROM (SELECT id FROM query_history"
-                              " WHERE is_starred = 0 AND created_at < SCANNOW - ? LIMIT ?) AS old)"_s,
-                              {age, most});
+    return pruneRows(m_database, {u"query_history"_s, u"is_starred = 0 AND created_at < SCANNOW - ?"_s, {age}}, most);
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/identity/people/namesstore.h"
 
+#include "base/computation.h"
 #include "base/try.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/tabledeclaration.h"
@@ -54,6 +55,7 @@ Result<std::shared_ptr<const NameIndex>> NamesStore::currentIndex(const NamedLis
         }));
     if (auto kept = m_kept->find(stamp, list.key))
         return kept;
+    const Computation withoutLimits({}); // other requests need it too, even if this one ends
     auto index = readIndex(list);
     if (index)
         m_kept->keep(stamp, list.key, *index);

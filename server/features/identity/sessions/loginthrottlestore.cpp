@@ -1,5 +1,7 @@
 #include "features/identity/sessions/loginthrottlestore.h"
 
+#include "platform/storage/pruning.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -58,9 +60,7 @@ Result<void> LoginThrottleStore::makeRows(const std::vector<ThrottleBucket> &buc
 
 Result<qint64> LoginThrottleStore::removeOver(qint64 most)
 {
-    return m_database.execute(u"DELETE FROM login_throttle WHERE bucket IN (SELECT bucket FROM (SELECT bucket FROM login_throttle"
-                              " WHERE window_until < SCANNOW AND next_try_at < SCANNOW LIMIT ?) AS ended)"_s,
-                              {most});
+    return pruneRows(m_database, {u"login_throttle"_s, u"window_until < SCANNOW AND next_try_at < SCANNOW"_s, {}, {u"bucket"_s}}, most);
 }
 
 Result<LoginThrottleStore::Outcome> LoginThrottleStore::count(const ThrottleBucket &bucket)

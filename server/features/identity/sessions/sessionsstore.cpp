@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/identity/sessions/sessionnoticesstore.h"
 #include "platform/cluster/clusterhistory.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -201,9 +202,8 @@ Result<qint64> SessionsStore::countSeenWithin(std::chrono::milliseconds span)
 Result<qint64> SessionsStore::removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most)
 {
     const auto longAgo = [&](std::chrono::milliseconds lifetime) { return static_cast<qint64>((lifetime + keptFor).count()); };
-    return m_database.execute(u"DELETE FROM user_session WHERE id IN (SELECT id FROM (SELECT id FROM user_session"
-                              " WHERE revoked_at < SCANNOW - ? OR created_at < SCANNOW - ? OR rotated_at < SCANNOW - ? LIMIT ?) AS ended)"_s,
-                              {longAgo({}), longAgo(lifetimes.absolute), longAgo(lifetimes.idle), most});
+    const QString hasEnded = u"revoked_at < SCANNOW - ? OR created_at < SCANNOW - ? OR rotated_at < SCANNOW - ?"_s;
+    return pruneRows(m_database, {u"user_session"_s, hasEnded, {longAgo({}), longAgo(lifetimes.absolute), longAgo(lifetimes.idle)}}, most);
 }
 
 Result<std::vector<SessionEntry>> SessionsStore::listOf(UserId userId, const SessionLifetimes &lifetimes)

@@ -1,5 +1,7 @@
 #include "features/operations/administration/statisticscache.h"
 
+#include "base/computation.h"
+
 namespace mdash {
 
 namespace {
@@ -14,6 +16,7 @@ std::optional<Statistics> StatisticsCache::get(const std::function<std::optional
         if (!counting || (m_last && m_clock.now() < m_countedAt + Lifetime))
             return m_last;
     }
+    const Computation withoutLimits({}); // other requests need it too, even if this one ends
     auto counted = count();
     const std::lock_guard lock(m_mutex);
     if (counted) {

@@ -8,6 +8,7 @@
 #include "features/operations/audit/receiversettings.h"
 #include "features/operations/audit/statecredentials.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -213,19 +214,15 @@ Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
 
 Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 limit)
 {
-    const qint64 events = TRY(m_database.execute(u"DELETE FROM audit_event WHERE id IN (SELECT id FROM"
-                                                 " (SELECT id FROM audit_event WHERE created_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                                                 {static_cast<qint64>(kept.count()), limit}));
-    const qint64 objects =
-        TRY(m_database.execute(u"DELETE FROM audit_object WHERE id IN (SELECT id FROM (SELECT id FROM audit_object WHERE event_id > 0"
-                               " AND event_id < (SELECT COALESCE(MIN(e.id), ?) FROM audit_event e) LIMIT ?) AS aged)"_s,
-                               {std::numeric_limits<qint64>::max(), limit}));
+    const qint64 events =
+        TRY(pruneRows(m_database, {u"audit_event"_s, u"created_at < SCANNOW - ?"_s, {static_cast<qint64>(kept.count())}}, limit));
+    const QString lacksEvent = u"event_id > 0 AND event_id < (SELECT COALESCE(MIN(e.id), ?) FROM audit_event e)"_s;
+    const qint64 objects = TRY(pruneRows(m_database, {u"audit_object"_s, lacksEvent, {std::numeric_limits<qint64>::max()}}, limit));
     // Provisioning that keeps failing notes the same objects again and again, without an event.
-    const qint64 repeated =
-        TRY(m_database.execute(u"DELETE FROM audit_object WHERE id IN (SELECT id FROM (SELECT id FROM audit_object WHERE event_id < 0"
-                               " AND id NOT IN (SELECT MAX(id) FROM audit_object WHERE event_id < 0"
-                               " GROUP BY event_id, object_kind, object_name) LIMIT ?) AS repeated)"_s,
-                               {limit}));
+    const qint64 repeated = TRY(deleteSelected(m_database, u"audit_object"_s, {u"id"_s},
+                                               u"SELECT id FROM audit_object WHERE event_id < 0 AND id NOT IN (SELECT MAX(id) FROM"
+                                               " audit_object WHERE event_id < 0 GROUP BY event_id, object_kind, object_name) LIMIT ?"_s,
+                                               {limit}));
     return events + objects + repeated;
 }
 

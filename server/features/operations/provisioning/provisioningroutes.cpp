@@ -35,8 +35,8 @@ void ProvisioningRoutes::declare(Router &router)
                         .worded(userText("auditAction.appliedProvisioningFiles", u"{actor} applied the provisioning files"_s)),
                     1_KiB, answer});
     }
-    router.add({Method::Post, "/api/admin/provisioning/plan", Access::serverAdmin(), Effect::reads(), PlanRunner::maxRequestBytes,
-                handler(this, &ProvisioningRoutes::plan)},
+    router.add(inBulk({Method::Post, "/api/admin/provisioning/plan", Access::serverAdmin(), Effect::reads(), PlanRunner::maxRequestBytes,
+                       handler(this, &ProvisioningRoutes::plan)}),
                OnCopy::Never);
 }
 

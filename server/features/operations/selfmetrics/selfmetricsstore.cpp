@@ -1,5 +1,7 @@
 #include "features/operations/selfmetrics/selfmetricsstore.h"
 
+#include "platform/storage/pruning.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -15,9 +17,8 @@ Result<void> SelfMetricsStore::insert(const QString &node, std::string_view figu
 
 Result<qint64> SelfMetricsStore::removeOlderThan(Millis age, qint64 most)
 {
-    return m_database.execute(u"DELETE FROM self_sample WHERE taken_at IN (SELECT taken_at FROM (SELECT taken_at FROM self_sample"
-                              " WHERE taken_at < SCANNOW - ? LIMIT ?) AS old)"_s,
-                              {static_cast<qint64>(age.count()), most});
+    const qint64 ageMs = age.count();
+    return pruneRows(m_database, {u"self_sample"_s, u"taken_at < SCANNOW - ?"_s, {ageMs}, {u"taken_at"_s}}, most);
 }
 
 Result<std::vector<SelfMetricsStore::Sample>> SelfMetricsStore::samples(const TimeRange &range, qint64 limit)

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/identity/people/identitiesstore.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -57,10 +58,7 @@ Result<void> SignInAttemptsStore::setReport(const QString &id, const std::string
 
 Result<qint64> SignInAttemptsStore::removeExpired(qint64 limit)
 {
-    return m_database.execute(
-        u"DELETE FROM sign_in_attempt WHERE key_hash IN"
-        " (SELECT key_hash FROM (SELECT key_hash FROM sign_in_attempt WHERE expires_at < SCANNOW LIMIT ?) AS batch)"_s,
-        {limit});
+    return pruneRows(m_database, {u"sign_in_attempt"_s, u"expires_at < SCANNOW"_s, {}, {u"key_hash"_s}}, limit);
 }
 
 } // namespace mdash

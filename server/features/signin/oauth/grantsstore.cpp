@@ -8,6 +8,7 @@
 #include "features/operations/audit/auditstore.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/columns.h"
+#include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -250,10 +251,7 @@ Result<void> GrantsStore::removeIfUnused(const QString &uid)
 /// A new grant has no session for a moment.
 Result<qint64> GrantsStore::removeUnused(Database &database, qint64 limit)
 {
-    return database.execute(
-        u"DELETE FROM oauth_grant WHERE uid IN (SELECT uid FROM"
-        " (SELECT uid FROM oauth_grant WHERE created_at < SCANNOW - 60000 AND %1 LIMIT ?) AS batch)"_s.arg(grantIsUnused),
-        {limit});
+    return pruneRows(database, {u"oauth_grant"_s, u"created_at < SCANNOW - 60000 AND "_s + grantIsUnused, {}, {u"uid"_s}}, limit);
 }
 
 } // namespace mdash

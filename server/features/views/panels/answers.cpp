@@ -1,5 +1,7 @@
 #include "features/views/panels/answers.h"
 
+#include "platform/crypto/digest.h"
+
 #include <numeric>
 
 namespace mdash {
@@ -79,7 +81,9 @@ std::string flightKey(OrgId orgId, const DataSourceSettings &source, const DataQ
           static_cast<qint64>(query.interval.count()), query.maxDataPoints, query.panelId})
         key += std::to_string(number) + '|';
     key += query.feedsExpression ? 'x' : '|';
-    return key + query.refId + '|' + query.datasourceUid + '|' + query.queryType + '|' + query.model;
+    constexpr std::size_t longModel = 4'096; // a flight has several copies of its key
+    const std::string model = query.model.size() < longModel ? query.model : sha256Hex(query.model).toStdString();
+    return key + query.refId + '|' + query.datasourceUid + '|' + query.queryType + '|' + model;
 }
 
 } // namespace mdash

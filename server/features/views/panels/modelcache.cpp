@@ -3,6 +3,7 @@
 #include "features/dashboards/library/libraryreferences.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/interpolate.h"
+#include "platform/work/cpulimit.h"
 #include "platform/work/worklabel.h"
 
 #include <algorithm>
@@ -88,6 +89,9 @@ Result<LoadedDashboardPtr> ModelCache::load(const Key &key, const std::function<
         }
     }
     auto read = source();
+    std::optional<Computation> forAllViewers; // goes on if this one leaves
+    if (isKept)
+        forAllViewers.emplace(Computation::Limits{.cpuTime = cpuTimeLimit});
     auto model = read.and_then([](const Source &parts) { return upgradeDashboard(parts.json, parts.library); });
     if (!model)
         return tl::unexpected(model.error());

@@ -53,14 +53,13 @@ std::string writeOptions(const OptionsPage &page)
 void PanelsRoutes::declare(Router &router)
 {
     const Access reads = Access::to("dashboards:read");
-    router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB,
-                           handler(this, &PanelsRoutes::view), WithoutDatabase::Remembers}));
+    router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, Effect::reads(), 256_KiB, handler(this, &PanelsRoutes::view),
+                WithoutDatabase::Remembers});
     router.add(routeForQueries("/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB,
                                handler(this, &PanelsRoutes::preview)));
     router.add({Method::Post, "/api/datasources/uid/:uid/span-links", Access::to("datasources:query"), Effect::reads(), 1_MiB,
                 handler(this, &PanelsRoutes::spanLinks)});
-    router.add(
-        forViewers({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)}));
+    router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
     router.add({Method::Get, "/api/datasources/uid/:uid/traces/:id", reads, 0, handler(this, &PanelsRoutes::trace)});
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, Effect::reads(), 16_MiB,

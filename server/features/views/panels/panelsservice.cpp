@@ -348,13 +348,14 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
         finish(fail(ErrorCode::NotFound, userText("variables.notFound", u"Variable not found"_s)));
         return future;
     }
-    run->begin([run, builtIns, finish, model = loaded->dashboard->model, index = *index, request] {
-        const ResolvedVariable &variable = run->resolver().variables()[index];
+    // The run must not hold itself, or it would stay after a step that has reached a limit.
+    run->begin([&running = *run, builtIns, finish, model = loaded->dashboard->model, index = *index, request] {
+        const ResolvedVariable &variable = running.resolver().variables()[index];
         if (!variable.isDone())
             return;
-        run->cancel();
+        running.cancel();
         if (model->variables[index].kind == VariableKind::AdHoc)
-            answerFilter(run, index, request, finish);
+            answerFilter(running.shared_from_this(), index, request, finish);
         else if (variable.state == ResolvedVariable::State::Failed)
             finish(fail(ErrorCode::BadGateway, variable.error));
         else

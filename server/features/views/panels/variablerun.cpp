@@ -2,6 +2,7 @@
 
 #include "features/datasources/queries/queryzone.h"
 #include "model/failurereason.h"
+#include "platform/work/measured.h"
 
 #include <utility>
 
@@ -33,7 +34,9 @@ void VariableRun::cancel()
 
 void VariableRun::advance()
 {
-    for (const VariableQuestion &question : m_resolver.advance())
+    std::vector<VariableQuestion> questions;
+    measureInto(m_memory, [&] { questions = m_resolver.advance(); });
+    for (const VariableQuestion &question : questions)
         ask(question, [self = shared_from_this(), index = question.index](const VariableAnswer &values) { self->onAnswer(index, values); });
     if (const auto tell = m_onProgress)
         tell();
@@ -83,7 +86,8 @@ void VariableRun::onAnswer(std::size_t index, const VariableAnswer &values)
     if (!m_onProgress)
         return;
     m_hasFailed |= !values;
-    m_resolver.answer(index, values.map_error([this](const Error &error) { return withFailureReason(error, m_showsFailureReasons); }));
+    const auto withReason = [this](const Error &error) { return withFailureReason(error, m_showsFailureReasons); };
+    measureInto(m_memory, [&] { m_resolver.answer(index, values.map_error(withReason)); });
     advance();
 }
 

@@ -35,6 +35,8 @@ public:
     /// @p done gets the answer later on this thread, unless cancel() comes before.
     void ask(const VariableQuestion &question, Done done);
     [[nodiscard]] const VariableResolver &resolver() const { return m_resolver; }
+    /// Of the variables, and of what else the request keeps until its end.
+    [[nodiscard]] const MemoryCharge &memory() const { return m_memory; }
     /// Until when the values so far may be reused; in the past if a query has failed, or old options were kept.
     [[nodiscard]] TimePoint expiresAt() const
     {
@@ -57,6 +59,7 @@ private:
     std::string m_rangeText; // empty if no options are kept
     Millis m_keptAge{0};
     bool m_showsFailureReasons = false;
+    const MemoryCharge m_memory{MemoryBudget(MemoryBudget::Owner::Request)};
     VariableResolver m_resolver;
     std::function<void()> m_onProgress;
     std::vector<VariableFlights::Ticket> m_tickets;

@@ -11,6 +11,7 @@
 #include "panels/views/view.h"
 #include "platform/work/continuation.h"
 #include "platform/work/knowncrashes.h"
+#include "platform/work/measured.h"
 
 #include <algorithm>
 
@@ -197,6 +198,13 @@ void ViewRun::addJobs()
     }
 }
 
+/// Long query texts wait while the node's memory is in demand, so that many viewers are slower instead of being refused.
+bool ViewRun::mayAskMore() const
+{
+    constexpr std::size_t littleText = 256u << 10, littleMemory = 128u << 20;
+    return m_asking < mostQueriesAtOnce && (m_textBytes < littleText || MemoryBudget::usedByNode() < littleMemory);
+}
+
 void ViewRun::startJobs()
 {
     if (*m_isOver)
@@ -207,7 +215,7 @@ void ViewRun::startJobs()
         cancel();
         return;
     }
-    for (std::size_t i = 0; i < m_jobs.size() && m_asking < mostQueriesAtOnce && !m_stream->isFull(); ++i) {
+    for (std::size_t i = 0; i < m_jobs.size() && mayAskMore() && !m_stream->isFull(); ++i) {
         if (m_jobs[i].state == Job::State::Waiting)
             start(i);
         else if (m_jobs[i].state == Job::State::Asking)
@@ -289,7 +297,8 @@ void ViewRun::plan(Job &job, bool isOverLimit)
                   u"panels.tooManyPanels"_s,
                   {}});
     } else if (m_subject.terms.asksSources && !showsNoData(panel.type) && !panel.isRow()) {
-        job.plan = planOf(m_inputs, panel, job.wanted.width, *job.scope);
+        job.planMemory = MemoryCharge(job.budget);
+        measureInto(job.planMemory, [&] { job.plan = planOf(m_inputs, panel, job.wanted.width, *job.scope); });
     }
     if (!job.instance.notice.isEmpty())
         job.plan.notices.push_back(job.instance.notice);
@@ -320,7 +329,7 @@ void ViewRun::findSources(Job &job)
 void ViewRun::askMore(std::size_t index)
 {
     Job &job = m_jobs[index];
-    while (job.asked < job.questions.size() && m_asking < mostQueriesAtOnce) {
+    while (job.asked < job.questions.size() && mayAskMore()) {
         const auto &question = job.questions[job.asked++];
         m_work.withLabel(job.label).run([&] { askFor(index, *question.first, question.second); });
     }
@@ -343,6 +352,17 @@ QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const Askable
     if (query.panelId == 0)
         query.refId = std::string("A"); // so that equal queries are one
     query.hidden = false;
+    constexpr std::size_t copiesOfText = 8; // in the backend, the request and the connection
+    const std::size_t textBytes = query.model.size();
+    const MemoryCharge ofText = query.memory.sibling();
+    if (const auto charged = ofText.add(copiesOfText * textBytes); !charged) {
+        post([then, error = charged.error()](ViewRun &run) {
+            if (!*run.m_isOver)
+                then(run, {.frames = {}, .error = error});
+        });
+        return {};
+    }
+    m_textBytes += textBytes;
     const auto start = [&](const QueryFlights::Unwanted &unwanted) {
         query.isUnwanted = unwanted;
         return whenFinished(source.backend->query(*source.settings, {query}), [](const QFuture<QueryResults> &done) {
@@ -352,8 +372,9 @@ QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const Askable
     };
     const std::string key = flightKey(m_subject.caller.orgId, *source.settings, query);
     return m_parts.queries.join(key, keepFor, start,
-                                [self = shared_from_this(), then = std::move(then)](const QueryFlights::Shared &answer) {
-                                    self->post([then, answer](ViewRun &run) {
+                                [self = shared_from_this(), then = std::move(then), ofText, textBytes](const QueryFlights::Shared &answer) {
+                                    self->post([then, answer, textBytes](ViewRun &run) {
+                                        run.m_textBytes -= textBytes;
                                         if (!*run.m_isOver)
                                             then(run, *answer);
                                     });
@@ -379,8 +400,14 @@ void ViewRun::askForAnnotations()
         m_annotations = *std::move(stored);
     m_storedAnnotationCount = std::ssize(m_annotations);
     const auto enabled = terms.asksSources ? enabledAnnotationsOf(m_subject) : std::vector<const AnnotationModel *>();
-    for (const PlannedAnnotation &asked :
-         planAnnotations(enabled, {model(), variables().scope(), m_dataSources}, m_subject.range, m_subject.movingEnds(), m_subject.zone)) {
+    std::vector<PlannedAnnotation> planned;
+    measureInto(m_variables->memory(), [&] {
+        planned = planAnnotations(enabled, {model(), variables().scope(), m_dataSources}, m_subject.range, m_subject.movingEnds(),
+                                  m_subject.zone);
+    });
+    const MemoryBudget ofQueries(MemoryBudget::Owner::Request);
+    for (PlannedAnnotation &asked : planned) {
+        asked.planned.query.memory = MemoryCharge(ofQueries);
         const auto source = asked.problem ? tl::unexpected(*asked.problem) : m_sources->find(asked.planned.source.uid);
         if (!source) {
             noteFailure(*asked.annotation, source.error());
@@ -420,7 +447,7 @@ void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult 
     std::move(items.end() - std::min(std::ssize(items), mostEvents), items.end(), std::back_inserter(m_annotations));
     if (--*m_missingAnnotations == 0)
         m_stream->write(annotationsLine(m_annotations, m_annotationNotices));
-    finishIfDone();
+    startJobs(); // some may have waited for this query
 }
 
 void ViewRun::onAnswer(std::size_t index, const std::string &refId, const QueryResult &answer)
@@ -548,6 +575,7 @@ void ViewRun::write(Job &job, const EncodedPanel &panel)
     job.questions.clear();
     job.plan = {};
     job.answers.clear();
+    job.planMemory = {};
     job.budget = {};
 }
 

@@ -42,6 +42,7 @@ private:
         std::vector<QueryFlights::Ticket> tickets;
         MemoryBudget budget{MemoryBudget::Owner::Request}; // of this panel, so that it fails alone
         WorkLabelPtr label{};
+        MemoryCharge planMemory{};
     };
 
     void onVariables();
@@ -52,6 +53,7 @@ private:
     [[nodiscard]] std::vector<view::Link> links();
     [[nodiscard]] std::string titleOf(const PanelInstance &instance) const;
     void addJobs();
+    [[nodiscard]] bool mayAskMore() const;
     void startJobs();
     void start(std::size_t index);
     [[nodiscard]] bool isReady(const PanelInstance &instance) const;
@@ -115,6 +117,7 @@ private:
     std::size_t m_storedNoticeCount = 0; // they come first too, and each request finds its own
     std::vector<MemoryCharge> m_unsent;
     std::size_t m_asking = 0; // queries and drawings of panels under way
+    std::size_t m_textBytes = 0; // of the queries under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn
     const TimePoint m_begun;
     const ViewInputs m_inputs{m_subject, m_dataSources, m_builtInValues, m_begun};

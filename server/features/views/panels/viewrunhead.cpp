@@ -5,6 +5,7 @@
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
+#include "platform/work/measured.h"
 
 #include <algorithm>
 
@@ -18,7 +19,8 @@ void ViewRun::writeVariables()
     for (std::size_t i = 0; i < resolved.size(); ++i) {
         if (!resolved[i].isDone() || !m_writtenVariables.insert(i).second)
             continue;
-        std::string line = variableLine(model().variables[i], resolved[i]);
+        std::string line;
+        measureInto(m_variables->memory(), [&] { line = variableLine(model().variables[i], resolved[i]); });
         m_variableLines += line;
         m_stream->write(std::move(line));
     }
@@ -33,10 +35,13 @@ void ViewRun::writeDashboard()
     const bool isFirst = m_dashboardLine.empty() && !waits;
     if (m_subject.request.panelsOnly || !(isFirst || variables().isDone()))
         return;
-    std::vector<std::string> titles;
-    for (const PanelInstance &instance : m_layout.instances)
-        titles.push_back(titleOf(instance));
-    std::string line = dashboardLine(model(), head(), m_layout, titles);
+    std::string line;
+    measureInto(m_variables->memory(), [&] {
+        std::vector<std::string> titles;
+        for (const PanelInstance &instance : m_layout.instances)
+            titles.push_back(titleOf(instance));
+        line = dashboardLine(model(), head(), m_layout, titles);
+    });
     if (line == m_dashboardLine)
         return;
     m_dashboardLine = std::move(line);

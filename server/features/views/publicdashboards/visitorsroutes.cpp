@@ -144,12 +144,11 @@ ViewTerms publicViewTerms(const PublicDashboard &shared, const std::shared_ptr<Q
 void VisitorsRoutes::declare(Router &router)
 {
     const std::string one = "/api/public/dashboards/:code";
-    router.add(forViewers({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)}));
-    router.add(
-        forViewers({Method::Post, one + "/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &VisitorsRoutes::view)}));
-    router.add(forViewers({Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB,
-                           handler(this, &VisitorsRoutes::query)}));
-    router.add(forViewers({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)}));
+    router.add({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)});
+    router.add({Method::Post, one + "/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &VisitorsRoutes::view)});
+    router.add({Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB,
+                handler(this, &VisitorsRoutes::query)});
+    router.add({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)});
 }
 
 Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request)

@@ -84,7 +84,7 @@ RenderRequest readRenderRequest(RenderParameters &given, const std::optional<Pan
 void RenderRoutes::declare(Router &router)
 {
     for (const char *path : {"/render/d/:uid", "/render/d/:uid/:slug", "/render/d-solo/:uid", "/render/d-solo/:uid/:slug"})
-        router.add(forViewers({Method::Get, path, Access::to("dashboards:read"), 0, handler(this, &RenderRoutes::render)}));
+        router.add({Method::Get, path, Access::to("dashboards:read"), 0, handler(this, &RenderRoutes::render)});
 }
 
 QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const QString &uid, const RenderJob &job, ViewRequest view)

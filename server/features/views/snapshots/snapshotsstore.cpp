@@ -4,6 +4,7 @@
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
+#include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -84,9 +85,7 @@ Result<void> SnapshotsStore::remove(qint64 id)
 
 Result<qint64> SnapshotsStore::removeExpired(qint64 limit)
 {
-    return m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id IN"
-                              " (SELECT id FROM (SELECT id FROM dashboard_snapshot WHERE expires_at <= SCANNOW LIMIT ?) AS expired)"_s,
-                              {limit});
+    return pruneRows(m_database, {u"dashboard_snapshot"_s, u"expires_at <= SCANNOW"_s}, limit);
 }
 
 } // namespace mdash

@@ -7,6 +7,7 @@
 #include "platform/storage/drivers/mysqltls.h"
 #include "platform/storage/drivers/serverhandle.h"
 #include "platform/storage/idletimeout.h"
+#include "platform/storage/interruptibleread.h"
 
 #include <QSqlError>
 
@@ -120,21 +121,17 @@ int waitForMysqlSocket(my_socket socket, my_bool reads, int /*timeout*/)
     timeval limit{};
     socklen_t size = sizeof limit;
     getsockopt(socket, SOL_SOCKET, reads ? SO_RCVTIMEO : SO_SNDTIMEO, &limit, &size);
-    pollfd wanted{socket, static_cast<short>(reads ? POLLIN : POLLOUT), 0};
-    int ready = 0;
-    do {
-        ready = poll(&wanted, 1, limit.tv_sec > 0 ? static_cast<int>(limit.tv_sec * 1000) : -1);
-    } while (ready < 0 && errno == EINTR);
+    const int ready = awaitDatabaseSocket(socket, reads ? POLLIN : POLLOUT, limit.tv_sec > 0 ? static_cast<int>(limit.tv_sec * 1000) : -1);
     if (ready == 0)
         errno = ETIMEDOUT;
     return ready;
 }
 
-/// Under TLS, the library takes its timeout in seconds for milliseconds once a signal has interrupted a read. So the waiting is done here.
-void replaceTlsWaiting(const QSqlDatabase &connection)
+/// The library's own waiting cannot be given up. Under TLS, it also takes seconds for milliseconds once a signal has interrupted a read.
+void replaceMysqlWaiting(const QSqlDatabase &connection)
 {
     MYSQL *handle = mysqlHandleOf(connection);
-    if (!handle || !mysql_get_ssl_cipher(handle) || mysql_optionsv(handle, MARIADB_OPT_IO_WAIT, &waitForMysqlSocket) != 0)
+    if (!handle || mysql_optionsv(handle, MARIADB_OPT_IO_WAIT, &waitForMysqlSocket) != 0)
         return;
     const int socket = socketOf(connection);
     fcntl(socket, F_SETFL, fcntl(socket, F_GETFL) | O_NONBLOCK);
@@ -144,7 +141,7 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
 {
     if (const auto checked = checkMysqlTls(connection, options); !checked)
         return checked;
-    replaceTlsWaiting(connection);
+    replaceMysqlWaiting(connection);
     const auto rows = ask(connection, DatabaseKind::Mysql,
                           u"SHOW VARIABLES WHERE Variable_name IN ('wsrep_on', 'group_replication_single_primary_mode',"
                           " 'read_only', 'super_read_only', 'innodb_read_only', 'max_statement_time',"

@@ -1,6 +1,7 @@
 #include "platform/storage/drivers/postgresstatement.h"
 
 #include "base/usertext.h"
+#include "platform/storage/interruptibleread.h"
 
 #include <QRandomGenerator>
 #include <libpq-fe.h>
@@ -116,9 +117,8 @@ bool PostgresStatement::take(PGresult *result)
 PGresult *PostgresStatement::nextResult()
 {
     while (m_timeout.count() > 0 && PQstatus(m_connection) == CONNECTION_OK && PQisBusy(m_connection) == 1) {
-        pollfd socket{PQsocket(m_connection), POLLIN, 0};
-        if (poll(&socket, 1, static_cast<int>(m_timeout.count())) == 0)
-            shutdown(socket.fd, SHUT_RDWR);
+        if (awaitDatabaseSocket(PQsocket(m_connection), POLLIN, static_cast<int>(m_timeout.count())) == 0)
+            shutdown(PQsocket(m_connection), SHUT_RDWR);
         if (PQconsumeInput(m_connection) == 0)
             break;
     }

@@ -60,6 +60,14 @@ int announcedProcessOf(const QSqlDatabase &connection)
     return PQbackendPID(postgresHandleOf(connection));
 }
 
+QString cancellationOf(const QSqlDatabase &connection)
+{
+    if (MYSQL *mysql = mysqlHandleOf(connection))
+        return QStringLiteral("KILL QUERY %1").arg(mysql_thread_id(mysql));
+    return QStringLiteral("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE pid = %1 AND usename = current_user")
+        .arg(announcedProcessOf(connection));
+}
+
 int socketOf(const QSqlDatabase &connection)
 {
     if (const PGconn *postgres = postgresHandleOf(connection))

@@ -23,6 +23,9 @@ void enableKeepalive(const QSqlDatabase &connection);
 /// PQbackendPID(), or 0 for another driver.
 [[nodiscard]] int announcedProcessOf(const QSqlDatabase &connection);
 
+/// SQL with which another connection to the same server cancels the present statement of @p connection.
+[[nodiscard]] QString cancellationOf(const QSqlDatabase &connection);
+
 /// Descriptor of the connection's socket; -1 if it has none, as SQLite.
 [[nodiscard]] int socketOf(const QSqlDatabase &connection);
 

@@ -1,5 +1,6 @@
 #include "platform/storage/drivers/sqlitehandle.h"
 
+#include "platform/storage/interruptibleread.h"
 #include "platform/storage/sqlitesubstitute.h"
 
 #include <QSqlDatabase>
@@ -135,7 +136,9 @@ void useAsSubstitute(QSqlDatabase &connection, const SqliteSubstitute &substitut
 void watchDeadline(QSqlDatabase &connection, const Deadline &deadline)
 {
     constexpr int steps = 50'000; // of SQLite's machine between two looks at the clock: about a millisecond
-    const auto isOver = [](void *at) { return std::chrono::steady_clock::now() > *static_cast<const Deadline *>(at) ? 1 : 0; };
+    const auto isOver = [](void *at) {
+        return std::chrono::steady_clock::now() > *static_cast<const Deadline *>(at) || InterruptibleRead::shouldGiveUp() ? 1 : 0;
+    };
     if (sqlite3 *sqlite = sqliteHandleOf(connection))
         sqlite3_progress_handler(sqlite, steps, isOver, const_cast<Deadline *>(&deadline));
 }
