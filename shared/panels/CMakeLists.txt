@@ -42,7 +42,7 @@ mdash_add_library(mdash_panels HOT
         links/spanlinks.cpp queries/formvariables.cpp queries/logsqlvariables.cpp queries/metricmath.cpp queries/variablesite.cpp
         views/spantree.cpp views/viewtrace.cpp
     LINKS mdash_frames mdash_model
-    PRIVATE_LINKS md4c-html)
+    PRIVATE_LINKS md4c md4c-html)
 # A changed option then recompiles one small file.
 set_source_files_properties(views/builtinoptions.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(mdash_panels PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -1,4 +1,5 @@
 #include "panels/views/view.h"
+#include "base/computation.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewhtml.h"
 
@@ -63,9 +64,41 @@ std::string withClearTables(std::string_view markdown)
     return text;
 }
 
+/// Each reference repeats its link's address and title, and md_html() cannot be stopped. So their memory is asked for beforehand.
+void reserveForLinks(const std::string &markdown, Computation &computation)
+{
+    struct Links
+    {
+        Computation &computation;
+        std::size_t bytes = 0;
+    } links{computation};
+    MD_PARSER parser{};
+    parser.flags = MD_DIALECT_GITHUB;
+    parser.enter_block = parser.leave_block = [](MD_BLOCKTYPE, void *, void *) { return 0; };
+    parser.leave_span = [](MD_SPANTYPE, void *, void *) { return 0; };
+    parser.text = [](MD_TEXTTYPE, const MD_CHAR *, MD_SIZE, void *) { return 0; };
+    parser.enter_span = [](MD_SPANTYPE type, void *detail, void *target) {
+        auto &[limited, bytes] = *static_cast<Links *>(target);
+        if (const auto *link = static_cast<const MD_SPAN_A_DETAIL *>(detail); type == MD_SPAN_A)
+            bytes += link->href.size + link->title.size;
+        if (const auto *image = static_cast<const MD_SPAN_IMG_DETAIL *>(detail); type == MD_SPAN_IMG)
+            bytes += image->src.size + image->title.size;
+        try {
+            limited.reserve(2 * bytes); // as HTML, and as nodes
+            return 0;
+        } catch (const LimitReached &) { // must not pass through the C library
+            return -1;
+        }
+    };
+    md_parse(markdown.data(), static_cast<MD_SIZE>(markdown.size()), &parser, &links);
+    computation.check();
+}
+
 std::string htmlFromMarkdown(const std::string &content)
 {
     const std::string markdown = withClearTables(content);
+    if (Computation::current() && markdown.find("]:") != std::string::npos)
+        reserveForLinks(markdown, *Computation::current());
     struct Output
     {
         std::string html;

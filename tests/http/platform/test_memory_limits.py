@@ -68,6 +68,31 @@ def test_a_panel_over_the_budget_fails_alone(api):
     assert {each["id"]: ERROR_MESSAGE in json.dumps(each) for each in lines if each["kind"] == "panel"} == {1: True, 2: False}
 
 
+DOUBLING = [{"name": f"v{i}", "type": "custom", "query": f"${{v{i - 1}}}" * 2 if i else "abcdefgh"} for i in range(40)]
+LONG = [{"name": "long", "type": "constant", "query": "x" * 200_000}]
+TEXT = {"id": 1, "type": "text"}
+
+
+@pytest.mark.parametrize("dashboard", [
+    pytest.param({"templating": {"list": DOUBLING}}, id="variables"),
+    pytest.param({"links": [{"type": "link", "title": "L", "url": "/${long:raw}"}] * 100}, id="links"),
+    pytest.param({"panels": [{"id": 1, "type": "timeseries", "targets": [{**walk(f"A{i}", 1), "alias": "$long"} for i in range(100)]}]},
+                 id="plan"),
+    pytest.param({"panels": [{**TEXT, "options": {"content": f"[a]: /{'x' * 100_000}\n\n" + "[a] " * 5_000}}]}, id="references")])
+def test_each_stage_of_a_view_is_measured(api, dashboard):
+    dashboard = {"uid": "stages", "title": "Stages", "schemaVersion": 41, "panels": [TEXT], "templating": {"list": LONG}, **dashboard}
+    api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True}).raise_for_status()
+    assert ERROR_MESSAGE in api("POST", "/api/dashboards/uid/stages/view", json={}).text
+
+
+def test_any_read_is_measured(api):
+    for _ in range(80):
+        api("POST", "/api/query-history", json={"dataSourceUid": "td", "queries": [{"expr": "x" * 250_000}]}).raise_for_status()
+    refused = api("GET", "/api/query-history")
+    assert (refused.status_code, refused.json()["message"]) == (413, ERROR_MESSAGE)
+    assert api("GET", "/api/query-history?limit=1").ok
+
+
 def test_annotations_count_in_a_preview(api):
     rule = rule_on_walks("wordy", 20, annotations={f"a{i}": "x" * 60_000 for i in range(10)})
     refused = api("POST", "/api/alerting/preview", json={"rule": rule})

@@ -70,7 +70,7 @@ void writeStateGroup(JsonWriter &json, Statuses::const_iterator first, Statuses:
 void RuleStatesRoutes::declare(Router &router)
 {
     const std::string base = "/api/prometheus/grafana/api/v1";
-    router.add({Method::Get, base + "/rules", Access::to("alert.rules:read"), 1_KiB, handler(this, &RuleStatesRoutes::rules)},
+    router.add(inBulk({Method::Get, base + "/rules", Access::to("alert.rules:read"), 1_KiB, handler(this, &RuleStatesRoutes::rules)}),
                OnCopy::AlertStates);
     router.add({Method::Get, base + "/alerts", Access::to("alert.instances:read"), 1_KiB, handler(this, &RuleStatesRoutes::alerts)},
                OnCopy::AlertStates);

@@ -342,7 +342,7 @@ Result<qint64> NotificationHistory::removeMessages(Millis olderThan, qint64 limi
 {
     // A delivered notification is kept longer than the failed ones before it, which would otherwise count as failed again.
     const SqlValues keys = TRY(m_database.select(
-        u"SELECT o.nkey FROM alert_outbox o WHERE o.finished_at < DBNOW - ?"
+        u"SELECT o.nkey FROM alert_outbox o WHERE o.finished_at < SCANNOW - ?"
         " AND o.state IN ('sent', 'unknown', 'dead', 'superseded', 'withheld') AND NOT %1"
         " AND NOT EXISTS (SELECT 1 FROM alert_outbox f WHERE o.state = 'sent' AND f.group_id = o.group_id"
         " AND f.integration_uid = o.integration_uid AND f.state IN ('dead', 'unknown') AND f.seq < o.seq)"
