@@ -56,6 +56,7 @@ struct Egress::Private
     std::vector<std::unique_ptr<Transfer>> active;
     std::vector<std::unique_ptr<Transfer>> prepared; // those with a proxy wait here for the lookup of their target
     NameLookups lookups;
+    SmallResponses smallResponses;
     TransferQueue queue{options.maxConnectionsPerHost};
     std::chrono::steady_clock::time_point nextSweep;
 
@@ -147,6 +148,7 @@ void Egress::Private::startQueued()
     for (auto startable = queue.takeStartable(); !startable.empty(); startable = queue.takeStartable()) {
         for (auto &transfer : startable) {
             transfer->applyTimeout();
+            transfer->chooseEncoding(smallResponses);
             if (isAbandoned(*transfer)) {
                 finishAbandoned(*transfer);
             } else if (curl_multi_add_handle(multi, transfer->handle()) != CURLM_OK) {
@@ -183,6 +185,7 @@ void Egress::Private::finishDone()
                                         [easy](const auto &transfer) { return transfer->handle() == easy; });
         if (found == active.end() || (code == CURLE_OK && (*found)->beginDialogue()))
             continue;
+        (*found)->recordSize(smallResponses, code);
         auto next = code == CURLE_OK ? (*found)->takeRedirect() : nullptr;
         if (!next)
             (*found)->finish(code);

@@ -10,6 +10,7 @@
 #include "platform/net/redirect.h"
 
 #include <QLoggingCategory>
+#include <QRegularExpression>
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -72,6 +73,15 @@ std::string serverCertificateOf(CURL *easy)
             return std::string(text.substr(prefix.size()));
     }
     return {};
+}
+
+/// Ignores timestamps, so that the repetitions of a query have the same hash.
+std::size_t hashOfRepeatedQuery(const EgressRequest &request)
+{
+    constexpr std::size_t maxHashedBytes = 16u << 10;
+    static const QRegularExpression timestamp(uR"(\d{10,}(?:\.\d+)?|\d{4}-\d\d-\d\d(?:[T +]|%20)(?:[\d:.]|%3A)+)"_s);
+    const std::string text = request.pool + ' ' + request.url + ' ' + request.body.substr(0, maxHashedBytes);
+    return qHash(QString::fromLatin1(text.data(), std::ssize(text)).remove(timestamp));
 }
 
 } // namespace
@@ -176,6 +186,27 @@ void Transfer::applyTimeout()
         curl_easy_setopt(handle(), CURLOPT_TIMEOUT_MS, millisecondsLeft());
 }
 
+void Transfer::chooseEncoding(const SmallResponses &small)
+{
+    if (!m_request.pool.empty())
+        m_queryHash = hashOfRepeatedQuery(m_request);
+    curl_easy_setopt(handle(), CURLOPT_ACCEPT_ENCODING, m_queryHash && small.contains(*m_queryHash) ? "identity" : "");
+}
+
+void Transfer::recordSize(SmallResponses &small, CURLcode code) const
+{
+    constexpr std::size_t maxSmallBytes = 16u << 10;
+    constexpr qsizetype maxQueries = 250'000;
+    if (!m_queryHash)
+        return;
+    if (small.size() >= maxQueries)
+        small.clear();
+    if (code == CURLE_OK && m_bodyBytes <= maxSmallBytes)
+        small.insert(*m_queryHash);
+    else
+        small.remove(*m_queryHash);
+}
+
 bool Transfer::hasTimedOut() const
 {
     return !m_request.sink && !m_wait && std::chrono::steady_clock::now() >= m_endsAt;
@@ -248,7 +279,6 @@ void Transfer::setLimits()
     }
     curl_easy_setopt(easy, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(m_request.keepsBeginning ? 0 : m_request.maxBody));
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, std::min(timeout, static_cast<long>(m_request.connectTimeout.count())));
-    curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, "");
     curl_easy_setopt(easy, CURLOPT_USERAGENT, m_options.userAgent.c_str());
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETFUNCTION, &Transfer::onOpenSocket);
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETDATA, this);

@@ -6,6 +6,7 @@
 #include "platform/net/egress.h"
 
 #include <QPromise>
+#include <QSet>
 
 #include <curl/curl.h>
 
@@ -15,6 +16,9 @@
 namespace mdash {
 
 class NameLookups;
+
+/// Hashes of the queries to data sources whose last response was too small to be worth compressing.
+using SmallResponses = QSet<std::size_t>;
 
 /// One outgoing request under way: a curl easy handle and what its callbacks need. Lives on the egress thread.
 class Transfer
@@ -36,6 +40,10 @@ public:
     void beginWait() { m_wait = beginConnectionWait(m_request.waits); }
     /// Call when curl gets the transfer, so that its timeout includes the time that it has waited.
     void applyTimeout();
+    /// Call when curl gets the transfer. Compressing a small response costs Prometheus more than the query does.
+    void chooseEncoding(const SmallResponses &small);
+    /// Call when curl is done with it.
+    void recordSize(SmallResponses &small, CURLcode code) const;
     /// Never true for a streamed response, which has no total timeout.
     [[nodiscard]] bool hasTimedOut() const;
     [[nodiscard]] bool isCancelled() const;
@@ -112,6 +120,7 @@ private:
     std::size_t m_sentBody = 0; // bytes that curl took of a body with a gate
     std::size_t m_headerBytes = 0;
     std::size_t m_bodyBytes = 0;
+    std::optional<std::size_t> m_queryHash; // only for data sources
     std::optional<Dialogue> m_dialogue;
     EgressResponse m_response;
     std::array<char, CURL_ERROR_SIZE> m_detail{};

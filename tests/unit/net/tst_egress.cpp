@@ -176,6 +176,24 @@ private Q_SLOTS:
         QVERIFY(answer->headers.empty());
     }
 
+    void send_asksADataSourceForCompressionUnlessTheQuerysLastResponseWasSmall()
+    {
+        FakeUpstream upstream;
+        Egress egress({});
+        const auto asksForGzip = [&](const std::string &query, std::size_t responseBytes) {
+            upstream.answer("/x", gzipped(std::string(responseBytes, 'a')), 200, "Content-Encoding: gzip\r\n");
+            EgressRequest request = get(upstream.url() + "/x?" + query);
+            request.pool = "source";
+            const auto response = egress.send(request).result();
+            return !response || response->body.size() != responseBytes || upstream.last().head.find("gzip") != std::string::npos;
+        };
+        QVERIFY(asksForGzip("query=up1&time=1800000000", 100));
+        QVERIFY(!asksForGzip("query=up1&time=1800000010.5", 100));
+        QVERIFY(asksForGzip("query=up2&time=1800000010.5", 100));
+        QVERIFY(!asksForGzip("query=up1&time=2027-01-15T08%3A00%3A20.25", 100'000));
+        QVERIFY(asksForGzip("query=up1&time=1800000030", 100'000));
+    }
+
     void send_refusesLargeAnswers()
     {
         FakeUpstream upstream;
