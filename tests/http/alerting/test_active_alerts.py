@@ -1,4 +1,7 @@
 """Posted alerts: the details that the page of active alerts shows, and when they are notified."""
+import json
+import re
+
 import pytest
 
 from apiclients.alertscenario import ALERTMANAGER, AlertScenario
@@ -6,6 +9,71 @@ from ports import wait_until
 from receiver import Receiver
 
 pytestmark = pytest.mark.once_on("sqlite")
+
+V2 = f"{ALERTMANAGER}/api/v2"
+HOSTS = [f"host-{number}.example.org:9100" for number in range(40)] + ["HOST-1", 'a"b\\c', "100%_ü", "a|b", "line\nbreak", "<&>/", ""]
+SELECTORS = [[("host", "=", host)] for host in HOSTS[38:-1]] + [
+    [("host", "=~", pattern)] for pattern in (r"host-1\..*", "host-2.+|HOST-1", "(db|host)-3[0-5].*", "(?i)host-1", "a.b.c", "100..ü",
+                                              "line.break", "(?!host).+")
+] + [[("host", "=~", "host-4.*|"), ("alertname", "=", "Listed")], [("host", "=", ""), ("alertname", "=", "Listed")],
+     [("host", "!~", "host.*"), ("alertname", "=~", "List.*")], [("host", "!=", HOSTS[0]), ("alertname", "=", "Listed")]]
+
+
+def selects(selector, labels):
+    def accepts(name, operator, value):
+        given = labels.get(name, "")
+        return (bool(re.fullmatch(value, given)) if "~" in operator else given == value) != operator.startswith("!")
+    return all(accepts(*matcher) for matcher in selector)
+
+
+def put_silence(scenario, selector, **more):
+    matchers = [{"name": name, "value": value, "isRegex": "~" in operator, "isEqual": "!" not in operator}
+                for name, operator, value in selector]
+    body = {"matchers": matchers, "startsAt": "2024-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z", "createdBy": "ada", "comment": "x"}
+    return scenario.call("POST", f"{V2}/silences", body | more)["silenceID"]
+
+
+@pytest.fixture(scope="module")
+def listing(module_node, tmp_path_factory):
+    with Receiver(tmp_path_factory.mktemp("listing")) as receiver:
+        scenario = AlertScenario(module_node(), receiver)
+        scenario.configure({"hook": [{}]}, [{"group_wait": "1h"}], inhibit_rules=[
+            {"source_matchers": ['alertname=~"Site.*|Rack"'], "target_matchers": ["alertname=Listed"], "equal": ["host"]}])
+        scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "Listed", "host": host}} for host in HOSTS])
+        scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "SiteDown", "host": HOSTS[7]}}])
+        yield scenario
+
+
+@pytest.mark.on_each_database
+def test_a_filter_finds_exactly_the_alerts_that_match(listing):
+    everything = listing.call("GET", f"{V2}/alerts")
+    for selector in SELECTORS:
+        texts = [name + operator + json.dumps(value, ensure_ascii=False) for name, operator, value in selector]
+        assert [each["labels"] for each in listing.call("GET", f"{V2}/alerts", filter=texts)] == [
+            each["labels"] for each in everything if selects(selector, each["labels"])], texts
+
+
+def test_an_alert_is_inhibited_by_one_that_the_filter_leaves_out(listing):
+    [source] = listing.call("GET", f"{V2}/alerts", filter="alertname=SiteDown")
+    [target] = listing.call("GET", f"{V2}/alerts", filter=["alertname=Listed", f"host={HOSTS[7]}"])
+    [same] = listing.call("GET", f"{V2}/alerts", fingerprint=target["fingerprint"])
+    assert target["status"]["inhibitedBy"] == same["status"]["inhibitedBy"] == [source["fingerprint"]]
+
+
+@pytest.mark.on_each_database
+def test_the_next_list_shows_each_new_and_each_expired_silence(listing):
+    silences = {}
+
+    def check():
+        for alert in listing.call("GET", f"{V2}/alerts"):
+            assert set(alert["status"]["silencedBy"]) == {uid for uid, each in silences.items() if selects(each, alert["labels"])}
+    for selector in SELECTORS:
+        silences[put_silence(listing, selector)] = selector
+        check()
+    for uid in list(silences):
+        listing.call("DELETE", f"{V2}/silence/{uid}")
+        del silences[uid]
+        check()
 
 
 def test_an_alert_is_muted_only_if_all_of_its_policies_are(node, tmp_path):
@@ -31,3 +99,16 @@ def test_a_posted_alert_that_is_older_than_the_group_wait_is_notified_at_once(mo
                       [{"labels": {"alertname": "new"}}, {"labels": {"alertname": "old"}, "startsAt": "2024-01-01T00:00:00Z"}])
         assert len(scenario.notified("old", 1)) == 1
         assert scenario.notified("new") == []
+
+
+@pytest.mark.on_each_database
+def test_each_integration_shows_its_own_last_attempt(listing):
+    points = {"hook": [{}], **{f"idle-{number}": [{}] for number in range(70)}, "last": [{}]}
+    listing.configure(points, [{"matchers": ["alertname=Late"], "receiver": "last"}, {"group_wait": "1h"}])
+    listing.call("POST", f"{V2}/alerts", [{"labels": {"alertname": "Late"}}])
+
+    def attempted():
+        return [each["name"] for each in listing.call("GET", f"{ALERTMANAGER}/config/api/v1/receivers")
+                if each["integrations"][0]["lastNotifyAttempt"] > "2020"]
+    wait_until(attempted, 20, "the attempt is shown", 0.2)
+    assert attempted() == ["last"]

@@ -22,4 +22,5 @@ def test_each_list_has_every_rule_once_and_every_group_in_one_piece(node):
     exported = scenario.call("GET", f"{PROVISIONING}/alert-rules/export", format="json")["groups"]
     assert [[rule["uid"] for rule in group["rules"]] for group in exported] == expected
     page = scenario.call("GET", STATES, group_limit=1, group_next_token=1)["data"]
-    assert ([group["name"] for group in page["groups"]], page["groupNextToken"], page["totals"]["inactive"]) == (["b"], "2", 1100)
+    assert ([group["name"] for group in page["groups"]], page["groupNextToken"]) == (["b"], "2")
+    assert "totals" not in page and scenario.call("GET", STATES)["data"]["totals"]["inactive"] == 1100  # as in Grafana

@@ -64,10 +64,7 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
     const LabelMatcher pattern = createMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
     const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be a valid pattern
     const std::string fingerprint = request.query("fingerprint").value_or(QString()).toStdString();
-    FiringAlerts firing = TRY(m_states.firing(caller));
-    std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
-        return !fingerprint.empty() && alert.instance.labelsHash != fingerprint && fingerprintOf(alert.instance) != fingerprint;
-    });
+    FiringAlerts firing = TRY(m_states.firing(caller, filter, fingerprint));
     RegexBudget watch;
     std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
         const bool isShown = alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty())
@@ -76,7 +73,7 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
                                     return each.route->receiver == receiver ||
                                            (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
                                 });
-        return !isShown || !isReceived || !matchesAll(filter, alert.instance.labels, alert.instance.ruleUid.toStdString());
+        return !isShown || !isReceived;
     });
     return watch.result().map([&] { return std::move(firing); });
 }

@@ -1,6 +1,8 @@
 #include "features/alerting/alerts/alertstatesservice.h"
 
+#include "base/regexbudget.h"
 #include "base/try.h"
+#include "features/alerting/alerts/silenceindex.h"
 #include "features/alerting/rules/evaluationschedule.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/states/evaluationprogress.h"
@@ -48,6 +50,18 @@ AlertRuleStatus statusSeenBy(const Principal &caller, AlertRule rule, AlertRuleS
     if (const QString reason = std::exchange(state.errorReason, {}); !reason.isEmpty())
         state.lastError = withFailureReason(QString::fromStdString(state.lastError), reason, caller.isServerAdmin).toStdString();
     return {std::move(rule), std::move(state)};
+}
+
+void addSilencesOf(ActiveAlert &alert, SilenceIndex &index, TimePoint now)
+{
+    auto silences = index.candidatesFor({&alert.instance, 1});
+    std::erase_if(silences, [&](const Silence *each) { return !each->isActiveAt(now) || !each->covers(alert.instance); });
+    std::ranges::sort(silences, [](const Silence *a, const Silence *b) { return std::tie(b->endsAt, a->id) < std::tie(a->endsAt, b->id); });
+    for (const Silence *silence : silences) {
+        alert.silencedBy.append(silence->id);
+        alert.isAcknowledged = alert.isAcknowledged || silence->acknowledgement.has_value();
+        alert.acknowledgedBy = silence->acknowledgement ? silence->createdBy : alert.acknowledgedBy;
+    }
 }
 
 } // namespace
@@ -137,11 +151,13 @@ Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &
 }
 
 Result<void> AlertStatesService::forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
-                                             const std::function<void(std::vector<AlertRuleStatus>)> &read)
+                                             const std::function<void(std::vector<AlertRuleStatus>)> &read,
+                                             const std::function<bool()> &hasEnough)
 {
     const auto progress = TRY(m_states.progress());
     const auto hidden = TRY(m_access.hiddenPredecessors(caller));
-    return m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) -> Result<void> {
+    bool isStopped = false;
+    const auto done = m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) -> Result<void> {
         if (rules.empty())
             return {};
         auto states = TRY(m_states.of(caller.orgId, uidsOfRules(rules)));
@@ -156,49 +172,65 @@ Result<void> AlertStatesService::forEachPage(const Principal &caller, const Aler
                 addProgress(status, progress);
         }
         read(std::move(statuses));
-        return {};
+        isStopped = hasEnough && hasEnough();
+        return isStopped ? Result<void>(fail(ErrorCode::Internal, {})) : Result<void>(); // only an error ends the paging
     });
+    return isStopped ? Result<void>() : done;
 }
 
-Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
+Result<void> AlertStatesService::addInhibitors(OrgId orgId, FiringAlerts &firing)
+{
+    if (std::ranges::none_of(firing.alerts, [&](const ActiveAlert &alert) { return mayBeInhibited(*firing.config, alert.instance); }))
+        return {};
+    const auto sources = TRY(m_firing.inhibiting(orgId, *firing.config));
+    std::vector<Labels> labels;
+    std::ranges::transform(sources, std::back_inserter(labels), &AlertInstance::labels);
+    const Inhibitors inhibitors(firing.config->inhibitRules, labels);
+    for (ActiveAlert &alert : firing.alerts) {
+        for (const std::size_t position : inhibitors.of(alert.instance))
+            alert.inhibitedBy.push_back(fingerprintOf(sources[position]));
+    }
+    return {};
+}
+
+Result<FiringAlerts> AlertStatesService::firing(const Principal &caller, const std::vector<LabelMatcher> &matchers,
+                                                const std::string &fingerprint)
 {
     const auto now = TRY(m_silences.now());
     const auto document = TRY(m_configs.document(caller.orgId));
-    const auto silences = TRY(m_silences.list(caller.orgId, now));
-    const auto instances = TRY(m_states.firing(caller.orgId));
+    const auto silences = TRY(m_silences.current(caller.orgId, now));
+    auto instances = TRY(m_firing.candidates(caller.orgId, matchers, fingerprint));
     QStringList ruleUids;
     std::ranges::transform(instances, std::back_inserter(ruleUids), &AlertInstance::ruleUid);
     const auto shown = TRY(readableAmong(caller, std::move(ruleUids)));
+    TRY(withRegexBudget([&] {
+        std::erase_if(instances, [&](const AlertInstance &each) {
+            const bool isDeleted = !each.ruleUid.startsWith(u'(') && !shown.rules.contains(each.ruleUid);
+            const bool isOther = !fingerprint.empty() && each.labelsHash != fingerprint && fingerprintOf(each) != fingerprint;
+            return isDeleted || isOther || !shown.hasFiring(each) || !matchesAll(matchers, each.labels, each.ruleUid.toStdString());
+        });
+        return Result<void>();
+    }));
     FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, document)), {}, now};
-    std::vector<Labels> labels;
-    for (const AlertInstance &instance : instances)
-        labels.push_back(withRuleUid(instance.labels, instance.ruleUid));
-    const Inhibitors inhibitors(firing.config->inhibitRules, labels);
-    for (const AlertInstance &instance : instances) {
-        const bool isOfSource = isSourceRuleUid(instance.ruleUid);
-        const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown.rules.contains(instance.ruleUid);
-        if (!shown.hasFiring(instance) || isDeleted)
-            continue;
-        const auto stored = TRY(isOfSource ? m_states.ownRoutes(caller.orgId, instance.ruleUid) : std::string());
+    firing.alerts.reserve(instances.size());
+    std::map<QString, OwnRoutes> routes; // by rule
+    for (AlertInstance &instance : instances) {
+        const QString uid = instance.ruleUid;
+        if (!routes.contains(uid)) {
+            const auto stored = TRY(isSourceRuleUid(uid) ? m_states.ownRoutes(caller.orgId, uid) : std::string());
+            routes[uid] = shown.routesOf(uid, stored);
+        }
         ActiveAlert &alert = firing.alerts.emplace_back();
-        alert.instance = instance;
-        alert.groups = groupsOf(*firing.config, instance.labels, shown.routesOf(instance.ruleUid, stored), instance.ruleUid);
+        alert.instance = std::move(instance);
+        alert.groups = groupsOf(*firing.config, alert.instance.labels, routes[uid], uid);
         alert.isMuted = !alert.groups.empty() && std::ranges::all_of(alert.groups, [&](const AlertGroupKey &group) {
             return mutingInterval(*firing.config, *group.route, now).has_value();
         });
-        for (const Silence &silence : silences) {
-            if (silence.isActiveAt(now) && silence.covers(instance)) {
-                alert.silencedBy.append(silence.id);
-                alert.isAcknowledged = alert.isAcknowledged || silence.acknowledgement.has_value();
-                alert.acknowledgedBy = silence.acknowledgement ? silence.createdBy : alert.acknowledgedBy;
-            }
-        }
-        if (const auto rule = shown.rules.find(instance.ruleUid); rule != shown.rules.end())
+        addSilencesOf(alert, *silences, now);
+        if (const auto rule = shown.rules.find(uid); rule != shown.rules.end())
             alert.condition = rule->second.condition;
-        for (const std::size_t position : inhibitors.of(instance))
-            alert.inhibitedBy.push_back(fingerprintOf(instances[position]));
     }
-    return firing;
+    return addInhibitors(caller.orgId, firing).map([&] { return std::move(firing); });
 }
 
 Result<std::set<QString>> AlertStatesService::silenceable(const Principal &caller, const FiringAlerts &firing)

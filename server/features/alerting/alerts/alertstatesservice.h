@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/alerts/firingalertsstore.h"
 #include "features/alerting/alerts/ruleaccess.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
@@ -62,29 +63,33 @@ struct ReadableAlerts
 class AlertStatesService
 {
 public:
-    AlertStatesService(AlertRulesService &rules, RuleAccess &access, AlertStatesStore &states, SilencesStore &silences,
+    AlertStatesService(Database &database, AlertRulesService &rules, RuleAccess &access, AlertStatesStore &states, SilencesStore &silences,
                        NotificationConfigStore &configs)
-        : m_rules(rules), m_access(access), m_states(states), m_silences(silences), m_configs(configs)
+        : m_firing(database), m_rules(rules), m_access(access), m_states(states), m_silences(silences), m_configs(configs)
     {}
 
     /// Ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRuleStatus>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);
-    /// As rules(), in pages of whole groups.
+    /// As rules(), in pages of whole groups, until @p hasEnough returns true.
     Result<void> forEachPage(const Principal &caller, const AlertRulesStore::Filter &filter,
-                             const std::function<void(std::vector<AlertRuleStatus>)> &read);
+                             const std::function<void(std::vector<AlertRuleStatus>)> &read, const std::function<bool()> &hasEnough = {});
     /// As readableAmong() for one rule. Fails if the caller may not read it.
     [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid);
     [[nodiscard]] Result<ReadableAlerts> readableOnDashboard(const Principal &caller, const QString &dashboardUid);
     /// The result is valid only for @p ruleUids, which are values of AlertInstance::ruleUid.
     [[nodiscard]] Result<ReadableAlerts> readableAmong(const Principal &caller, QStringList ruleUids);
-    [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller);
+    /// The alerts that match @p matchers and, unless it is empty, have @p fingerprint as their hash or fingerprint.
+    [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller, const std::vector<LabelMatcher> &matchers = {},
+                                              const std::string &fingerprint = {});
     /// The values of AlertInstance::ruleUid in @p firing whose alerts the caller may silence and acknowledge.
     [[nodiscard]] Result<std::set<QString>> silenceable(const Principal &caller, const FiringAlerts &firing);
 
 private:
     Result<ReadableAlerts> readableOf(const Principal &caller, const AlertRulesStore::Filter &filter,
                                       const std::function<bool(const QString &uid)> &isWanted);
+    Result<void> addInhibitors(OrgId orgId, FiringAlerts &firing);
 
+    FiringAlertsStore m_firing;
     AlertRulesService &m_rules;
     RuleAccess &m_access;
     AlertStatesStore &m_states;

@@ -90,7 +90,8 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
     LargeBody body;
     JsonWriter json(body.text);
     json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
-    TRY(m_states.forEachPage(caller, filter->stored(), [&](Statuses statuses) {
+    const auto hasNextPage = [&] { return groups > skipped && groups - skipped > maxGroups; };
+    const auto write = [&](Statuses statuses) {
         std::erase_if(statuses, [&](const AlertRuleStatus &each) { return !filter->matches(each); });
         addTotalsOfRules(totals, statuses);
         statuses.resize(std::min(statuses.size(), rulesLeft));
@@ -104,9 +105,12 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
             first = end;
         }
         body.compact();
-    }));
-    writeTotals(json.endArray().key("totals"), totals);
-    if (groups > skipped && groups - skipped > maxGroups)
+    };
+    TRY(m_states.forEachPage(caller, filter->stored(), write, hasNextPage));
+    json.endArray();
+    if (maxGroups == std::numeric_limits<std::size_t>::max()) // as in Grafana, a page has no totals
+        writeTotals(json.key("totals"), totals);
+    if (hasNextPage())
         json.member("groupNextToken", std::to_string(skipped + maxGroups));
     json.endObject().endObject();
     return watch.result().map([&] { return body.takeResponse(); });

@@ -2,6 +2,7 @@
 
 #include "api/codec/describedjson.h"
 #include "base/try.h"
+#include "features/alerting/alerts/silenceindex.h"
 #include "frames/alertvalues.h"
 #include "platform/storage/affectedobjects.h"
 #include "platform/storage/columns.h"
@@ -89,11 +90,30 @@ Result<std::vector<Silence>> SilencesStore::select(const QString &conditions, co
     return m_database.select(selectSilence + conditions, values, readSilence);
 }
 
-Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, TimePoint now)
+/// Every release changes one of the summed columns when it edits a silence. Unlike a counter, the totals also reveal lost commits, a
+/// restore, and silences that have started or ended.
+Result<std::shared_ptr<SilenceIndex>> SilencesStore::current(OrgId orgId, TimePoint now)
 {
     constexpr std::chrono::weeks week{1};
-    return select(u" AND ends_at > ? AND starts_at <= ? AND (ends_at > ? OR acknowledged_rule <> '') ORDER BY starts_at, id"_s,
-                  {orgId, epochMillisOf(now - week), epochMillisOf(now), epochMillisOf(now)});
+    const QString isCurrent = u" AND ends_at > ? AND starts_at <= ? AND (ends_at > ? OR acknowledged_rule <> '')"_s;
+    const SqlValues values{orgId, epochMillisOf(now - week), epochMillisOf(now), epochMillisOf(now)};
+    const auto stored = TRY(m_database.selectOne(
+        u"SELECT COUNT(*), COALESCE(SUM(starts_at), 0), COALESCE(SUM(ends_at), 0), COALESCE(SUM(updated_at), 0),"
+        " COALESCE(SUM(creator_id), 0) FROM alert_silence WHERE org_id = ?"_s +
+            isCurrent,
+        values, [](const Row &row) { return std::array{row.integer(0), row.integer(1), row.integer(2), row.integer(3), row.integer(4)}; }));
+    Cached &cached = m_current[orgId];
+    if (cached.index && stored == cached.totals)
+        return cached.index;
+    decltype(cached.totals) totals{}; // of the rows that are read, which may have changed again
+    auto silences = TRY(m_database.select(selectSilence + isCurrent + u" ORDER BY starts_at, id"_s, values, [&](const Row &row) {
+        const std::array<qint64, 5> own{1, row.integer(silenceColumns["starts_at"]), row.integer(silenceColumns["ends_at"]),
+                                        row.integer(silenceColumns["updated_at"]), row.integer(silenceColumns["creator_id"])};
+        std::ranges::transform(totals, own, totals.begin(), std::plus());
+        return readSilence(row);
+    }));
+    cached = {totals, std::make_shared<SilenceIndex>(std::move(silences))};
+    return cached.index;
 }
 
 Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,

@@ -3,9 +3,13 @@
 #include "features/alerting/routing/suppression.h"
 #include "platform/storage/database.h"
 
+#include <array>
+
 namespace mdash {
 
-/// Rows of alert_silence. Changes publish no event, because each flush reads the active silences.
+class SilenceIndex;
+
+/// Rows of alert_silence. Changes publish no event, because each flush checks the active silences. One per thread.
 class SilencesStore
 {
 public:
@@ -17,7 +21,8 @@ public:
     [[nodiscard]] Result<std::vector<Silence>> list(OrgId orgId, TimePoint endingAfter);
     [[nodiscard]] Result<std::optional<Silence>> find(OrgId orgId, const QString &id);
     /// Silences that are active at @p now, and the acknowledgements of the past week, which later notifications mention.
-    [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, TimePoint now);
+    /// Ordered by start. Never stale: the cached result is used only if the totals of its rows equal those in the database.
+    [[nodiscard]] Result<std::shared_ptr<SilenceIndex>> current(OrgId orgId, TimePoint now);
     /// Ends the acknowledgements of @p changed instances that have resolved or got worse. Those whose instance is gone are left to expire.
     /// @p isMissingNormal means that a missing series counts as resolved.
     Result<void> updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
@@ -32,9 +37,16 @@ public:
     Result<void> removeOld(OrgId orgId, TimePoint endedBefore);
 
 private:
+    struct Cached
+    {
+        std::array<qint64, 5> totals{};
+        std::shared_ptr<SilenceIndex> index;
+    };
+
     Result<std::vector<Silence>> select(const QString &conditions, const SqlValues &values);
 
     Database &m_database;
+    std::map<OrgId, Cached> m_current;
 };
 
 } // namespace mdash

@@ -1,7 +1,8 @@
 #include "features/alerting/delivery/groupflusher.h"
 
 #include "base/failpoint.h"
-#include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/alerts/firingalertsstore.h"
+#include "features/alerting/alerts/silenceindex.h"
 #include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/outbox/missedalertsstore.h"
 #include "features/alerting/outbox/queuesql.h"
@@ -149,23 +150,21 @@ Result<GroupFlusher::Organisation> GroupFlusher::readOrganisation(const LockedGr
     auto config = m_node.configOf(group.orgId, group.configVersion);
     if (!config && config.error().code == ErrorCode::Unavailable)
         return tl::unexpected(config.error());
-    auto silences = TRY(SilencesStore(m_database).forFlush(group.orgId, group.now));
+    auto silences = TRY(m_silences.current(group.orgId, group.now));
     return Organisation{std::move(config), std::move(silences)};
 }
 
-Result<const Inhibitors *> GroupFlusher::readInhibitors(OrgId orgId, const NotificationConfigPtr &config)
+Result<const Inhibitors *> GroupFlusher::readInhibitors(const LockedGroup &group, const NotificationConfigPtr &config)
 {
-    if (config->inhibitRules.empty())
+    if (std::ranges::none_of(group.instances, [&](const AlertInstance &each) { return mayBeInhibited(*config, each); }))
         return nullptr;
-    Inhibiting &known = m_inhibiting[{orgId, config->version}];
+    Inhibiting &known = m_inhibiting[{group.orgId, config->version}];
     if (known.index)
         return &*known.index;
+    auto instances = TRY(FiringAlertsStore(m_database).inhibiting(group.orgId, *config));
     std::vector<Labels> sources;
-    TRY(m_database.forEach(u"SELECT labels, rule_uid FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s,
-                           {orgId}, [&](const Row &row) {
-                               if (Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1)); mayInhibit(*config, labels))
-                                   sources.push_back(std::move(labels));
-                           }));
+    for (AlertInstance &each : instances)
+        sources.push_back(std::move(each.labels));
     known.config = config;
     known.sources = std::move(sources);
     return &known.index.emplace(config->inhibitRules, known.sources);
@@ -209,7 +208,7 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
         return {};
     }
     TRY(restoreEndReasons(m_database, group));
-    const Inhibitors *inhibitors = TRY(readInhibitors(group.orgId, *organisation.config));
+    const Inhibitors *inhibitors = TRY(readInhibitors(group, *organisation.config));
     FlushInput input{.config = config,
                      .route = *route,
                      .instances = std::move(group.instances),
@@ -221,7 +220,10 @@ Result<void> GroupFlusher::decideGroup(LockedGroup &group, const Organisation &o
                      .departed = std::move(group.departed),
                      .isIsolated = m_node.mode() == NotifyMode::Isolated,
                      .canSend = [this](const Integration &integration) { return m_node.unsendableReason(integration).isEmpty(); }};
-    input.setSilences(organisation.silences);
+    std::vector<Silence> silences;
+    for (const Silence *each : organisation.silences->candidatesFor(input.instances))
+        silences.push_back(*each);
+    input.setSilences(silences);
     TRY(missed.addTo(input, group.id));
     return writer.add(group, input, decide(input));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/delivery/flushwriter.h"
 #include "features/alerting/outbox/duegroups.h"
 
@@ -29,7 +30,7 @@ private:
     struct Organisation
     {
         Result<NotificationConfigPtr> config;
-        std::vector<Silence> silences;
+        std::shared_ptr<SilenceIndex> silences;
     };
     struct Inhibiting
     {
@@ -40,13 +41,14 @@ private:
     Result<std::vector<LockedGroup>> lock(std::span<const std::string> groupIds);
     Result<void> readRows(std::vector<LockedGroup> &groups);
     Result<Organisation> readOrganisation(const LockedGroup &group);
-    Result<const Inhibitors *> readInhibitors(OrgId orgId, const NotificationConfigPtr &config);
+    Result<const Inhibitors *> readInhibitors(const LockedGroup &group, const NotificationConfigPtr &config);
     Result<bool> awaitsNewName(const LockedGroup &group, const NotificationConfig &config);
     Result<void> decideGroup(LockedGroup &group, const Organisation &organisation, MissedAlertsStore &missed, FlushWriter &writer);
     Result<FlushedGroups> flushLocked(std::vector<LockedGroup> groups);
 
     Database &m_database;
     const FlushNode m_node;
+    SilencesStore m_silences{m_database};
     /// Firing alerts that may inhibit others, by organisation and configuration version. Read once per findDue().
     std::map<std::pair<OrgId, qint64>, Inhibiting> m_inhibiting;
 };
