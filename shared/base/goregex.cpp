@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 
 #include <re2/re2.h>
+#include <re2/set.h>
 
 #include <algorithm>
 #include <mutex>
@@ -147,6 +148,29 @@ Result<std::optional<RegexMatch>> GoRegex::match(std::string_view subject, std::
     for (const re2::StringPiece &group : groups)
         found.groups.push_back(group.data() ? std::optional(std::string_view(group.data(), group.size())) : std::nullopt);
     return found;
+}
+
+GoRegex::Set GoRegex::setOf(const std::vector<GoRegex> &patterns)
+{
+    const auto unlimited = suspendLimits();
+    std::size_t instructions = 0;
+    for (const GoRegex &each : patterns)
+        instructions += each.m_compiled->instructions() + each.m_compiled->pattern.size(); // RE2 does not count a literal prefix
+    RE2::Options options;
+    options.set_log_errors(false);
+    options.set_max_mem(std::min(static_cast<std::int64_t>((128u << 10) + 1'024 * instructions), maxRe2Memory));
+    const auto set = std::make_shared<RE2::Set>(options, RE2::UNANCHORED);
+    const auto add = [&](const GoRegex &each) { return set->Add(each.m_compiled->re2->pattern(), nullptr) >= 0; };
+    const bool isCompiled = std::ranges::all_of(patterns, add) && set->Compile();
+    return [set, isCompiled, instructions](std::string_view subject) -> std::optional<std::vector<int>> {
+        const auto unlimitedMatch = suspendLimits();
+        if (!isCompiled || instructions * subject.size() > maxRe2Work)
+            return std::nullopt;
+        std::vector<int> found;
+        RE2::Set::ErrorInfo error{};
+        set->Match({subject.data() ? subject.data() : "", subject.size()}, &found, &error);
+        return error.kind == RE2::Set::kNoError ? std::optional(std::move(found)) : std::nullopt;
+    };
 }
 
 std::optional<std::size_t> GoRegex::groupNamed(std::string_view name) const

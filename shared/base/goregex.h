@@ -2,6 +2,8 @@
 
 #include "base/regex.h"
 
+#include <functional>
+
 namespace mdash {
 
 /// A regular expression that Grafana, Alertmanager or Prometheus would run in Go. RE2 runs it in linear time. A pattern that RE2 rejects
@@ -19,6 +21,11 @@ public:
     [[nodiscard]] Result<bool> matches(std::string_view subject) const;
     /// The first match at or after byte @p from.
     [[nodiscard]] Result<std::optional<RegexMatch>> match(std::string_view subject, std::size_t from = 0) const;
+
+    /// Returns the positions of the patterns that match a subject, or nullopt if each has to be tried by itself.
+    using Set = std::function<std::optional<std::vector<int>>(std::string_view subject)>;
+    /// Combines @p patterns, none of which uses the fallback, so that one pass over a subject tests them all.
+    [[nodiscard]] static Set setOf(const std::vector<GoRegex> &patterns);
 
     [[nodiscard]] std::optional<std::size_t> groupNamed(std::string_view name) const;
     /// Whether the pattern is invalid in Go and runs on PCRE2.

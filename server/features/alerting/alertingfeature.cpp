@@ -14,7 +14,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       restorer(worker.database, receivers, deps.get<QuotasWorker>().service), access(worker.database, folders),
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
-      attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
+      attempts(worker.database), states(worker.database, rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, configs, deps.get<ProvisioningWorker>().folders),
       notificationFiles(worker.database, notifications, configs, ruleFiles, deps.get<ProvisioningWorker>().fingerprints),
       m_notifications(notifications, worker.node.mailer.isOn()), m_exports(worker.database, groups, configs),

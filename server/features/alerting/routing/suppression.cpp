@@ -91,6 +91,13 @@ bool mayInhibit(const NotificationConfig &config, const Labels &labels)
     return std::ranges::any_of(config.inhibitRules, [&](const InhibitRule &rule) { return matchesAll(rule.source, labels); });
 }
 
+bool mayBeInhibited(const NotificationConfig &config, const AlertInstance &instance)
+{
+    return std::ranges::any_of(config.inhibitRules, [&](const InhibitRule &rule) {
+        return matchesAll(rule.target, instance.labels, ruleUidValue(instance.ruleUid));
+    });
+}
+
 std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route, TimePoint timestamp)
 {
     const auto isUnreadable = [&](const std::string &name) {

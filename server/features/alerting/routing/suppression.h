@@ -68,6 +68,8 @@ private:
 
 /// Whether an alert with @p labels, from withRuleUid(), matches the source of any inhibit rule.
 [[nodiscard]] bool mayInhibit(const NotificationConfig &config, const Labels &labels);
+/// Whether @p instance matches the target of any inhibit rule.
+[[nodiscard]] bool mayBeInhibited(const NotificationConfig &config, const AlertInstance &instance);
 
 struct MutingInterval
 {
