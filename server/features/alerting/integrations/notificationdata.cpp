@@ -4,6 +4,7 @@
 #include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/states/fingerprint.h"
+#include "features/alerting/templates/markedtext.h"
 #include "frames/alertvalues.h"
 #include "platform/feature/buildinfo.h"
 
@@ -93,7 +94,7 @@ tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
     return tmpl::recordOf({
         {"Status", {std::string(alert.isFiring ? "firing" : "resolved")}},
         {"Labels", tmpl::mapOf(alert.labels)},
-        {"Annotations", tmpl::mapOf(alert.annotations)},
+        {"Annotations", tmpl::annotationsOf(alert.annotations, alert.labels, alert.instance.value)},
         {"StartsAt", {tmpl::Time{epochMillisOf(alert.instance.startsAt)}}},
         {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : epochMillisOf(alert.endsAt())}}},
         {"GeneratorURL", {alert.generatorUrl}},
@@ -176,7 +177,8 @@ tmpl::Value NotificationData::dot(std::size_t count, const Labels &variables) co
         {"Alerts", tmpl::valueOf(std::move(all))},
         {"GroupLabels", tmpl::mapOf(groupLabels)},
         {"CommonLabels", tmpl::mapOf(commonLabels)},
-        {"CommonAnnotations", tmpl::mapOf(commonAnnotations)},
+        {"CommonAnnotations", alerts.empty() ? tmpl::mapOf(commonAnnotations)
+                                             : tmpl::annotationsOf(commonAnnotations, alerts[0].labels, alerts[0].instance.value)},
         {"ExternalURL", {subject.rootUrl}},
         {"GroupKey", {subject.groupKey}},
         {"OrgID", {qint64{subject.orgId.value}}},

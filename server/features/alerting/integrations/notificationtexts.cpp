@@ -1,5 +1,6 @@
 #include "features/alerting/integrations/notificationtexts.h"
 
+#include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/templates/builtintemplates.h"
@@ -19,6 +20,42 @@ constexpr std::size_t maxLineTextLength = 4u << 10, maxMessageTextLength = 48u <
                       spaceForAllTexts = 512u << 10;
 constexpr qint64 budgetsOfMessage = 4; // this many of a notification's templates may exhaust their steps
 constexpr std::string_view customPayload = "payload.template";
+
+bool isOneOfSettings(std::string_view name, std::initializer_list<std::string_view> names)
+{
+    return std::ranges::find(names, name) != names.end();
+}
+
+/// How to keep a value from becoming a link or a mention. Null if the service is not a chat that has them.
+tmpl::Escape escapeInChatOf(tmpl::Escape ofBuiltInText)
+{
+    if (ofBuiltInText == escapedAngles)
+        return escapedAngles;
+    const bool isMarkdown = ofBuiltInText == escapedForChat || ofBuiltInText == escapedLinks || ofBuiltInText == escapedForTeams;
+    return isMarkdown ? escapedForChat : nullptr;
+}
+
+/// @p member is the name of the text within a setting that has several, otherwise empty.
+tmpl::Syntax syntaxOfSetting(const IntegrationSettings &settings, std::string_view setting, std::string_view member)
+{
+    using enum tmpl::Syntax;
+    const std::string name = lowered(member.empty() ? setting : member);
+    if (std::ranges::any_of(std::array{"url", "link", "href", "src", "_icon"}, [&](const char *end) { return name.ends_with(end); }))
+        return Link;
+    if (setting == "addresses")
+        return Addresses;
+    if (setting == "responders") // in Grafana's format, only `teams` is a list
+        return member == "teams" || !settings.text(setting).starts_with('[') ? Names : Text;
+    if (isOneOfSettings(setting, {"mentionUsers", "mentionGroups", "device", "to_user", "to_party", "to_tag"}))
+        return Names;
+    const tmpl::Escape escape = settings.ask(&IntegrationType::escape);
+    const bool isMessage = setting == settings.type().messageOption;
+    const bool isShown = isOneOfSettings(name, {"text", "pretext", "footer", "fallback", "message_text", "props.card", "sectiontitle"}) ||
+                         (setting != "actions" && isOneOfSettings(member, {"title", "value"}));
+    if (escapeInChatOf(escape) && (isMessage || isShown))
+        return Chat;
+    return setting == "html" || (isMessage && escape) ? Text : Json;
+}
 
 class SettingsRenderer
 {
@@ -56,6 +93,7 @@ private:
         std::size_t maxLength = 0;
         tmpl::Escape escape = nullptr; // for the output of built-in templates
         bool escapesValues = false; // also escape values that a user's template inserts
+        std::string_view member{}; // within the setting
     };
 
     [[nodiscard]] tmpl::Value dotWith(std::size_t alertCount) const
@@ -91,12 +129,12 @@ private:
                 for (const auto &[name, source] : m_settings.pairs(option.name)) {
                     const bool hasTemplateNames = option.name == "responders" || option.name == "attributes";
                     json.beginArray().value(hasTemplateNames ? textOf({option.name, {}, maxLineTextLength}, name) : name);
-                    json.value(textOf({option.name, {}, maxMessageTextLength}, source)).endArray();
+                    json.value(textOf({.name = option.name, .maxLength = maxMessageTextLength, .member = name}, source)).endArray();
                 }
                 json.endArray();
             } else if (option.kind == TemplateJson && m_settings.isSet(option.name)) {
                 if (const auto structure = m_settings.structure(option.name))
-                    writeExpanded(json.key(option.name), option.name, structure->root());
+                    writeExpanded(json.key(option.name), option.name, {}, structure->root());
             } else if (option.isTemplate() && option.name != type.titleOption && option.name != type.messageOption) {
                 const std::string text =
                     textOf({option.name, option.standard, option.kind == Template ? maxLineTextLength : maxDocumentTextLength,
@@ -113,20 +151,20 @@ private:
         return out == "{}" ? std::string() : out;
     }
 
-    void writeExpanded(JsonWriter &json, std::string_view setting, const JsonValue &value)
+    void writeExpanded(JsonWriter &json, std::string_view setting, std::string_view key, const JsonValue &value)
     {
         if (value.isObject()) {
             json.beginObject();
             for (const auto &[name, member] : value.members())
-                writeExpanded(json.key(name), setting, member);
+                writeExpanded(json.key(name), setting, name, member);
             json.endObject();
         } else if (value.isArray()) {
             json.beginArray();
             for (const JsonValue &element : value.elements())
-                writeExpanded(json, setting, element);
+                writeExpanded(json, setting, key, element);
             json.endArray();
         } else if (value.isString()) {
-            json.value(textOf({setting, {}, maxMessageTextLength}, std::string(value.string())));
+            json.value(textOf({.name = setting, .maxLength = maxMessageTextLength, .member = key}, std::string(value.string())));
         } else {
             json.raw(value.json());
         }
@@ -152,6 +190,8 @@ private:
         options.maxOutputLength = std::min(field.maxLength, m_remaining);
         options.escape = field.escape;
         options.escapesValues = field.escapesValues;
+        options.syntax = field.name.empty() ? tmpl::Syntax::Text : syntaxOfSetting(m_settings, field.name, field.member);
+        options.escapeInChat = escapeInChatOf(m_settings.ask(&IntegrationType::escape));
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
         const bool mayChooseRecipient = field.name == "addresses" || (field.standard.empty() && field.maxLength == maxLineTextLength);

@@ -30,7 +30,8 @@ AlertInstance instanceInPayload(const JsonValue &alert, OrgId orgId)
     return instance;
 }
 
-/// Encodes characters that a label may contain but a URL may not, such as spaces. The host is unchanged.
+/// Encodes characters that the template or a whole URL from a label may contain but a URL may not, such as spaces.
+/// The host is unchanged.
 std::string withEncodedPath(std::string_view url)
 {
     const std::size_t scheme = url.find("://");
@@ -64,6 +65,7 @@ Result<std::string> expandedUrl(const std::string &source, const JsonValue &payl
     TemplateLibrary &library = TemplateLibrary::of(subject.orgId, templates);
     tmpl::RunOptions options = messageRunOptions(data, library.definitions());
     options.maxOutputLength = maxUrlLength;
+    options.syntax = tmpl::Syntax::RequestUrl;
     tmpl::Run run(options);
     const auto url =
         library.read(source).and_then([&](const tmpl::Template &read) { return run.expand(read, data.dot(data.alerts.size())); });

@@ -1,6 +1,7 @@
 #include "features/alerting/templates/templatefunctions.h"
 
 #include "base/json.h"
+#include "base/utf8.h"
 #include "features/alerting/templates/templatemembers.h"
 #include "features/alerting/templates/templatepattern.h"
 
@@ -126,7 +127,7 @@ constexpr Function collectionTable[] = {
     {"coll.Dict", 0, Function::any, dictionary},
     {"append", 1, Function::any, [](const Call &call) { return appended(call.collection(0), call.values.subspan(1)); }},
     {"coll.Append", 2, 2, [](const Call &call) { return appended(call.collection(1), call.values.first(1)); }},
-    {"join", 2, 2, [](const Call &call) { return Value{call.joined(call.collection(1), call.text(0))}; }},
+    {"join", 2, 2, [](const Call &call) { return call.joined(call.collection(1)); }},
     {"query", 1, 1, [](const Call &) { return listOf({}); }}, // templates never query a data source
     {"first", 1, 1, firstItem},
     {"value", 1, 1, [](const Call &call) { return fieldOf(call, call.at(0), {"Value"}); }},
@@ -138,9 +139,9 @@ constexpr Function collectionTable[] = {
     {"removeLabels", 2, 2, chosenLabels},
     {"removeLabelsRe", 2, 2, chosenLabels},
     {"mergeLabelValues", 1, 1, mergedLabels},
-    {"toJson", 1, 1, [](const Call &call) { return Value{jsonOf(call.at(0))}; }},
-    {"data.ToJSON", 1, 1, [](const Call &call) { return Value{jsonOf(call.at(0))}; }},
-    {"data.ToJSONPretty", 2, 2, [](const Call &call) { return Value{jsonOf(call.at(1), call.text(0))}; }},
+    {"toJson", 1, 1, [](const Call &call) { return marked({jsonOf(call.at(0))}, Origin::JsonEncoded); }},
+    {"data.ToJSON", 1, 1, [](const Call &call) { return marked({jsonOf(call.at(0))}, Origin::JsonEncoded); }},
+    {"data.ToJSONPretty", 2, 2, [](const Call &call) { return marked({jsonOf(call.at(1), call.text(0))}, Origin::JsonEncoded); }},
     {"data.JSON", 1, 1, parsedJson},
 };
 

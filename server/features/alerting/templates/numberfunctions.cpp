@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/gotimelayout.h"
+#include "base/utf8.h"
 #include "features/alerting/templates/scalarformat.h"
 
 #include <cmath>
@@ -133,7 +134,7 @@ constexpr Function numberTable[] = {
     {"now", 0, 0, present},
     {"time.Now", 0, 0, present},
     {"since", 1, 1, timeSince},
-    {"date", 2, 2, [](const Call &call) { return Value{formatTime(call.time(1), call.text(0))}; }},
+    {"date", 2, 2, [](const Call &call) { return call.formatted(call.time(1)); }},
     {"tz", 2, 2, [](const Call &call) { return Value{call.inZone(0, call.time(1))}; }},
     {"toDate", 2, 2, parsedDate},
     {"mustToDate", 2, 2, parsedDate},

@@ -1,6 +1,7 @@
 #include "features/alerting/templates/templatefunctions.h"
 
 #include "base/commontexts.h"
+#include "base/gotimelayout.h"
 #include "features/alerting/templates/templateparser.h"
 
 #include <compare>
@@ -85,8 +86,11 @@ Value sliced(const Call &call)
     const std::size_t to = call.values.size() > 2 ? positionOf(call, 2, from, length + 1) : length;
     if (call.values.size() > 3) // the capacity
         static_cast<void>(positionOf(call, 3, to, length + 1));
-    if (!call.at(0).collection())
-        return {call.text(0).substr(from, to - from)};
+    if (!call.at(0).collection()) {
+        MarkedText part;
+        part.append(call.markedText(0), from, to - from);
+        return part.value();
+    }
     const Collection &all = call.collection(0);
     if (!all.isList())
         call.reject(userText("expected.stringOrList", u"a string or a list"_s), userText("expected.map", u"a map"_s));
@@ -101,12 +105,12 @@ Value inlined(const Call &call)
     const auto read = parse(text);
     if (!read)
         throw Failure(read.error());
-    return {call.run.textOf(read->main, call.values.size() > 1 ? call.at(1) : Value()), true};
+    return call.run.textOf(read->main, call.values.size() > 1 ? call.at(1) : Value());
 }
 
 Value executed(const Call &call)
 {
-    return {call.run.textOf(call.run.definition(call.text(0)), call.values.size() > 1 ? call.at(1) : Value()), true};
+    return call.run.textOf(call.run.definition(call.text(0)), call.values.size() > 1 ? call.at(1) : Value());
 }
 
 constexpr Function languageTable[] = {
@@ -173,12 +177,23 @@ Time Call::inZone(std::size_t position, const Time &time) const
     return *moved;
 }
 
-std::string Call::joined(const Collection &list, const std::string &separator) const
+Value Call::formatted(const Time &time) const
 {
-    std::string all;
-    for (std::size_t i = 0; i < list.items.size(); ++i)
-        checkLength(all.append(i > 0 ? separator : std::string()).append(textOf(list.items[i])));
-    return all;
+    const bool isByAuthor = at(0).origins == originsOf(Origin::Author);
+    return marked({formatTime(time, text(0))}, isByAuthor ? Origin::Author : Origin::Data);
+}
+
+Value Call::joined(const Collection &list) const
+{
+    const MarkedText separator = markedText(0);
+    MarkedText all;
+    for (std::size_t i = 0; i < list.items.size(); ++i) {
+        if (i > 0)
+            all.append(separator);
+        all.append(textOf(list.items[i]), list.items[i].origins);
+        checkLength(all.bytes());
+    }
+    return all.value();
 }
 
 const Collection &Call::collection(std::size_t position) const

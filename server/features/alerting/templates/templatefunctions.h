@@ -18,11 +18,15 @@ struct Call
     /// Any value, in its printed form.
     [[nodiscard]] std::string text(std::size_t position) const { return textOf(at(position)); }
     [[nodiscard]] std::string textOf(const Value &value) const;
+    [[nodiscard]] MarkedText markedText(std::size_t position) const { return {text(position), at(position).origins}; }
+    /// @p time in the layout that the first argument gives.
+    [[nodiscard]] Value formatted(const Time &time) const;
     [[nodiscard]] double number(std::size_t position) const;
     [[nodiscard]] const Time &time(std::size_t position) const;
     /// @p time in the zone named by the given argument.
     [[nodiscard]] Time inZone(std::size_t position, const Time &time) const;
-    [[nodiscard]] std::string joined(const Collection &list, const std::string &separator) const;
+    /// The first argument is the separator.
+    [[nodiscard]] Value joined(const Collection &list) const;
     /// Charges the steps for iterating over it. A missing value is an empty collection.
     [[nodiscard]] const Collection &collection(std::size_t position) const;
 };
@@ -46,7 +50,7 @@ struct Function
 [[nodiscard]] std::span<const Function> collectionFunctions();
 
 /// Like Go's Sprint, which puts a space between two non-string arguments, or like Sprintln.
-[[nodiscard]] std::string allPrinted(const Call &call, bool isSpaced = false);
+[[nodiscard]] MarkedText allPrinted(const Call &call, bool isLine = false);
 /// For HTML text and attributes.
 [[nodiscard]] std::string escapedHtml(std::string_view text);
 

@@ -78,7 +78,7 @@ Member methodOfTime(const Time &time, const Call &call)
 {
     const std::string_view name = call.name;
     if (name == "Format")
-        return Value{formatTime(time, call.text(0))};
+        return call.formatted(time);
     if (name == "Unix" || name == "UnixMilli")
         return Value{name == "Unix" ? time.millis / 1'000 - (time.millis % 1'000 < 0 ? 1 : 0) : time.millis};
     if (name == "UnixMicro" || name == "UnixNano") // wraps around as in Go
@@ -157,7 +157,7 @@ Member memberOfCollection(const Collection &all, const Call &call)
 {
     using enum Collection::Kind;
     if (all.kind == List && call.name == "Join")
-        return Value{call.joined(all, call.text(0))};
+        return call.joined(all);
     if (all.isList())
         return all.kind == Alerts ? methodOfAlerts(all, call) : all.kind == Pairs ? methodOfPairs(all.items, call) : std::nullopt;
     const Value *found = all.find(call.name);

@@ -35,41 +35,48 @@ std::optional<RegexMatch> Pattern::find(std::string_view subject, std::size_t fr
     return *std::move(found);
 }
 
-void Pattern::appendReplacement(std::string &out, std::string_view replacement, const RegexMatch &match) const
+void Pattern::appendReplacement(MarkedText &out, const MarkedText &source, const MarkedText &subject, const RegexMatch &match) const
 {
-    for (std::size_t at = 0; (at = replacement.find('$')) != std::string_view::npos; checkLength(out)) {
-        out += replacement.substr(0, at);
+    std::string_view replacement = source.bytes();
+    for (std::size_t at = 0; (at = replacement.find('$')) != std::string_view::npos; checkLength(out.bytes())) {
+        const std::size_t from = source.bytes().size() - replacement.size();
+        out.append(source, from, at);
         replacement.remove_prefix(at + 1);
         const bool hasBraces = replacement.starts_with('{');
         const std::string_view after = replacement.substr(hasBraces ? 1 : 0), name(after.begin(), std::ranges::find_if_not(after, isWord));
         if (name.empty() || (hasBraces && !after.substr(name.size()).starts_with('}'))) {
-            out += '$';
+            out.append(source, from + at, 1);
             replacement.remove_prefix(replacement.starts_with('$') ? 1 : 0);
             continue;
         }
         bool isNumber = false;
         const std::size_t number = fromUtf8(name).toUInt(&isNumber);
         isNumber = isNumber && (name.size() == 1 || name.front() != '0');
-        out += match.group(isNumber ? number : m_regex.groupNamed(name).value_or(match.groups.size()));
+        const std::string_view group = match.group(isNumber ? number : m_regex.groupNamed(name).value_or(match.groups.size()));
+        if (!group.empty())
+            out.append(subject, static_cast<std::size_t>(group.data() - subject.bytes().data()), group.size());
         replacement.remove_prefix(name.size() + (hasBraces ? 2 : 0));
     }
-    checkLength(out += replacement);
+    out.append(source, source.bytes().size() - replacement.size());
+    checkLength(out.bytes());
 }
 
-std::string Pattern::replaced(std::string_view subject, std::string_view replacement) const
+MarkedText Pattern::replaced(const MarkedText &subject, const MarkedText &replacement) const
 {
-    std::string out;
+    const std::string &text = subject.bytes();
+    MarkedText out;
     std::size_t copied = 0, from = 0;
-    while (const auto match = find(subject, from)) {
-        out += subject.substr(copied, match->begin - copied);
+    while (const auto match = find(text, from)) {
+        out.append(subject, copied, match->begin - copied);
         if (match->end > copied || match->begin == 0) // not for an empty match right after another
-            appendReplacement(out, replacement, *match);
+            appendReplacement(out, replacement, subject, *match);
         copied = match->end;
         from = std::max(match->end, from + 1);
-        while (from < subject.size() && (static_cast<unsigned char>(subject[from]) & 0xc0u) == 0x80u)
+        while (from < text.size() && (static_cast<unsigned char>(text[from]) & 0xc0u) == 0x80u)
             ++from;
     }
-    return out.append(subject.substr(copied));
+    out.append(subject, copied);
+    return out;
 }
 
 } // namespace mdash::tmpl

@@ -14,11 +14,11 @@ public:
 
     [[nodiscard]] bool matches(std::string_view subject) const { return find(subject, 0).has_value(); }
     /// Replaces every match. `$1`, `${1}`, `$name` and `$$` work as in Go.
-    [[nodiscard]] std::string replaced(std::string_view subject, std::string_view replacement) const;
+    [[nodiscard]] MarkedText replaced(const MarkedText &subject, const MarkedText &replacement) const;
 
 private:
     [[nodiscard]] std::optional<RegexMatch> find(std::string_view subject, std::size_t from) const;
-    void appendReplacement(std::string &out, std::string_view replacement, const RegexMatch &match) const;
+    void appendReplacement(MarkedText &out, const MarkedText &source, const MarkedText &subject, const RegexMatch &match) const;
 
     const Call &m_call;
     const GoRegex m_regex;

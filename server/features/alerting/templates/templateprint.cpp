@@ -73,6 +73,18 @@ std::string converted(const Value &value, const Conversion &how, const PrintOpti
     return formatText(std::move(text), how);
 }
 
+void appendConverted(MarkedText &out, const Value &value, const Conversion &how, const PrintOptions &printing)
+{
+    const std::string text = converted(value, how, printing);
+    const auto *own = value.as<std::string>();
+    if (how.verb == 'q')
+        out.append(text, originsOf(Origin::JsonEncoded));
+    else if (own && (own->starts_with(text) || text.starts_with(*own))) // at most cut or padded
+        out.append(text, value.origins);
+    else
+        out.append(text, {});
+}
+
 /// Iterates over a format string and its values.
 struct FormatCursor
 {
@@ -183,23 +195,25 @@ std::string printed(const Value &value, const PrintOptions &printing)
     return text ? *text : converted(value, {}, printing);
 }
 
-std::string formatted(std::string_view format, std::span<const Value> values, const PrintOptions &printing)
+MarkedText formatted(const MarkedText &format, std::span<const Value> values, const PrintOptions &printing)
 {
-    FormatCursor cursor{format, values};
-    std::string text;
+    FormatCursor cursor{format.bytes(), values};
+    MarkedText text;
     for (std::size_t at = 0; (at = cursor.rest.find('%')) != std::string_view::npos;) {
-        text += cursor.rest.substr(0, at);
+        const std::size_t from = format.bytes().size() - cursor.rest.size();
+        text.append(format, from, at);
         cursor.rest.remove_prefix(at + 1);
         const Conversion how = cursor.takeConversion();
         if (how.verb == '%' || how.verb == '\0')
-            text += '%';
+            text.append(format, from + at, 1);
         else if (cursor.next >= values.size())
-            text += std::string("%!") + how.verb + "(MISSING)";
+            text.append(std::string("%!") + how.verb + "(MISSING)", {});
         else
-            text += converted(values[cursor.next++], how, printing);
-        checkLength(text);
+            appendConverted(text, values[cursor.next++], how, printing);
+        checkLength(text.bytes());
     }
-    return text.append(cursor.rest);
+    text.append(format, format.bytes().size() - cursor.rest.size());
+    return text;
 }
 
 std::string jsonOf(const Value &value, std::string_view indent)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/templates/templatevalue.h"
+#include "features/alerting/templates/markedtext.h"
 
 #include <span>
 
@@ -19,7 +19,7 @@ constexpr std::size_t maxValueLength = 4u << 20; // limit on Value::weight() of 
 [[nodiscard]] std::string printed(const Value &value, const PrintOptions &printing);
 /// Like Go's Sprintf, but a value whose type does not fit the verb is converted or printed as it is. Throws Failure if the result is too
 /// long.
-[[nodiscard]] std::string formatted(std::string_view format, std::span<const Value> values, const PrintOptions &printing);
+[[nodiscard]] MarkedText formatted(const MarkedText &format, std::span<const Value> values, const PrintOptions &printing);
 /// Formats as JSON, on several lines if @p indent is given. Record fields start with a lower-case letter.
 [[nodiscard]] std::string jsonOf(const Value &value, std::string_view indent = {});
 /// Throws Failure if @p text exceeds the maximum length of a value.

@@ -37,18 +37,32 @@ void checkArgumentCount(const Function &function, std::size_t count)
 tl::expected<std::string, Failure> Run::expand(const Template &source, const Value &dot, std::span<const Value> variables)
 {
     m_own = &source.definitions;
-    m_out.clear();
+    m_out = {};
     m_html = {};
     m_depth = 0;
+    std::string text;
     try {
         enter(source.main, dot, variables);
+        text = m_options.syntax == Syntax::Text ? m_out.bytes() : escapedOutput();
     } catch (const Failure &failure) {
         constexpr std::size_t maxMessageLength = 300;
         const QString shortened = fromUtf8(repairedUtf8(failure.message.toStdString().substr(0, maxMessageLength)));
         return tl::unexpected(Failure{keepIdIfUnchanged(failure.message, shortened), m_line, failure.isLimit, {}, m_file});
     }
-    std::erase(m_out, '\0'); // databases reject NUL in text
-    return repairedUtf8(m_out);
+    std::erase(text, '\0'); // databases reject NUL in text
+    return repairedUtf8(text);
+}
+
+std::string Run::escapedOutput()
+{
+    constexpr int valuesBetweenTimeChecks = 100;
+    SyntaxContext context(m_out, m_options.syntax, m_options.escapeInChat);
+    for (int count = 1; context.advance(); ++count) {
+        if (count % valuesBetweenTimeChecks == 0)
+            checkTime();
+    }
+    m_isCut = m_isCut || context.written().size() > m_options.maxOutputLength;
+    return context.written().substr(0, m_options.maxOutputLength);
 }
 
 void Run::spend(std::size_t steps)
@@ -92,13 +106,15 @@ const Definition &Run::definition(std::string_view name) const
     throw Failure{userText("templates.undefinedTemplate", u"template \"%1\" is not defined"_s, std::string(name))};
 }
 
-std::string Run::textOf(const Definition &definition, const Value &dot)
+Value Run::textOf(const Definition &definition, const Value &dot)
 {
-    HtmlContext outerPlace = m_options.isHtmlDocument ? std::exchange(m_html, m_html.after(m_out)) : HtmlContext();
-    std::string outer = std::exchange(m_out, {});
+    HtmlContext outerPlace = m_options.isHtmlDocument ? std::exchange(m_html, m_html.after(m_out.bytes())) : HtmlContext();
+    MarkedText outer = std::exchange(m_out, {});
     enter(definition, dot);
     m_html = std::move(outerPlace);
-    return std::exchange(m_out, std::move(outer));
+    Value text = std::exchange(m_out, std::move(outer)).value();
+    text.isMarkup = true;
+    return text;
 }
 
 void Run::enter(const Definition &definition, const Value &dot, std::span<const Value> variables)
@@ -129,11 +145,13 @@ Run::Flow Run::perform(const Statement &statement, const Value &dot, Frame &fram
     case Statement::Kind::Break: return Flow::Break;
     case Statement::Kind::Continue: return Flow::Continue;
     case Statement::Kind::Choice: return choose(statement, dot, frame);
-    case Statement::Kind::Text: write(statement.text, frame.definition.isBuiltIn); break;
+    case Statement::Kind::Text:
+        write(statement.text, originsOf(frame.definition.isBuiltIn ? Origin::BuiltIn : Origin::Author), frame.definition.isBuiltIn);
+        break;
     case Statement::Kind::Template: enter(definition(statement.text), evaluate(statement.term, dot, frame)); break;
     default:
         if (const Value value = evaluate(statement.term, dot, frame); statement.term.kind != Term::Kind::Store)
-            write(printed(value, m_options.printing), !value.isMarkup && (frame.definition.isBuiltIn || m_options.escapesValues));
+            print(value, frame.definition.isBuiltIn);
     }
     return Flow::Next;
 }
@@ -177,16 +195,23 @@ bool Run::loop(const Statement &range, const Value &over, Frame &frame)
     return count > 0;
 }
 
-void Run::write(std::string_view text, bool isEscaped)
+void Run::print(const Value &value, bool isByBuiltIn)
+{
+    const bool isPlainText = isByBuiltIn && !m_options.escape;
+    write(printed(value, m_options.printing), isPlainText ? originsOf(Origin::BuiltIn) : value.origins,
+          !value.isMarkup && (isByBuiltIn || m_options.escapesValues));
+}
+
+void Run::write(std::string_view text, std::string_view origins, bool isEscaped)
 {
     if (isEscaped && m_options.isHtmlDocument)
-        return write(m_html.escaped(m_out, text), false);
+        return write(m_html.escaped(m_out.bytes(), text), originsOf(Origin::Author), false);
     if (isEscaped && m_options.escape)
-        return write(m_options.escape(text), false);
+        return write(m_options.escape(text), originsOf(Origin::Author), false);
     spendBytes(text.size());
-    const std::size_t remaining = m_options.maxOutputLength - m_out.size();
+    const std::size_t remaining = m_options.maxOutputLength - m_out.bytes().size();
     m_isCut = m_isCut || text.size() > remaining;
-    m_out += text.substr(0, remaining);
+    m_out.append(text.substr(0, remaining), origins);
 }
 
 Value Run::evaluate(const Term &term, const Value &dot, Frame &frame)
@@ -203,7 +228,7 @@ Value Run::evaluate(const Term &term, const Value &dot, Frame &frame)
 Value Run::subjectOf(const Term &term, const Value &dot, Frame &frame)
 {
     switch (term.kind) {
-    case Term::Kind::Constant: return term.constant;
+    case Term::Kind::Constant: return marked(term.constant, Origin::Author);
     case Term::Kind::Dot: return dot;
     case Term::Kind::Variable: return frame.variables[term.slot];
     case Term::Kind::Group: return evaluate(term.inner.front(), dot, frame);

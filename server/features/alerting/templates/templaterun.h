@@ -2,12 +2,11 @@
 
 #include "base/error.h"
 #include "features/alerting/templates/htmlcontext.h"
+#include "features/alerting/templates/syntaxcontext.h"
 #include "features/alerting/templates/templateprint.h"
 #include "features/alerting/templates/templatetree.h"
 
 namespace mdash::tmpl {
-
-using Escape = std::string (*)(std::string_view);
 
 struct RunOptions
 {
@@ -21,6 +20,8 @@ struct RunOptions
     bool isOfRule = false; // in rule templates, `now` is a number and `title` keeps capitals
     qint64 orgId = 0;
     bool isHtmlDocument = false; // escape by HTML context instead of with `escape`
+    Syntax syntax = Syntax::Text; // inserted values are escaped for their place in it
+    Escape escapeInChat = nullptr; // required for Syntax::Chat
 };
 
 /// Executes templates within one budget of steps, depth, CPU time and output.
@@ -42,7 +43,7 @@ public:
     /// For work whose cost is not reflected in steps.
     void checkTime();
     [[nodiscard]] const Definition &definition(std::string_view name) const;
-    [[nodiscard]] std::string textOf(const Definition &definition, const Value &dot);
+    [[nodiscard]] Value textOf(const Definition &definition, const Value &dot);
 
 private:
     enum class Flow { Next, Break, Continue };
@@ -58,7 +59,9 @@ private:
     Flow perform(const Statement &statement, const Value &dot, Frame &frame);
     Flow choose(const Statement &choice, const Value &dot, Frame &frame);
     bool loop(const Statement &range, const Value &over, Frame &frame);
-    void write(std::string_view text, bool isEscaped);
+    void print(const Value &value, bool isByBuiltIn);
+    void write(std::string_view text, std::string_view origins, bool isEscaped);
+    std::string escapedOutput();
     Value evaluate(const Term &term, const Value &dot, Frame &frame);
     Value subjectOf(const Term &term, const Value &dot, Frame &frame);
     Value call(const Function &function, std::span<const Term> arguments, const Value &dot, Frame &frame);
@@ -66,7 +69,7 @@ private:
 
     const RunOptions m_options;
     const Definitions *m_own = nullptr;
-    std::string m_out;
+    MarkedText m_out;
     HtmlContext m_html; // tracks m_out
     bool m_isCut = false;
     qint64 m_steps = 0, m_timeCheckedAt = 0;

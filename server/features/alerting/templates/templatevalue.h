@@ -30,8 +30,9 @@ using CollectionPtr = std::shared_ptr<const Collection>;
 struct Value
 {
     std::variant<std::monostate, bool, qint64, double, std::string, Time, Duration, CollectionPtr> content;
-    bool isMarkup = false; // inserted without escaping
+    bool isMarkup = false; // inserted into HTML, or by a built-in template, without escaping
     std::string_view name{}; // for a month or weekday: the name that the integer prints as
+    std::string origins{}; // the Origin of each byte, of which the last also applies to the remaining bytes; empty: Data
 
     template<class T>
     [[nodiscard]] const T *as() const

@@ -55,14 +55,14 @@ Value queryLink(const Call &call)
     const std::string query = call.text(0);
     const auto document = JsonDocument::parse(query);
     if (!document || !document->root().isObject())
-        return {"/graph?g0.expr=" + escapedQuery(query) + (isTable ? "&g0.tab=1" : "&g0.tab=0")};
+        return marked({"/graph?g0.expr=" + escapedQuery(query) + (isTable ? "&g0.tab=1" : "&g0.tab=0")}, Origin::UrlEncoded);
     const std::string_view source = document->root()["datasource"].string();
     std::string state;
     JsonWriter json(state);
     json.beginObject().member("datasource", source).key("queries").beginArray().beginObject().member("datasource", source);
     json.member("expr", document->root()["expr"].string()).member("instant", isTable).member("range", !isTable).member("refId", "A");
     json.endObject().endArray().rawMember("range", R"({"from":"now-1h","to":"now"})").endObject();
-    return {"/explore?left=" + escapedQuery(state)};
+    return marked({"/explore?left=" + escapedQuery(state)}, Origin::UrlEncoded);
 }
 
 /// The arguments are the root URL, the UID of a Prometheus data source, from, to and an expression.
@@ -92,16 +92,21 @@ Value queryOfGeneratorUrl(const Call &call)
     return {unescapedQuery(url.substr(begin, url.find_first_of("&#", begin) - begin))};
 }
 
+Value pathOfRoot(const Call &call)
+{
+    return marked({QUrl(fromUtf8(call.run.options().rootUrl)).path().toStdString()}, Origin::Author);
+}
+
 constexpr Function urlTable[] = {
-    {"urlquery", 0, Function::any, [](const Call &call) { return Value{escapedQuery(allPrinted(call))}; }},
-    {"urlQueryEscape", 1, 1, [](const Call &call) { return Value{escapedQuery(call.text(0))}; }},
+    {"urlquery", 0, Function::any, [](const Call &call) { return marked({escapedQuery(allPrinted(call).bytes())}, Origin::UrlEncoded); }},
+    {"urlQueryEscape", 1, 1, [](const Call &call) { return marked({escapedQuery(call.text(0))}, Origin::UrlEncoded); }},
     {"urlUnescape", 1, 1, [](const Call &call) { return Value{unescapedQuery(call.text(0))}; }},
     {"stripPort", 1, 1, withoutPort},
     {"stripDomain", 1, 1, withoutDomain},
     {"graphLink", 1, 1, queryLink},
     {"tableLink", 1, 1, queryLink},
     {"externalURL", 0, 0, [](const Call &call) { return Value{std::string(call.run.options().rootUrl)}; }},
-    {"pathPrefix", 0, 0, [](const Call &call) { return Value{QUrl(fromUtf8(call.run.options().rootUrl)).path().toStdString()}; }},
+    {"pathPrefix", 0, 0, pathOfRoot},
     {"grafanaExploreURL", 5, 5, exploreUrl},
     {"queryFromGeneratorURL", 1, 1, queryOfGeneratorUrl},
 };
