@@ -123,3 +123,12 @@ def test_a_saved_template_is_called_and_an_outdated_version_is_rejected(api):
     assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "two"}).status_code == 202
     assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "three"}).status_code == 409
     assert api("DELETE", f"{TEMPLATES}/saved", params={"version": first["version"]}).status_code == 409
+
+
+def test_the_preview_of_a_real_alert_makes_nothing_up(api):
+    alert = {"ruleUid": "disk", "fingerprint": "f1", "labels": {"host": "a"}, "valueString": "[ var='A' labels={} value=99 ]"}
+    text = ("{{ .Receiver }} {{ .GroupLabels }}{{ range .Alerts }} {{ .Labels }} {{ len .Annotations }} {{ .Values }} {{ .Fingerprint }}"
+            ' {{ match "/alerting/grafana/disk/view" .GeneratorURL }}{{ end }}')
+    body = {"name": "t", "template": text, "alerts": [alert], "receiver": "ops", "groupLabels": {"grafana_folder": "Prod"}}
+    [result] = api("POST", "/api/alertmanager/grafana/config/api/v1/templates/test", json=body).json()["results"]
+    assert result["text"] == "ops grafana_folder=Prod host=a 0 map[A:99] f1 true"

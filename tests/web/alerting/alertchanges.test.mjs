@@ -198,3 +198,30 @@ it('imports two files with the same name, and asks before it drops them', async 
     ['nightly', 'first', 'second'],
   )
 })
+
+it('previews a template with the real data of a firing alert', async () => {
+  const posted = { labels: { alertname: 'Disk' }, startsAt: '2024-05-05T13:06:00Z', generatorURL: 'https://example.org/graph' }
+  await api('POST', 'alertmanager/grafana/api/v2/alerts', [posted])
+  await visit('templates')
+  await press(page, 'New template')
+  await shows(dialog(), 'are made up')
+  await fill(page, { Template: '{{ .Receiver }}{{ range .Alerts }} {{ .Labels }} {{ .StartsAt.UTC }} {{ .GeneratorURL }}{{ end }}' })
+  await field(page, 'Alerts').selectOption({ label: 'Disk · ops' })
+  await shows(dialog(), 'ops alertname=Disk 2024-05-05 13:06:00 +0000 UTC https://example.org/graph')
+  assert.equal(await dialog().getByText('are made up').count(), 0)
+})
+
+it('tests the routes of an imported tree too, and refuses a matcher in the field for its name', async () => {
+  const config = await api('GET', CONFIG)
+  config.alertmanager_config.route.routes = [{ receiver: 'ops', object_matchers: [['__origin__', '=', 'kept']] }]
+  await api('POST', CONFIG, config)
+  await visit('routes')
+  await fill(page, { 'Alert labels': 'team=ops' })
+  await shows(card('Test routing'), 'For imported rules and received alerts:')
+  await card('Test routing').getByRole('listitem').nth(1).waitFor()
+  await picture(page, 'changes-imported-routes')
+  await press(page.getByRole('group', { name: 'Default policy' }), 'Add policy')
+  await fill(page, { Label: 'team=ops' })
+  await press(dialog(), 'Add to draft')
+  await shows(dialog(), 'Enter only the label’s name here.')
+})

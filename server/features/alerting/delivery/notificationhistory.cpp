@@ -81,7 +81,8 @@ QString conditionOfState(const QString &state)
 /// Selects the rows that DeliveryTotals counts for the contact point @p name: those of its current and its removed integrations.
 std::pair<QString, SqlValues> conditionOfReceiver(const QString &name, const CurrentIntegrations &current)
 {
-    SqlValues own{QString()}, others{QString()}; // SQL has no empty list
+    const QString noUid = u"(none)"_s; // SQL has no empty list, and the test of an unsaved integration has the empty uid
+    SqlValues own{noUid}, others{noUid};
     for (const auto &[uid, integration] : current)
         (integration.contactPoint == name ? own : others).push_back(uid);
     const auto marks = [](const SqlValues &values) { return QStringList(std::ssize(values), u"?"_s).join(u','); };

@@ -52,10 +52,12 @@ AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &nod
 
 NotificationSubject sampleSubject(const AlertInstance &alert, const QString &receiver, const NodeBase &node)
 {
+    Labels groupLabels = alert.labels;
+    std::erase_if(groupLabels, [](const auto &label) { return label.first != "alertname"; });
     return {.orgId = alert.orgId,
             .receiver = receiver,
             .groupKey = "test:" + alert.labelsHash,
-            .groupLabels = {{"alertname", alert.labels.at("alertname")}},
+            .groupLabels = std::move(groupLabels),
             .rootUrl = node.rootUrl.toString(QUrl::FullyEncoded).toStdString()};
 }
 

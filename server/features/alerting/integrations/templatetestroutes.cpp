@@ -67,6 +67,16 @@ Response templateResultsResponse(const TemplateResults &results, std::string_vie
     }));
 }
 
+/// An alert with a `ruleUid` is a real one, so what @p body lacks is not made up.
+void removeSampleData(AlertInstance &alert, BodyReader &body)
+{
+    alert.ruleUid = body.text("ruleUid");
+    alert.labelsHash = body.text("fingerprint").toStdString();
+    alert.value = body.text("valueString").toStdString();
+    alert.labels = readLabels(body.object("labels").json());
+    alert.annotations = readLabels(body.object("annotations").json());
+}
+
 Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent, OrgId orgId, const NodeBase &node)
 {
     constexpr std::size_t maxSamples = 1'000;
@@ -78,7 +88,9 @@ Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent,
     std::vector<AlertInstance> alerts;
     for (const JsonValue &each : sent) {
         BodyReader body(each, u"alerts[%1]"_s.arg(alerts.size()));
-        alerts.push_back(readSampleAlert(body, orgId, node, {}));
+        AlertInstance &alert = alerts.emplace_back(readSampleAlert(body, orgId, node, {}));
+        if (!body.text("ruleUid").isEmpty())
+            removeSampleData(alert, body);
         if (each.exists() && !body.problem().isEmpty())
             return fail(ErrorCode::InvalidInput, body.problem());
     }
@@ -118,7 +130,9 @@ Result<Response> TemplateTestRoutes::test(const Request &request, const Principa
     NotificationContent content;
     for (std::size_t i = 0; i < alerts->size(); ++i)
         ((*alerts)[i].isFiring() ? content.firing : content.resolved).push_back(i);
-    const NotificationSubject subject = sampleSubject(alerts->at(0), u"TestReceiver"_s, m_node);
+    NotificationSubject subject = sampleSubject(alerts->at(0), body.value("receiver").text(u"TestReceiver"_s), m_node);
+    if (const JsonValue labels = body.value("groupLabels"); labels.isObject())
+        subject.groupLabels = readLabels(labels.json());
     const NotificationData data(subject, *alerts, content);
     return templateResultsResponse(resultsOfFile(name.toStdString(), *file, data, TemplateLibrary(std::move(files))), "execution_error");
 }

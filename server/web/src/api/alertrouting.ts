@@ -155,12 +155,9 @@ export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers',
 export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
 export const findRouteMatches = (routeRequest: RouteRequest, signal: AbortSignal) =>
   post('api/alerting/routes', routeRequest, listIn('routes', Api.PreviewedRoute), signal)
-export const renderTemplate = (
-  name: string,
-  template: string,
-  alerts: { labels: LabelSet; annotations: LabelSet }[],
-  signal: AbortSignal,
-) => post(`${CONFIG}/templates/test`, { name, template, ...(alerts.length > 0 && { alerts }) }, renderedDecoder, signal)
+/** Without a `group`, the server uses its example. */
+export const renderTemplate = (name: string, template: string, group: object | undefined, signal: AbortSignal) =>
+  post(`${CONFIG}/templates/test`, { name, template, ...group }, renderedDecoder, signal)
 
 /** Sends a test notification. The response body holds the reason for a failure, regardless of the status code. */
 export async function testIntegration(name: string, integration: Integration): Promise<Result<IntegrationTestResult>> {

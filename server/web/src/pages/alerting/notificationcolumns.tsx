@@ -10,7 +10,7 @@ import './notifications.css'
 const MAX_RULES = 2
 
 export const integrationText = (notification: LoggedNotification): string =>
-  notification.integrationName || t('alerting.removedIntegration')
+  notification.integrationName || (notification.integration ? t('alerting.removedIntegration') : t('alerting.unsavedIntegration'))
 
 /** The titles of the notification's first rules. A test notification has no rules and uses its own title. */
 export function subjectText({ rules, ruleCount, title }: LoggedNotification): string {

@@ -52,13 +52,23 @@ export function NobodyNotified({ uid }: { uid: string }): JSX.Element | null {
   ) : null
 }
 
+/** The badge is the beginning of a sentence that starts with its words. */
+function Verdict({ told, sentence }: { told: boolean; sentence: string }): JSX.Element {
+  const word = told ? t('alerting.notified') : t('alerting.notNotified')
+  return (
+    <>
+      <span class={told ? 'badge ok' : 'badge'}>{word}</span>
+      <span class="soft">{sentence.startsWith(word) ? sentence.slice(word.length) : ` ${sentence}`}</span>
+    </>
+  )
+}
+
 export const ExplainedReceivers = ({ of }: { of: AlertExplanation }): JSX.Element => (
   <>
     {of.receivers.map((one, index) => (
       <p key={index}>
-        <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.notified') : t('alerting.notNotified')}</span>{' '}
         <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
-        <span class="soft">{withLocalTimes(one.sentence)}</span>{' '}
+        <Verdict told={one.told} sentence={withLocalTimes(one.sentence)} />{' '}
         {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
       </p>
     ))}

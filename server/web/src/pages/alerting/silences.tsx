@@ -51,7 +51,7 @@ function SilenceList({ onReady }: SubpageProps): JSX.Element {
   const isNew = place.value.path === 'alerting/silence/new'
   const close = (): void => {
     setChanged(undefined)
-    if (isNew) navigate(listPath)
+    if (isNew) navigate(listPath, { replace: true })
   }
   const { matchers: linked, unreadable } = linkedMatchers(place.value.query)
   const mayCreate = maySilence(alertmanager) || (!alertmanager && may('alert.rules:write') && linked.some(isRuleMatcher))

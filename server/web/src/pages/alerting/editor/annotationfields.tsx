@@ -8,14 +8,12 @@ import { t } from '../../../ui/i18n'
 import { withEmptyOption } from '../forms/choices'
 import { TextAreaField, PickField, type ValueProps } from '../forms/fields'
 import { PairFields } from '../forms/repeated'
+import { filterPairs } from '../labelsets'
 import { useLoaded } from '../loading'
 import type { SectionProps } from './sectionprops'
 import { storedPanels } from './storedpanels'
 
 const WITH_FIELDS = new Set(['summary', 'description', 'runbook_url', '__dashboardUid__', '__panelId__', '__dashboardVariables__'])
-
-const filterPairs = (pairs: LabelSet, predicate: (name: string, text: string) => boolean): LabelSet =>
-  Object.fromEntries(Object.entries(pairs).filter(([name, text]) => predicate(name, text)))
 
 /** The annotations of a rule. */
 export function AnnotationFields({ rule: { annotations }, change, isAdvanced }: SectionProps): JSX.Element {

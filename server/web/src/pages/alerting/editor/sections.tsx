@@ -16,6 +16,7 @@ import { durationOf, secondsOf } from '../forms/durations'
 import { DurationField, NumberField, PickField, SecondsField, labelledChoices, type ValueProps } from '../forms/fields'
 import { PairFields, Repeated } from '../forms/repeated'
 import { FormDialog } from '../../../ui/saving'
+import { filterPairs, ORIGIN_LABEL } from '../labelsets'
 import { useLoaded } from '../loading'
 import { SegmentedControl } from '../parts'
 import { GroupingFields } from '../routing/grouping'
@@ -143,7 +144,11 @@ function LocationFields({ rule, change, showErrors, folders }: SectionProps & { 
         {may('folders:create') && <Button label={t('alerting.newFolder')} onClick={() => setName('')} />}
       </div>
       {formerFolder && rule.folderUID !== formerFolder && <AccessGain moved={{ folders: [formerFolder] }} folderUid={rule.folderUID} />}
-      <PairFields legend={t('alerting.labels')} value={rule.labels} onValue={(labels) => change({ labels })} />
+      <PairFields
+        legend={t('alerting.labels')}
+        value={filterPairs(rule.labels, (name) => name !== ORIGIN_LABEL)}
+        onValue={(labels) => change({ labels: { ...filterPairs(rule.labels, (name) => name === ORIGIN_LABEL), ...labels } })}
+      />
       {(rule.data[0]?.refId === 'query' || hasPrometheusLabels(rule)) && (
         <Check
           label={t('alerting.prometheusLabels')}

@@ -70,6 +70,11 @@ const Suggestions = ({ id, of }: { id: string; of: string[] }): JSX.Element => (
   </datalist>
 )
 
+function matcherNameError({ name, value }: Matcher): string | undefined {
+  if (value) return name.trim() ? undefined : t('alerting.nameMissing')
+  return /=|!~/.test(name) ? t('alerting.matcherInName') : undefined
+}
+
 /** Suggests the labels and values of the firing alerts. */
 export function MatcherFields(props: ValueProps<Matcher[]> & { legend: string }): JSX.Element {
   const [id, alertmanager] = [useId(), useAlertmanager()]
@@ -87,7 +92,7 @@ export function MatcherFields(props: ValueProps<Matcher[]> & { legend: string })
             onValue={(name) => change({ ...matcher, name })}
             placeholder="alertname"
             list={id}
-            error={matcher.value && !matcher.name.trim() ? t('alerting.nameMissing') : undefined}
+            error={matcherNameError(matcher)}
             {...VERBATIM}
           />
           <div class="alert-operator">

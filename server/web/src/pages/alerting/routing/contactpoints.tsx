@@ -70,7 +70,7 @@ const contactPointEdit = (point: ContactPoint, next: ContactPoint | undefined): 
 export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
   const config = useList(getConfig, 0, onReady)
   const notifiers = useLoaded('notifiers', listNotifiers).value ?? []
-  const deliveries = usePolled(listDeliveries, POLL_INTERVAL_MS, String(config.at)).value
+  const deliveries = usePolled(listDeliveries, POLL_INTERVAL_MS, String(config.at))
   const [edited, setEdited] = useState<ContactPoint>()
   const [text, setText] = useState('')
   const trashWarning = useTrashWarning('receivers')
@@ -106,7 +106,8 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
                     integration={one}
                     hasNext={index < all.length - 1}
                     notifier={notifiers.find(({ type }) => type === one.type)}
-                    last={deliveries?.find(({ name }) => name === contactPoint.name)?.integrations[index]}
+                    last={deliveries.value?.find(({ name }) => name === contactPoint.name)?.integrations[index]}
+                    isUnknown={deliveries.error !== undefined}
                   />
                 ))}
               </ContactPointCard>
@@ -187,9 +188,11 @@ type LineProps = {
   hasNext: boolean
   notifier: Notifier | undefined
   last: Deliveries['integrations'][number] | undefined
+  /** The deliveries could not be loaded. */
+  isUnknown: boolean
 }
 
-function IntegrationLine({ name, integration, hasNext, notifier, last }: LineProps): JSX.Element {
+function IntegrationLine({ name, integration, hasNext, notifier, last, isUnknown }: LineProps): JSX.Element {
   const { addresses, recipient, chatid, fallbackAfter, fallbackTo } = integration.settings
   const warnings = notifier?.deliverable === false ? [] : [notifier?.warnings ?? [], integration.warnings ?? []].flat()
   const at = Date.parse(last?.lastNotifyAttempt ?? '')
@@ -208,7 +211,7 @@ function IntegrationLine({ name, integration, hasNext, notifier, last }: LinePro
       </div>
       <p class="row wrap caption">
         <span class="soft">{t('alerting.lastDelivery')}</span>
-        {last ? at > 0 ? <Timestamp at={at} /> : t('alerting.noneYet') : t('alerting.unsure')}
+        {last ? at > 0 ? <Timestamp at={at} /> : t('alerting.noneYet') : isUnknown ? t('alerting.unsure') : '…'}
         {at > 0 && <StateWord {...attemptOutcome({ outcome: last?.lastNotifyAttemptError ? 'failed' : 'delivered' })} />}
         <span class="soft">{last?.lastNotifyAttemptError ?? ''}</span>
       </p>

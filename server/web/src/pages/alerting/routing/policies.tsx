@@ -1,8 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import type { LabelSet } from '../../../api/alertcalls'
 import type { Matcher } from '../../../api/alerting'
 import { findRouteMatches, getConfig, type Config, type Policy, type RouteMatch, type Routing } from '../../../api/alertrouting'
-import { ok, type ApiError } from '../../../api/result'
+import { ok, type ApiError, type Result } from '../../../api/result'
 import { ask } from '../../../ui/ask'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -15,6 +16,7 @@ import { confirmDiscard, FormError, useSending } from '../../../ui/saving'
 import { useDebouncedRequest, useDraft } from '../../../ui/typing'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
+import { ORIGIN_LABEL } from '../labelsets'
 import { BacktestButton } from '../backtest'
 import { confirmSaved, editConfig, mayEditRouting, POLICY_DRAFT, withRouting, type PolicyDraft } from './configedit'
 import { policyName, RouteMatches } from './grouping'
@@ -34,6 +36,17 @@ export function Policies({ onReady }: SubpageProps): JSX.Element {
   return config.value ? <PolicyEditor config={config} routing={config.value.alertmanager_config} /> : <ListPlaceholder list={config} />
 }
 
+/** The origins that have an imported tree of their own, which ordinary labels do not reach. */
+const originsOfTrees = (root: Policy): string[] =>
+  (root.routes ?? []).flatMap((tree) => tree.object_matchers?.find(([name, sign]) => name === ORIGIN_LABEL && sign === '=')?.[2] ?? [])
+
+async function findImportedMatches(request: { labels: LabelSet }, origins: string[], signal: AbortSignal): Promise<Result<RouteMatch[]>> {
+  const results = await Promise.all(
+    origins.map((origin) => findRouteMatches({ ...request, labels: { ...request.labels, [ORIGIN_LABEL]: origin } }, signal)),
+  )
+  return results.find((one) => !one.ok) ?? ok(results.flatMap((one) => (one.ok ? one.value : [])))
+}
+
 function useRoutingTest(routing: Routing, isDraft: boolean): { matches: RouteMatch[]; card: JSX.Element } {
   const root = routing.route
   const [labels, setLabels] = useState<Matcher[]>([])
@@ -46,6 +59,10 @@ function useRoutingTest(routing: Routing, isDraft: boolean): { matches: RouteMat
   const routeMatches = useDebouncedRequest(routeRequest, async (request, signal) =>
     labels.length > 0 ? findRouteMatches(request, signal) : ok([]),
   )
+  const origins = tested ? [] : originsOfTrees(root)
+  const importedMatches = useDebouncedRequest({ routeRequest, origins }, (requested, signal) =>
+    findImportedMatches(requested.routeRequest, labels.length > 0 ? requested.origins : [], signal),
+  )
   const card = (
     <Card title={t('alerting.whoTakes')}>
       <div class="card-body stack">
@@ -53,6 +70,12 @@ function useRoutingTest(routing: Routing, isDraft: boolean): { matches: RouteMat
         <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
       </div>
       <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={routing} />}</RequestState>
+      {origins.length > 0 && labels.length > 0 && (
+        <>
+          <p class="alert-intro soft">{t('alerting.routesOfImported')}</p>
+          <RequestState to={importedMatches}>{(found) => <RouteMatches of={found} routing={routing} />}</RequestState>
+        </>
+      )}
     </Card>
   )
   return { card, matches: (!routeMatches.error && routeMatches.value) || [] }
@@ -107,9 +130,9 @@ function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
         <div class="stack">
           {card}
           <MuteTimings config={config} routing={routing} draft={root} />
-          <Inhibitions config={config} routing={routing} />
         </div>
       </div>
+      <Inhibitions config={config} routing={routing} />
       {draft && <DraftBar root={root} busy={busy} error={error} onSave={save} onDiscard={() => setDraft(undefined)} />}
     </div>
   )

@@ -14,6 +14,6 @@ export function strandedCallers(before: Config, after: Config): string[] {
   const kept = new Set(namesIn(after))
   const lost = new Set(namesIn(before).filter((name) => !kept.has(name)))
   const callers = [...after.alertmanager_config.receivers.map((one) => [one.name, one] as const), ...Object.entries(after.template_files)]
-  const calls = (caller: unknown) => [...JSON.stringify(caller).matchAll(/\{\{-?\s*template\s+\\?["`]([^"`\\]+)/g)]
+  const calls = (caller: unknown) => [...JSON.stringify(caller).matchAll(/(?:\{\{-?\s*template|\btmpl(?:\.Exec)?)\s+\\?["`]([^"`\\]+)/g)]
   return callers.filter(([, caller]) => calls(caller).some(([, name = '']) => lost.has(name))).map(([name]) => name)
 }

@@ -9,23 +9,23 @@ import { Glyph, StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import type { Live } from '../../../ui/uselive'
-import { TextAreaField } from '../forms/fields'
+import { PickField, TextAreaField } from '../forms/fields'
 import { FormDialog } from '../../../ui/saving'
 import { useDebouncedRequest } from '../../../ui/typing'
 import type { SubpageProps } from '../subpageprops'
 import { RequestState, Chips, Code, ListPlaceholder, useList } from '../parts'
 import { editConfig, mayEditRouting, nameError, type ConfigEdit } from './configedit'
 import { EntryActions } from './entryactions'
-import { listFiring } from '../../../api/alerting'
+import { BUILT_IN_ALERTMANAGER, listFiringGroups, type FiringGroup } from '../../../api/alerting'
 import { useData } from '../../../ui/usedata'
 import { withEmptyOption } from '../forms/choices'
-import { PickField, plainChoices } from '../forms/fields'
+import { instanceText } from '../labelsets'
 import { strandedCallers, templateCalls } from './templatecalls'
 import { ExportMenu } from '../exportmenu'
 import plusIcon from 'icon:plus'
 import templateIcon from 'icon:file-text'
 
-const MAX_PREVIEWED = 10
+const MAX_PREVIEWED = 100
 
 const exampleNamed = (name: string): string =>
   `{{ define ${JSON.stringify(name || 'short')} }}\n{{- range .Alerts }}{{ .Labels.alertname }} is {{ .Status }}\n{{ end }}\n{{- end }}\n`
@@ -96,26 +96,40 @@ export function Templates({ onReady }: SubpageProps): JSX.Element {
   )
 }
 
-/** Without a choice, the server uses its example. */
-function usePreviewedAlerts(): { alerts: Parameters<typeof renderTemplate>[2]; picker: JSX.Element | false } {
-  const firing = useData('firing', (signal) => listFiring(signal, [])).value ?? []
-  const [alertName, setAlertName] = useState('')
-  const alerts = firing
-    .filter((one) => one.labels['alertname'] === alertName)
-    .slice(0, MAX_PREVIEWED)
-    .map(({ labels, annotations }) => ({ labels, annotations }))
-  const picker = firing.length > 0 && (
-    <PickField
-      label={t('alerting.alerts')}
-      value={alertName}
-      onValue={setAlertName}
-      options={withEmptyOption(
-        t('alerting.exampleAlert'),
-        plainChoices([...new Set(firing.flatMap((one) => one.labels['alertname'] ?? []))]),
+const groupName = ({ alerts, labels, receiver }: FiringGroup): string =>
+  [[...new Set(alerts.map((one) => one.labels['alertname']))].join(', '), instanceText(labels), receiver.name].filter(Boolean).join(' · ')
+const groupKey = (group: FiringGroup): string => JSON.stringify([group.receiver.name, group.labels, group.alerts[0]?.fingerprint])
+
+/** The data of the notification about `group`. */
+const previewedGroup = ({ receiver, labels, alerts, valueStrings }: FiringGroup): object => ({
+  receiver: receiver.name,
+  groupLabels: labels,
+  alerts: alerts.slice(0, MAX_PREVIEWED).map((alert, index) => ({ ...alert, status: 'firing', valueString: valueStrings[index] })),
+})
+
+/** Offers the groups of firing alerts, because a notification is about a group. */
+function usePreviewedGroup(): { group: object | undefined; picker: JSX.Element } {
+  const groups = useData('groups', (signal) => listFiringGroups(signal, BUILT_IN_ALERTMANAGER, true)).value ?? []
+  const [key, setKey] = useState('')
+  const chosen = groups.find((one) => groupKey(one) === key)
+  const options = groups.map((one) => ({ value: groupKey(one), text: groupName(one) }))
+  const picker = (
+    <>
+      {groups.length > 0 && (
+        <PickField
+          label={t('alerting.alerts')}
+          value={key}
+          onValue={setKey}
+          options={withEmptyOption(t('alerting.exampleAlert'), options)}
+        />
       )}
-    />
+      {!chosen && <p class="help">{t('alerting.exampleIsMadeUp')}</p>}
+      {chosen && chosen.alerts.length > MAX_PREVIEWED && (
+        <p class="help">{t('alerting.previewIsCut', MAX_PREVIEWED, chosen.alerts.length)}</p>
+      )}
+    </>
   )
-  return { alerts, picker }
+  return { group: chosen && previewedGroup(chosen), picker }
 }
 
 function TemplateForm({
@@ -134,9 +148,9 @@ function TemplateForm({
   const text = typed ?? exampleNamed(name.trim())
   const edit = templateEdit(first, { [name.trim()]: text })
   const warning = callersWarning(config, edit)
-  const { alerts, picker } = usePreviewedAlerts()
-  const rendered = useDebouncedRequest({ text, alerts }, (requested, signal) =>
-    renderTemplate(first || name.trim() || 'preview', requested.text, requested.alerts, signal),
+  const { group, picker } = usePreviewedGroup()
+  const rendered = useDebouncedRequest({ text, group }, (requested, signal) =>
+    renderTemplate(first || name.trim() || 'preview', requested.text, requested.group, signal),
   )
   return (
     <FormDialog

@@ -74,7 +74,7 @@ function Problems({ uid, status, unknownMetrics }: ProblemsProps): JSX.Element {
 export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.Element {
   const stored = useList((signal) => getRule(uid, signal), POLL_INTERVAL_MS, onReady)
   const live = usePolled((signal) => listRules({ rule_uid: uid }, signal), POLL_INTERVAL_MS)
-  const versions = useData(String(stored.value?.version), async (signal) => (stored.value ? listVersions(uid, signal) : ok([])))
+  const versions = useData(String(stored.value?.version), async (signal) => (stored.value ? listVersions(uid, signal) : ok(undefined)))
   const createdAt = versions.value?.find((one) => one.version === 1)?.updatedAt ?? 0
   const [at, setAt] = useState<number>()
   if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />
