@@ -1317,6 +1317,16 @@ qtTrId("alerting.treeNameHelp");
 qtTrId("alerting.treeRules");
 //% "Example alert"
 qtTrId("alerting.exampleAlert");
+//% "The example’s labels, values, times and links are made up."
+qtTrId("alerting.exampleIsMadeUp");
+//% "Only the first %1 of %2 alerts are used."
+qtTrId("alerting.previewIsCut");
+//% "Unsaved integration"
+qtTrId("alerting.unsavedIntegration");
+//% "For imported rules and received alerts:"
+qtTrId("alerting.routesOfImported");
+//% "Enter only the label’s name here. Its value has its own field."
+qtTrId("alerting.matcherInName");
 //% "New policy tree"
 qtTrId("alerting.newTree");
 //% "Policy tree %1"

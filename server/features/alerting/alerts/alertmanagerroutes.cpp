@@ -155,7 +155,11 @@ Result<Response> AlertmanagerRoutes::groups(const Request &request, const Princi
                 json.key("receiver").beginObject().member("name", group.key->route->receiver).endObject().key("alerts").beginArray();
                 for (const ActiveAlert *alert : group.alerts)
                     write(json, *alert, firing.now);
-                json.endArray().endObject();
+                json.endArray();
+                if (request.queryBoolean("values")) // in the order of the alerts
+                    writeArray(json, "valueStrings", group.alerts,
+                               [](JsonWriter &writer, const ActiveAlert *alert) { writer.value(alert->instance.value); });
+                json.endObject();
             }
             json.endArray();
         }));

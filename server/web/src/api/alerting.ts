@@ -97,14 +97,19 @@ export type Silence = Decoded<typeof silenceDecoder>
 /** Times are ISO 8601 strings. With an `id`, the draft updates that silence. */
 export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string; endsAt: string; createdBy: string; comment: string }
 
-const firingGroupDecoder = object({ labels, receiver: object({ name: string }), alerts: array(activeDecoder) })
+const firingGroupDecoder = object({
+  labels,
+  receiver: object({ name: string }),
+  alerts: array(activeDecoder),
+  valueStrings: listOf(string),
+})
 export type FiringGroup = Decoded<typeof firingGroupDecoder>
 
 export const BUILT_IN_ALERTMANAGER = 'grafana'
 /** Here and below, `alertmanager` is the uid of a data source. */
 const apiOf = (alertmanager = BUILT_IN_ALERTMANAGER): string => `api/alertmanager/${encodeURIComponent(alertmanager)}/api/v2`
-export const listFiringGroups = (signal: AbortSignal, alertmanager: string): Promise<Result<FiringGroup[]>> =>
-  get(`${apiOf(alertmanager)}/alerts/groups`, array(firingGroupDecoder), signal)
+export const listFiringGroups = (signal: AbortSignal, alertmanager: string, values?: true): Promise<Result<FiringGroup[]>> =>
+  get(withQuery(`${apiOf(alertmanager)}/alerts/groups`, { values }), array(firingGroupDecoder), signal)
 export const listSilences = (signal: AbortSignal, alertmanager?: string): Promise<Result<Silence[]>> =>
   request(`${apiOf(alertmanager)}/silences?ruleMetadata=true&accesscontrol=true`, array(silenceDecoder), { signal, patient: false })
 /** Lists the firing alerts that match `filter`, including alerts received from external sources. */
