@@ -38,6 +38,15 @@ async function explore(query = '') {
   await ready(page, 'explore')
 }
 
+async function followLink(menuItem) {
+  await press('Share')
+  await role('menuitem', menuItem).click()
+  await waitForText('Link copied', page)
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()))
+  await ready(page, 'explore')
+  return panes()
+}
+
 async function checkAppearance(name, viewport = WIDE, colorScheme = 'light') {
   await page.setViewportSize(viewport)
   await setColorScheme(page, colorScheme)
@@ -109,12 +118,22 @@ describe('Explore', () => {
 
   it('shares both panes by a short link', async () => {
     const shared = panes()
-    await press('Share')
-    await role('menuitem', 'Copy short link').click()
-    await waitForText('Link copied', page)
-    await page.goto(await page.evaluate(() => navigator.clipboard.readText()))
+    assert.deepEqual(await followLink('Copy short link'), shared)
     await role('region', 'Right pane').waitFor()
-    assert.deepEqual(panes(), shared)
+  })
+
+  it('shares the style and the range that are on the screen, in sync, however late the link is copied', async () => {
+    const left = role('region', 'Left pane')
+    await role('application', /rate/, role('region', 'Right pane')).waitFor()
+    await field('Style', left).selectOption('bars')
+    const asked = page.waitForRequest((request) => request.postData()?.includes('requestId'))
+    await press('Run', left)
+    const { now } = (await asked).postDataJSON()
+    await left.locator('[aria-busy=false]').waitFor()
+    const [a, b] = await followLink(/^Copy link with/)
+    const range = { from: String(now - 15 * 60_000), to: String(now) }
+    assert.deepEqual([a.range, b.range], [range, range])
+    assert.equal(await field('Style', left).inputValue(), 'bars')
   })
 
   it("shows the data source's error for an invalid query, and runs a query from the history instead", async () => {
@@ -140,6 +159,8 @@ describe('Explore', () => {
     assert.equal(panes()[0].queries[0].expr, '{app="shop"}')
     await checkAppearance('explore-logs', { width: 820, height: 1000 })
     await field('Search log lines').fill('PAID')
+    await waitForText('Lines: 1 of 3')
+    await followLink('Copy link')
     await waitForText('Lines: 1 of 3')
   })
 
@@ -178,6 +199,7 @@ describe('Explore', () => {
     await page.keyboard.press('Enter')
     await ready(page, 'editor')
     await role('application', /vector\(1\)/).waitFor()
+    await role('button', /^Time range.*Last (1 )?hour/).waitFor()
   })
 })
 

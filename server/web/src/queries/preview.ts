@@ -14,6 +14,8 @@ import { t } from '../ui/i18n'
 import { isBlank } from './languages'
 import { sourceOfTarget } from './targets'
 
+type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string | undefined }
+
 export type PreviewRequest = {
   panel: JsonObject
   /** The panel's context: variables, time zone, and the `panels` whose results it uses. */
@@ -28,6 +30,8 @@ export type PreviewRequest = {
   footerFilters?: TableFilter[]
   /** The variable by which the panel's row or tab repeats. The preview shows the first copy. */
   rowRepeat?: string | undefined
+  /** Draws the response of another preview with the same queries, instead of running them again. */
+  run?: Run | undefined
 }
 
 export type QueryFacts = Omit<QueryInfo, 'points'> & { points?: number | undefined }
@@ -42,6 +46,8 @@ export type Preview = {
   zone?: string
   missingSources?: MissingSource[] | undefined
   busy: boolean
+  /** The run that `view` is from. Each run is another object. */
+  run?: Run
   chooseFrame?: (frame: number) => void
   loadAllRows?: () => void
   filterFooter?: (filters: TableFilter[]) => void
@@ -50,8 +56,6 @@ export type Preview = {
 }
 
 const PREVIEW_ROW_ID = 2 ** 30
-
-type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
 /** The panel fields that determine its data source queries. */
 export const queryFieldsOf = ({
@@ -133,7 +137,7 @@ async function fetchPreview(input: PreviewRequest, run: Run, signal: AbortSignal
   const data = JSON.stringify([input.panel['transformations'], input.panel['type'], input.panel['repeat']])
   const stages = run.staged !== data
   const values: Preview['values'] = {}
-  const response: Partial<Preview> = { values, download: (title) => downloadPreview(input, run, title), ...(stages && { stages: [] }) }
+  const response: Partial<Preview> = { run, values, download: (title) => downloadPreview(input, run, title), ...(stages && { stages: [] }) }
   let message = t('panel.unanswered')
   const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
     if (line.kind === 'dashboard') Object.assign(response, { range: line.range, zone: line.timezone, missingSources: line.missingSources })
@@ -170,13 +174,14 @@ const EMPTY_PREVIEW: Preview = { stages: [], values: {}, busy: false }
 export function usePreview(input: PreviewRequest | undefined, box: { current: HTMLElement | null }): Preview {
   const [preview, setPreview] = useState(EMPTY_PREVIEW)
   const [frame, chooseFrame] = useState<number>()
-  useLayoutEffect(() => chooseFrame(undefined), [input && JSON.stringify(valueAt(input.panel, 'options.frameIndex'))])
+  const frameKey = input && JSON.stringify([valueAt(input.panel, 'options.frameIndex'), input.panel['targets']])
+  useLayoutEffect(() => chooseFrame(undefined), [frameKey])
   const [allRowsRequests, requestAllRows] = useState(0)
   const [footerFilters, filterFooter] = useState<TableFilter[]>([])
   const newest = useRef(input)
   newest.current = input && { ...input, frame, footerFilters, allRows: allRowsRequests > 0 }
   const follow = useRef(() => {})
-  const key = input && JSON.stringify([queryFieldsOf(input.panel), input.range, input.variables, input.reloadKey])
+  const key = input && JSON.stringify([queryFieldsOf(input.panel), input.range, input.variables, input.reloadKey, input.run?.id])
   useLayoutEffect(() => {
     setPreview((before) => (key ? { ...before, busy: true } : EMPTY_PREVIEW))
     if (!key) return undefined
@@ -185,6 +190,8 @@ export function usePreview(input: PreviewRequest | undefined, box: { current: HT
       id: Math.random().toString(36).slice(2),
       width: box.current?.clientWidth || 1000,
       height: box.current?.clientHeight || 400,
+      ...input?.run,
+      staged: undefined,
     }
     let [isRequesting, isOutdated] = [false, false]
     const catchUp = async (): Promise<void> => {

@@ -63,7 +63,7 @@ function useSourceChange({ value: query, onValue }: Editing, source: SourceRef):
   }
 }
 
-const SUMMARY_MEMBERS = ['expression', 'query', 'service', 'metricName', 'url', 'alias']
+const SUMMARY_MEMBERS = 'expression query service metricName url urlPath measurement filters alias scenarioId queryType'.split(' ')
 
 /** What stands for a collapsed query. */
 export const summaryOf = (query: JsonObject): string =>

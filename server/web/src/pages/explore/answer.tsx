@@ -11,7 +11,7 @@ import { Button } from '../../ui/button'
 import { msg, t, type PlainId } from '../../ui/i18n'
 import { Blank, Loading } from '../../ui/states'
 import { LogLines } from './loglines'
-import { PANEL_TYPES, suggestedView } from './panelof'
+import { mainKindOf, ownViewOf, PANEL_TYPES } from './panelof'
 import type { PanelKind, ViewKind } from './place'
 import downloadIcon from 'icon:download'
 import compassIcon from 'icon:compass'
@@ -45,10 +45,15 @@ const LOOKS: Record<PanelKind, Setting[]> = {
   ]),
 }
 
-type BodyProps = { preview: Preview; kind: PanelKind; title: string; onRun: () => void; onRange: (range: RangeText) => void }
-type AnswerProps = Omit<BodyProps, 'kind'> & { kind: ViewKind; table: Preview; box: { current: HTMLDivElement | null }; look: Editing; onKind: (kind: ViewKind) => void }
+type BodyProps = { preview: Preview; kind: PanelKind; title: string; look: Editing; onRun: () => void; onRange: (range: RangeText) => void }
+type AnswerProps = Omit<BodyProps, 'kind'> & {
+  kind: ViewKind
+  table: Preview
+  box: { current: HTMLDivElement | null }
+  onKind: (kind: ViewKind) => void
+}
 
-function Body({ preview: { view, busy, range }, kind, title, onRun, onRange }: BodyProps): JSX.Element {
+function Body({ preview: { view, busy, range, stages }, kind, title, look, onRun, onRange }: BodyProps): JSX.Element {
   if (!view && !busy)
     return (
       <Blank state="unknown" icon={compassIcon} title={t('explore.ask')}>
@@ -56,14 +61,15 @@ function Body({ preview: { view, busy, range }, kind, title, onRun, onRange }: B
       </Blank>
     )
   if (view?.type !== PANEL_TYPES[kind]) return <Loading />
-  if (view.state === 'nodata' && !view.notices?.length)
+  const hasNoRows = view.state === 'done' && stages[0]?.every(({ data }) => !data.values[0]?.length)
+  if ((view.state === 'nodata' || hasNoRows) && !view.notices?.length)
     return (
       <Blank state="unknown" icon={chartIcon} title={t('explore.nothing')}>
         {t('explore.nothingDo')}
       </Blank>
     )
   return view.logs && range ? (
-    <LogLines view={view} logs={view.logs} range={range} onRange={onRange} />
+    <LogLines view={view} logs={view.logs} range={range} look={look} onRange={onRange} />
   ) : (
     <Drawing view={view} title={title} onRetry={onRun} />
   )
@@ -91,11 +97,12 @@ function TableBelowGraph(body: Omit<BodyProps, 'kind'>): JSX.Element {
 }
 
 /** What came back: lines, a table, logs, nothing, or why not. */
-export function Answer({ box, look, onKind, kind: chosen, table, ...body }: AnswerProps): JSX.Element {
-  const kind = chosen === 'both' ? 'graph' : chosen
-  const { preview } = body
+export function Answer({ box, onKind, kind: chosen, table, ...body }: AnswerProps): JSX.Element {
+  const kind = mainKindOf(chosen)
+  const { preview, look } = body
   const { view } = preview
-  const isOffered = (one: ViewKind): boolean => (one !== 'trace' && one !== 'nodes') || one === chosen || one === suggestedView([], preview.stages[0])
+  const isOffered = (one: ViewKind): boolean =>
+    (one !== 'trace' && one !== 'nodes') || one === chosen || one === ownViewOf(preview.stages[0] ?? [])
   const count = view?.timeseries && t('explore.answered', view.count ?? view.timeseries.series.length)
   const said = view && (view.error?.message ?? count ?? (view.state === 'nodata' ? t('explore.nothing') : t('explore.answer')))
   useEffect(() => {

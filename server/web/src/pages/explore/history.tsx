@@ -4,7 +4,7 @@ import { commentEntry, deleteEntry, searchHistory, starEntry, type HistoryEntry 
 import type { Result } from '../../api/result'
 import { timeZone } from '../../app/session'
 import { objectsAt, type Json, type JsonObject } from '../../editor/json'
-import { queryTextOf } from '../../queries/languages'
+import { summaryOf } from '../../queries/querylist'
 import { NO_SCOPE } from '../../queries/scope'
 import { refOf, resolveSource } from '../../queries/sources'
 import { Button } from '../../ui/button'
@@ -54,7 +54,7 @@ function Entry({
         <Button small label={t('explore.run')} onClick={() => onRun(queries)} />
       </div>
       <pre class="query-text mono">
-        {queries.map((query) => queryTextOf(query) || JSON.stringify({ ...query, datasource: undefined })).join('\n')}
+        {queries.map((query) => summaryOf(query) || JSON.stringify({ ...query, datasource: undefined })).join('\n')}
       </pre>
       <input
         class="input small"

@@ -1,10 +1,12 @@
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import type { LogLine, LogsBody, PanelView, TimeSeriesBody } from '../../api/panelview'
 import { absoluteText, type Instants, type RangeText } from '../../dashboards/time/range'
+import { listAt, textAt } from '../../editor/json'
 import { PanelBody } from '../../panels/body'
 import { Drawing } from '../../queries/drawing'
 import { SearchableSelect } from '../../queries/form/controls'
+import type { Editing } from '../../queries/form/settingfields'
 import { graphOfLines } from '../../queries/frameviews'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
@@ -61,15 +63,17 @@ export function LogLines({
   view,
   logs,
   range,
+  look: { value: style, onValue },
   onRange,
 }: {
   view: PanelView
   logs: LogsBody
   range: Instants
+  look: Editing
   onRange: (range: RangeText) => void
 }): JSX.Element {
-  const [search, setSearch] = useState('')
-  const [chosen, setChosen] = useState<string[]>([])
+  const search = textAt(style, 'search')
+  const chosen = useMemo(() => listAt(style, 'labels').map((pair) => textAt(pair)), [style])
   const pairs = useMemo(() => plainChoices([...new Set(logs.lines.flatMap(pairsOf))].toSorted()), [logs])
   const lines = useMemo(() => {
     // Values of the same label are combined with OR.
@@ -83,23 +87,24 @@ export function LogLines({
   const timeseries = useMemo(() => volumeOf(lines, spanOf(logs.lines, range)), [lines])
   // Lines in the oldest millisecond may have been cut off, so the next query includes that millisecond.
   const oldest = logs.lines.reduce((earliest, line) => Math.min(earliest, line.time + 1), range.to)
+  const [shown, loaded] = [countText(lines.length), countText(logs.lines.length)]
   return (
     <>
       <div class="explore-row">
-        <TextField label={t('explore.findInLines')} value={search} onValue={setSearch} />
+        <TextField label={t('explore.findInLines')} value={search} onValue={(next) => onValue({ ...style, search: next })} />
         <SearchableSelect
           multi
           label={t('explore.levelAndLabels')}
           options={pairs}
           selected={chosen}
-          onSelect={(next) => setChosen(next)}
+          onSelect={(next) => onValue({ ...style, labels: next })}
         />
         <Button
           label={t('explore.olderLines')}
           onClick={() => onRange(absoluteText({ from: oldest - (range.to - range.from), to: oldest }))}
         />
         <span class="soft caption" role="status">
-          {t('explore.linesShown', countText(lines.length), countText(logs.lines.length))}
+          {view.notices?.length ? t('explore.linesOfAtLeast', shown, loaded) : t('explore.linesShown', shown, loaded)}
         </span>
       </div>
       {timeseries && (

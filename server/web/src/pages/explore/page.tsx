@@ -13,7 +13,7 @@ import { t } from '../../ui/i18n'
 import { confirmDiscard } from '../../ui/saving'
 import { NotPermitted } from '../notpermitted'
 import { ExplorePane } from './pane'
-import { addressOf, brokenParameter, panesOf, type Pane } from './place'
+import { addressOf, brokenParameter, panesOf, type Pane, type ShownPane } from './place'
 import { ShareMenu } from './share'
 import xIcon from 'icon:x'
 import './explore.css'
@@ -47,8 +47,8 @@ function linkedPane({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): Pane | 
 
 const go = (next: Pane[], range?: RangeText): void => navigate(addressOf(next.map((pane) => ({ ...pane, range: range ?? pane.range }))))
 
-async function unlessUnrun(dropped: Pane | undefined, act: () => void): Promise<void> {
-  if (!dropped || (await confirmDiscard())) act()
+async function unlessUnrun(dropped: ShownPane | undefined, act: () => void): Promise<void> {
+  if (!dropped?.isUnrun || (await confirmDiscard())) act()
 }
 
 function Explorer(): JSX.Element {
@@ -57,9 +57,9 @@ function Explorer(): JSX.Element {
   const [wantsSync, setSync] = useState(true)
   const isSplit = panes.length > 1
   const isSynced = wantsSync && isDeepEqual(panes[0]?.range, panes[1]?.range)
-  const unrun = useRef<(Pane | undefined)[]>([]).current
-  const onScreen = (): Pane[] => panes.map((pane, at) => unrun[at] ?? pane)
-  const toggleSplit = (): void => (isSplit ? void unlessUnrun(unrun[1], () => go(panes.slice(0, 1))) : go([...onScreen(), ...onScreen()]))
+  const shown = useRef<ShownPane[]>([]).current
+  const onScreen = (): Pane[] => panes.map((pane, at) => shown[at]?.pane ?? pane)
+  const toggleSplit = (): void => (isSplit ? void unlessUnrun(shown[1], () => go(panes.slice(0, 1))) : go([...onScreen(), ...onScreen()]))
   const sync = (isOn: boolean): void => {
     setSync(isOn)
     if (isOn) go(panes, panes[0]?.range)
@@ -82,7 +82,7 @@ function Explorer(): JSX.Element {
             onClick={toggleSplit}
           />
         </span>
-        <ShareMenu panes={onScreen} />
+        <ShareMenu shown={() => shown.slice(0, panes.length)} />
       </div>
       {broken && (
         <Banner state="warning" word={t('explore.linkBroken')}>
@@ -90,23 +90,24 @@ function Explorer(): JSX.Element {
         </Banner>
       )}
       <PanelNotes />
-      <Panes panes={panes} unrun={unrun} isSynced={isSynced} />
+      <Panes panes={panes} shown={shown} isSynced={isSynced} />
     </>
   )
 }
 
-function Panes({ panes, unrun, isSynced }: { panes: Pane[]; unrun: (Pane | undefined)[]; isSynced: boolean }): JSX.Element {
+function Panes({ panes, shown, isSynced }: { panes: Pane[]; shown: ShownPane[]; isSynced: boolean }): JSX.Element {
   const isSplit = panes.length > 1
   const [firstKey, setFirstKey] = useState(0)
   const close = (at: number): void => {
     if (at === 0) setFirstKey(firstKey + 1) // the other pane keeps its key, and so its edits
     go(panes.toSpliced(at, 1))
   }
+  const askToClose = (at: number): void => void unlessUnrun(shown[at], () => close(at))
   const openBeside = (event: MouseEvent, pane: Pane, at: number): void => {
     const linked = linkedPane(event)
     if (!linked) return
     event.preventDefault()
-    void unlessUnrun(isSplit ? unrun[1 - at] : undefined, () => go(at === 0 ? [pane, linked] : [linked, pane]))
+    void unlessUnrun(isSplit ? shown[1 - at] : undefined, () => go(at === 0 ? [pane, linked] : [linked, pane]))
   }
   const names = isSplit ? [t('explore.leftPane'), t('explore.rightPane')] : [t('explore.queries')]
   return (
@@ -117,10 +118,10 @@ function Panes({ panes, unrun, isSynced }: { panes: Pane[]; unrun: (Pane | undef
             pane={pane}
             name={names[at] ?? ''}
             onClick={(event) => openBeside(event, pane, at)}
-            onUnrun={(edited) => (unrun[at] = edited)}
+            onShown={(next) => (shown[at] = next)}
             onPane={(next) => go(panes.with(at, next), isSynced ? next.range : undefined)}
           >
-            {isSplit && <Button kind="ghost" icon={xIcon} name={t('explore.closeThisPane')} onClick={() => void unlessUnrun(unrun[at], () => close(at))} />}
+            {isSplit && <Button kind="ghost" icon={xIcon} name={t('explore.closeThisPane')} onClick={() => askToClose(at)} />}
           </ExplorePane>
         ))}
       </div>

@@ -21,8 +21,8 @@ import { plainChoices } from '../alerting/forms/fields'
 import { Answer } from './answer'
 import { FoldingEditors } from './editors'
 import { HistoryDialog } from './history'
-import { suggestedView, panelsOf, queriesOf } from './panelof'
-import type { Pane, ViewKind } from './place'
+import { layoutOf, mainKindOf, PANEL_TYPES, panelsOf, queriesOf, viewOfQueries, type Layout } from './panelof'
+import type { Pane, ShownPane, ViewKind } from './place'
 import { presentTime, RangeFields } from './rangefields'
 import { ToDashboardDialog } from './todashboard'
 import historyIcon from 'icon:history'
@@ -38,24 +38,36 @@ const draftOf = (pane: Pane): JsonObject => ({
   targets: pane.queries.length > 0 ? queriesOf(pane) : [newQuery(sourceOfTarget({ datasource: pane.datasource }, {}), 'A')],
 })
 
-type Result = { preview: Preview; table: Preview; kind: ViewKind; again: () => void }
+/** `isSettled`: the response is drawn in its final view. */
+type Result = { preview: Preview; table: Preview; kind: ViewKind; isSettled: boolean; again: () => void }
 type Folding = { isFolded: boolean; onFold: (isFolded: boolean) => void; foldAfterRun: () => void }
 
-/** Runs the queries in the URL. Uses the view that the URL names, or else one that suits the data. */
+/** The layout of one run's response, and the request that draws the rest of that response as a table. */
+type Fit = Layout & { queries: JsonObject[]; run: Preview['run']; rest: PreviewRequest | undefined }
+
+/** Runs the queries in the URL. Uses the view that the URL names, or else one that suits the response, chosen once for each run. */
 function useExploreResult(pane: Pane, queries: JsonObject[], style: JsonObject, box: { current: HTMLElement | null }): Result {
   const [reloadKey, setReloadKey] = useState(0)
-  const [fitting, setFitting] = useState<{ to: JsonObject[]; kind: ViewKind }>()
-  const kind = pane.view ?? (fitting?.to === queries ? fitting.kind : suggestedView(queries))
+  const [lastFit, setFit] = useState<Fit>()
+  const fit = !pane.view && lastFit?.queries === queries ? lastFit : undefined
+  const automatic = viewOfQueries(queries)
+  const asked = pane.view ?? automatic
   const canRun = !queries.every(isBlank) && !rangeProblem(pane.range, presentTime())
-  const panels = panelsOf(queries, kind, style)
+  const panels = panelsOf(queries, asked, style, fit)
   const requestFor = (panel: JsonObject | undefined): PreviewRequest | undefined =>
     canRun && panel ? { panel: { ...panel, ...pane.options }, dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined
   const preview = usePreview(requestFor(panels.main), box)
-  const table = usePreview(requestFor(panels.table), box)
+  const table = usePreview(asked === 'both' ? requestFor(panels.table) : fit?.rest, box)
+  const { run, stages, view, range } = preview
   useLayoutEffect(() => {
-    if (!pane.view && preview.stages[0]?.length) setFitting({ to: queries, kind: suggestedView(queries, preview.stages[0]) })
-  }, [preview.stages])
-  return { preview, table, kind, again: () => setReloadKey((before) => before + 1) }
+    // A refresh that fails or finds nothing keeps the view.
+    const layout = range && stages[0]?.length ? layoutOf(automatic, stages[0], range) : { view: fit?.view ?? automatic, others: [] }
+    const rest = requestFor(panelsOf(queries, automatic, style, layout).table)
+    setFit({ ...layout, queries, run, rest: rest && { ...rest, run } })
+  }, [run])
+  const kind = fit?.view === 'graph' && fit.others.length > 0 ? 'both' : (fit?.view ?? asked)
+  const isSettled = lastFit?.run === run && view?.type === PANEL_TYPES[mainKindOf(kind)]
+  return { preview, table, kind, isSettled, again: () => setReloadKey((before) => before + 1) }
 }
 
 /** The interval starts when the previous response arrives. */
@@ -88,7 +100,7 @@ const needsEditors = ({ preview: { view, missingSources }, table }: Result): boo
 
 /** Editors start folded if there are queries to run. Each run folds or opens them, unless the user has typed on. */
 function useFolding(queries: JsonObject[], result: Result, isEdited: boolean): Folding {
-  const { preview, table } = result
+  const { preview, table, isSettled } = result
   const [isFolded, setFolded] = useState(!queries.every(isBlank))
   const isAwaited = useRef(false)
   const onFold = (isWanted: boolean): void => {
@@ -100,9 +112,9 @@ function useFolding(queries: JsonObject[], result: Result, isEdited: boolean): F
   }
   useLayoutEffect(() => (queries.every(isBlank) ? setFolded(false) : foldAfterRun()), [queries])
   useLayoutEffect(() => {
-    if (!isAwaited.current || !preview.view || preview.busy || table.busy) return
+    if (!isAwaited.current || !isSettled || preview.busy || table.busy) return
     onFold(!isEdited && !needsEditors(result))
-  }, [preview, table])
+  }, [preview, table, isSettled])
   return { isFolded, onFold, foldAfterRun }
 }
 
@@ -129,35 +141,37 @@ type PaneProps = {
   pane: Pane
   name: string
   onPane: (pane: Pane) => void
-  /** Gets the pane as it is on the screen, or undefined if that is what was run. */
-  onUnrun: (pane: Pane | undefined) => void
+  onShown: (shown: ShownPane) => void
   onClick: (event: MouseEvent) => void
   children: ComponentChildren
 }
 
 /** Queries and their results. Edits reach the URL, the query history and the data sources only when the queries are run. */
-export function ExplorePane({ pane, name, onPane, onUnrun, onClick, children }: PaneProps): JSX.Element {
+export function ExplorePane({ pane, name, onPane, onShown, onClick, children }: PaneProps): JSX.Element {
   const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
   const [draft, setDraft] = useDraft(() => draftOf(pane), queries)
   const [options, setOptions] = useDraft(() => pane.options, JSON.stringify(pane.options))
-  const [style, setStyle] = useState<JsonObject>({})
+  const [style, setStyle] = useDraft(() => pane.style, JSON.stringify(pane.style))
   const [dialog, setDialog] = useState<DialogName>()
   const box = useRef<HTMLDivElement | null>(null)
-  const result = useExploreResult(pane, queries, style, box)
+  const result = useExploreResult(pane, queries, style ?? {}, box)
   const { preview, table, kind, again } = result
   const written = objectsAt(draft, 'targets')
   const { foldAfterRun, ...folding } = useFolding(queries, result, !isDeepEqual(written, queries))
   const isUnrun = !written.every(isBlank) && !isDeepEqual([written, options ?? null], [queries, pane.options ?? null])
-  useLayoutEffect(() => void onUnrun(isUnrun ? { ...pane, datasource: sourceOfAll(written), options, queries: written } : undefined))
+  const onScreen = { ...pane, style, ...(isUnrun && { datasource: sourceOfAll(written), options, queries: written }) }
+  useLayoutEffect(() => void onShown({ pane: onScreen, isUnrun, now: preview.run?.now }))
   const scope = { ...NO_SCOPE, missingSources: preview.missingSources, range: resolveRange(pane.range, presentTime()) ?? undefined }
-  const added = (): JsonObject => ({ ...panelsOf(written, kind, style).main, ...options, title: titleOf(written) })
+  const facts = [...(preview.facts ?? []), ...(table.facts ?? [])]
+  const added = (): JsonObject => ({ ...panelsOf(written, kind, style ?? {}).main, ...options, title: titleOf(written) })
   const run = (change: Partial<Pane> = {}): void => {
     if (!change.queries && reportInvalidField(box.current?.closest('section')?.querySelector('.explore-editors'))) return
     const [next, datasource] = [change.queries ?? written, sourceOfAll(change.queries ?? written)]
     if (!isDeepEqual(next, queries) && !next.every(isBlank) && user.value) void addToHistory(datasource, next)
     setDraft({ targets: next })
     setDialog(undefined)
-    onPane({ ...pane, datasource, options, queries: next, ...(datasource !== sourceOfAll(queries) && { view: undefined }), ...change })
+    const view = datasource === sourceOfAll(queries) ? pane.view : undefined
+    onPane({ ...pane, datasource, options, style, queries: next, view, ...change })
     if (!change.view) again()
     if (!change.view && !change.range) foldAfterRun()
   }
@@ -171,12 +185,7 @@ export function ExplorePane({ pane, name, onPane, onUnrun, onClick, children }: 
       </div>
       <FoldingEditors {...folding} queries={written} actions={<PaneButtons onOpen={setDialog}>{children}</PaneButtons>}>
         <QueryScope.Provider value={scope}>
-          <QueryList
-            value={draft}
-            onValue={(next) => setDraft(next)}
-            facts={[...(preview.facts ?? []), ...(table.facts ?? [])]}
-            onRun={run}
-          />
+          <QueryList value={draft} onValue={(next) => setDraft(next)} facts={facts} onRun={run} />
         </QueryScope.Provider>
         {options && <SettingFields settings={RESOLUTION} value={options} onValue={(next) => setOptions(next)} />}
       </FoldingEditors>
@@ -186,13 +195,13 @@ export function ExplorePane({ pane, name, onPane, onUnrun, onClick, children }: 
         table={table}
         kind={kind}
         title={titleOf(queries)}
-        look={{ value: style, onValue: (next) => setStyle(next) }}
+        look={{ value: style ?? {}, onValue: (next) => setStyle(next) }}
         onKind={(view) => run({ view })}
         onRun={again}
         onRange={(range) => onPane({ ...pane, range })}
       />
       {dialog === 'history' && <HistoryDialog onRun={(next) => run({ queries: next })} onClose={() => setDialog(undefined)} />}
-      {dialog === 'dashboard' && <ToDashboardDialog panel={added()} onClose={() => setDialog(undefined)} />}
+      {dialog === 'dashboard' && <ToDashboardDialog panel={added()} range={pane.range} onClose={() => setDialog(undefined)} />}
     </section>
   )
 }

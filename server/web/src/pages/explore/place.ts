@@ -14,9 +14,14 @@ export type Pane = {
   range: RangeText
   view?: ViewKind | undefined
   options?: JsonObject | undefined
+  /** The style of the graph, and the options and filters of the logs. */
+  style?: JsonObject | undefined
   /** Names the selected span of a trace. */
   panelsState?: Json | undefined
 }
+
+/** A pane as it is on the screen. `now` is the moment for which its result was queried. */
+export type ShownPane = { pane: Pane; isUnrun: boolean; now: number | undefined }
 
 function paneOf(written: Json | undefined): Pane {
   if (Array.isArray(written)) {
@@ -29,6 +34,7 @@ function paneOf(written: Json | undefined): Pane {
     range: { from: textAt(written, 'range.from') || 'now-1h', to: textAt(written, 'range.to') || 'now' },
     panelsState: valueAt(written, 'panelsState'),
     view: VIEWS.find((view) => view === valueAt(written, 'view')),
+    ...(valueAt(written, 'style') ? { style: objectAt(written, 'style') } : {}),
     ...(valueAt(written, 'options')
       ? { options: { interval: valueAt(written, 'options.interval'), maxDataPoints: valueAt(written, 'options.maxDataPoints') } }
       : {}),

@@ -18,15 +18,15 @@ export const presentTime = (): TimeContext => ({
 })
 
 /** Resolves the range to absolute times. */
-export function fixedRange(range: RangeText, change = (instants: Instants): Instants => instants): RangeText {
-  const instants = resolveRange(range, presentTime())
+export function fixedRange(range: RangeText, now: number, change = (instants: Instants): Instants => instants): RangeText {
+  const instants = resolveRange(range, { ...presentTime(), now })
   return instants ? absoluteText(change(instants)) : range
 }
 
 export function RangeFields({ range, onRange }: { range: RangeText; onRange: (range: RangeText) => void }): JSX.Element {
   const { now, zone, weekStart = 1 } = presentTime()
   const instants = resolveRange(range, presentTime())
-  const move = (direction: -1 | 1): void => onRange(fixedRange(range, (shown) => shift(shown, direction, Date.now())))
+  const move = (direction: -1 | 1): void => onRange(fixedRange(range, Date.now(), (shown) => shift(shown, direction, Date.now())))
   return (
     <>
       <span class="group">
@@ -36,7 +36,7 @@ export function RangeFields({ range, onRange }: { range: RangeText; onRange: (ra
         <Button
           icon={zoomOutIcon}
           name={t('explore.zoomOut')}
-          onClick={() => onRange(fixedRange(range, (shown) => zoomOut(shown, 2, Date.now())))}
+          onClick={() => onRange(fixedRange(range, Date.now(), (shown) => zoomOut(shown, 2, Date.now())))}
         />
       </span>
       {!instants && (

@@ -3,13 +3,14 @@ import { request } from '../../api/client'
 import { object, string } from '../../api/decode'
 import { url } from '../../app/router'
 import { organisationId } from '../../app/session'
+import { isDeepEqual } from '../../editor/json'
 import { Button } from '../../ui/button'
 import { copyText } from '../../ui/clipboard'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
 import { toast } from '../../ui/toast'
-import { addressOf, type Pane } from './place'
+import { addressOf, type Pane, type ShownPane } from './place'
 import { fixedRange } from './rangefields'
 import shareIcon from 'icon:share-2'
 
@@ -21,8 +22,18 @@ async function copyLink(panes: Pane[], isShort: boolean): Promise<void> {
     toast(t('explore.linkCopied'))
 }
 
-export function ShareMenu({ panes }: { panes: () => Pane[] }): JSX.Element {
-  const fixed = (): Pane[] => panes().map((pane) => ({ ...pane, range: fixedRange(pane.range) }))
+/** The range of each pane's result. Panes with the same relative range stay in sync, at the later of their moments. */
+function withFixedRanges(shown: ShownPane[]): Pane[] {
+  const present = Date.now()
+  return shown.map(({ pane }) => {
+    const moments = shown.flatMap((other) => (isDeepEqual(other.pane.range, pane.range) ? (other.now ?? []) : []))
+    return { ...pane, range: fixedRange(pane.range, moments.length > 0 ? Math.max(...moments) : present) }
+  })
+}
+
+export function ShareMenu({ shown }: { shown: () => ShownPane[] }): JSX.Element {
+  const panes = (): Pane[] => shown().map(({ pane }) => pane)
+  const fixed = (): Pane[] => withFixedRanges(shown())
   const items = [
     { label: t('explore.copyLink'), run: () => void copyLink(panes(), false) },
     { label: t('explore.copyFixed'), run: () => void copyLink(fixed(), false) },

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { search } from '../../api/search'
 import { may } from '../../app/session'
+import type { RangeText } from '../../dashboards/time/range'
 import { openInEditor } from '../../editor/pendingpanel'
 import { textAt, type JsonObject } from '../../editor/json'
 import { SearchableSelect } from '../../queries/form/controls'
@@ -13,7 +14,7 @@ import { Failed } from '../../ui/states'
 import { useDebouncedRequest } from '../../ui/typing'
 
 /** Opens the panel in the editor of a new or existing dashboard. Nothing is saved here. */
-export function ToDashboardDialog({ panel, onClose }: { panel: JsonObject; onClose: () => void }): JSX.Element {
+export function ToDashboardDialog({ panel, range, onClose }: { panel: JsonObject; range: RangeText; onClose: () => void }): JSX.Element {
   const [title, setTitle] = useState(textAt(panel, 'title'))
   const [query, setQuery] = useState('')
   const newDashboardOption = may('dashboards:create') ? [{ value: '', text: t('explore.newDashboard') }] : []
@@ -29,7 +30,7 @@ export function ToDashboardDialog({ panel, onClose }: { panel: JsonObject; onClo
       kind="primary"
       label={t('explore.openInEditor')}
       disabledReason={chosen ? undefined : t('explore.chooseDashboard')}
-      onClick={() => openInEditor({ ...panel, title }, chosen?.value || undefined)}
+      onClick={() => openInEditor({ ...panel, title }, range, chosen?.value || undefined)}
     />
   )
   return (

@@ -1,3 +1,4 @@
+import { textAt } from '../../editor/json'
 import { msg } from '../../ui/i18n'
 import { choice, code, numeric, text } from '../form/setting'
 import { labelValues } from '../labels'
@@ -34,4 +35,5 @@ export const LOGQL: QueryLanguage = {
   macros: '$__auto $__range',
   words: logWords,
   browser: msg('query.labelBrowser'),
+  view: ({ expr }) => (textAt(expr).trimStart().startsWith('{') ? 'logs' : undefined),
 }

@@ -209,4 +209,5 @@ export const CLICKHOUSE_SQL: QueryLanguage = {
   macros: '$__timeFilter $__timeFilter_ms $__timeInterval $__dateFilter $__fromTime $__toTime $__interval_s $__conditionalAll',
   words: sqlWords,
   variable: 'SELECT DISTINCT host FROM requests',
+  view: ({ format, rawSql }) => (!format && /^\s*select\s+\*/i.test(textAt(rawSql)) ? 'table' : undefined),
 }

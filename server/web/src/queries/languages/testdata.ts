@@ -1,3 +1,4 @@
+import { objectAt, textAt, type JsonObject } from '../../editor/json'
 import { msg } from '../../ui/i18n'
 import { choice, code, file, numeric, onlyWhen, text, under, type Setting } from '../form/setting'
 import type { QueryLanguage } from './language'
@@ -22,12 +23,23 @@ const SCENARIOS = {
   server_error_500: msg('scenario.serverError'),
 }
 
+/** These scenarios have no result without settings. */
+const INITIAL_SETTINGS: Record<string, JsonObject> = {
+  predictable_pulse: { pulseWave: { timeStep: 60, onCount: 3, onValue: 2, offCount: 3, offValue: 1 } },
+  predictable_csv_wave: { csvWave: [{ timeStep: 60, valuesCSV: '0,1,2' }] },
+}
+
+const SCENARIO_SHAPE: NonNullable<Setting['shape']> = {
+  read: (query) => objectAt(query)['scenarioId'],
+  write: (scenarioId, query) => ({ ...INITIAL_SETTINGS[textAt(scenarioId)], ...objectAt(query), scenarioId }),
+}
+
 const ofScenario = (ids: (string | undefined)[], settings: Setting[]): Setting[] => onlyWhen(['scenarioId', ...ids], settings)
 
 export const TEST_DATA: QueryLanguage = {
   initial: () => ({ scenarioId: 'random_walk' }),
   settings: [
-    choice('scenarioId', msg('query.scenario'), SCENARIOS),
+    choice('', msg('query.scenario'), SCENARIOS, { shape: SCENARIO_SHAPE }),
     text('alias', msg('query.alias')),
     text('labels', msg('query.labels'), { example: 'host=a' }),
     ...ofScenario(
