@@ -10,10 +10,12 @@ struct SourceTest
     QString status;
     UserText message;
     UserTextList warnings; // about settings that have no effect
+    bool isPartial = false; // the test has failed, but a replica works
 };
 
 template<>
-inline constexpr auto members<SourceTest> = MemberList{member("status", &SourceTest::status, "OK|ERROR"),
-                                                       member("message", &SourceTest::message), sparse("warnings", &SourceTest::warnings)};
+inline constexpr auto members<SourceTest> =
+    MemberList{member("status", &SourceTest::status, "OK|ERROR"), member("message", &SourceTest::message),
+               sparse("warnings", &SourceTest::warnings), sparse("isPartial", &SourceTest::isPartial)};
 
 } // namespace mdash

@@ -10,7 +10,7 @@ from apiclients.accessclient import Client
 from apiclients.alertscenario import AlertScenario, threshold_rule
 from proxies.faultproxy import FaultProxy
 from mockservices.httpmock import HttpMock
-from ports import wait_until
+from ports import free_port, wait_until
 from receiver import Receiver
 from mockservices.scriptedprometheus import ScriptedPrometheus, empty_prometheus
 from sidebyside.remotewrite import write_series
@@ -68,7 +68,21 @@ def test_panels_use_the_first_replica_that_works(scenario, pair, fault):
     proxied = scenario.api("POST", f"/api/datasources/proxy/uid/{pair.uid}/api/v1/query", data={"query": "load"})
     assert proxied.json()["data"]["result"][0]["value"][1] == "2"
     health = scenario.api("GET", f"/api/datasources/uid/{pair.uid}/health").json()
-    assert (health["status"], "Server 1" in health["message"]) == ("ERROR", True)
+    assert (health["status"], health["isPartial"], "Server 1" in health["message"]) == ("ERROR", True, True)
+
+
+def test_the_test_of_a_data_source_says_why_a_replica_is_of_no_use(scenario, pair):
+    def health(uid, *servers):
+        add_source(scenario, uid, *servers).raise_for_status()
+        result = scenario.api("GET", f"/api/datasources/uid/{uid}/health").json()
+        assert result["status"] == "ERROR"
+        return result["message"], result.get("isPartial", False)
+
+    working, closed = pair.servers[0].url, f"http://127.0.0.1:{free_port()}"
+    message, is_partial = health("one-closed", working, closed)
+    assert ("Server 2" in message, closed.split(":")[-1] in message, is_partial) == (True, True, True), message
+    assert health("all-closed", closed, closed)[1] is False
+    assert "Server 2 of the data source has the same address as server 1" in health("twice", working, working + "/")[0]
 
 
 @pytest.mark.parametrize(("values", "expected"), [

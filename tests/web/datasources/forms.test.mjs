@@ -95,6 +95,15 @@ describe('the form of a data source', () => {
   })
 })
 
+it('does not call a data source failing while one of its replicas works', async () => {
+  const jsonData = { replicas: [`http://127.0.0.1:${await freePort()}`] }
+  await api('POST', 'datasources', { uid: 'pair', name: 'Pair', type: 'prometheus', access: 'proxy', url: address, jsonData })
+  await page.goto(`${node.url}/datasources`)
+  await seen('Partly working')
+  await page.goto(node.url)
+  await seen('“Pair” works, but not all of its servers do')
+})
+
 describe('a form of an object without a version', () => {
   it('does not enable a service account that a colleague has disabled', async () => {
     const { id } = await api('POST', 'serviceaccounts', { name: 'robot', role: 'Viewer' })

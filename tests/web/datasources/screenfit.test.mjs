@@ -1,7 +1,7 @@
 // Explore, traces and the forms on a laptop's screen.
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
-import { axe, picture } from '../support.mjs'
+import { PHONE, axe, picture } from '../support.mjs'
 import { startTraceStage, traceOf } from '../traceserver.mjs'
 
 const LAPTOP = { width: 1280, height: 720 }
@@ -73,6 +73,15 @@ describe('a trace', () => {
     await foldedLine().click()
     await page.getByText(/^Took \d+ ms/).waitFor()
     await role('button', 'Queries').click()
+  })
+
+  it('shortens the operation, not the service, and leaves a phone room for both', async () => {
+    await page.setViewportSize(PHONE)
+    for (const whole of [page.getByText('step 4', { exact: true }), role('treeitem', /Recommendation/).locator('b')])
+      await page.waitForFunction((text) => text.scrollWidth <= text.clientWidth, await whole.elementHandle())
+    await picture(page, 'fit-trace-phone')
+    await page.setViewportSize(LAPTOP)
+    await page.reload()
   })
 
   it('keeps the width of its timeline, and most rows, when details open', async () => {
@@ -158,6 +167,10 @@ it('finds a type to add by search, beside its form', async () => {
   await page.goto(`${stage.node.url}/datasources/new`)
   assert.ok(await isInSight(role('textbox', 'URL')))
   await picture(page, 'fit-add-source')
+  for (const [search, name] of Object.entries({ thanos: /^Prometheus/, mimir: /^Prometheus/, timescale: /^PostgreSQL/ })) {
+    await role('searchbox', 'Search types').fill(search)
+    await role('radio', name).waitFor()
+  }
   await role('searchbox', 'Search types').fill('maria')
   await page.keyboard.press('Enter')
   await page.getByRole('radio', { name: /^MySQL/, checked: true }).waitFor()

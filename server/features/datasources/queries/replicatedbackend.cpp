@@ -7,6 +7,8 @@
 #include "features/datasources/queries/responselimits.h"
 #include "platform/crypto/digest.h"
 
+#include <QUrl>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -85,17 +87,38 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::vector<Querie
     return first;
 }
 
-/// A data source of which only some replicas fail is reachable, but not healthy.
-Result<UserText> healthOfReplicas(const ReplicaRequest<Result<UserText>>::Values &values)
+/// A server that is listed twice passes each test, but stands in for nothing.
+UserTextList repeatedServersOf(const DataSourceSettings &source)
 {
-    UserTextList failures;
-    for (const auto &[position, health] : values) {
-        if (!health)
-            failures.append(replicaFailure(position, health.error().detail));
+    const auto addressOf = [](const std::string &url) { return QUrl(QString::fromStdString(url)).adjusted(QUrl::StripTrailingSlash); };
+    QList<QUrl> servers{addressOf(source.url)};
+    UserTextList repeats;
+    for (const std::string &replica : source.replicas) {
+        if (const qsizetype first = servers.indexOf(addressOf(replica)); first >= 0)
+            repeats.append(userText("queries.replicaRepeated",
+                                    u"Server %1 of the data source has the same address as server %2: expected another server"_s,
+                                    servers.size() + 1, first + 1));
+        servers.append(addressOf(replica));
     }
-    if (failures.isEmpty() || failures.size() == std::ssize(values))
+    return repeats;
+}
+
+/// A data source of which only some replicas fail is reachable, but not healthy.
+Result<UserText> healthOfReplicas(const ReplicaRequest<Result<UserText>>::Values &values, UserTextList problems)
+{
+    if (std::ranges::none_of(values, [](const auto &each) { return each.second.has_value(); }))
         return values.front().second;
-    return fail(ErrorCode::Unprocessable, joinTexts(failures, u"; "_s));
+    UserTextList reasons;
+    for (const auto &[position, health] : values) {
+        if (health)
+            continue;
+        problems.append(replicaFailure(position, health.error().detail));
+        if (!health.error().reason.isEmpty())
+            reasons.append(health.error().reason);
+    }
+    if (problems.isEmpty())
+        return values.front().second;
+    return tl::unexpected(Error{ErrorCode::Unprocessable, joinTexts(problems, u"; "_s), partlyHealthyId, {}, joinTexts(reasons, u"; "_s)});
 }
 
 class ReplicatedBackend final : public DataSourceBackend
@@ -125,7 +148,9 @@ public:
                 m_monitor, source, ReplicaMonitor::Choice::All,
                 {[inner = m_inner](const DataSourceSettings &replica, const auto &) { return inner->checkHealth(replica); },
                  [](const Result<UserText> &health) { return !health; }, [](const Error &error) { return tl::unexpected(error); }}),
-            &healthOfReplicas);
+            [repeats = repeatedServersOf(source)](const ReplicaRequest<Result<UserText>>::Values &values) {
+                return healthOfReplicas(values, repeats);
+            });
     }
 
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override

@@ -4,6 +4,9 @@
 
 namespace mdash {
 
+/// The message id of a failed test of a data source that still has a working server.
+inline constexpr QLatin1StringView partlyHealthyId("datasource.partlyHealthy");
+
 /// Lets @p backend serve data sources with replicas. Panels get the result of the first replica that works. Rules get those of all, see
 /// QueryResult::ofOtherReplicas, and an error only if all fail.
 [[nodiscard]] std::shared_ptr<DataSourceBackend> withReplicas(std::shared_ptr<DataSourceBackend> backend,

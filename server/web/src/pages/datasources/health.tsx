@@ -1,7 +1,7 @@
 // The health of the listed data sources. Green means a recent successful test; stale or untested data sources are unknown.
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { probeSource, type ListedSource } from '../../api/datasources'
+import { probeSource, type Health, type ListedSource } from '../../api/datasources'
 import { may, settings } from '../../app/session'
 import { typeOf } from '../../queries/sourcetypes'
 import { errorSentence } from '../../ui/errors'
@@ -10,7 +10,7 @@ import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
 
 /** `last` is the latest completed test. `failure` is the reason why a later test could not run. */
-export type HealthState = { last?: { works: boolean; message: string; at: number }; failure?: string }
+export type HealthState = { last?: Health & { at: number }; failure?: string }
 
 const PERIOD_MS = 60_000
 const FRESH_MS = 2.5 * PERIOD_MS
@@ -39,7 +39,7 @@ export function useHealth(sources: ListedSource[]): Record<string, HealthState> 
       running -= 1
       due.set(uid, Date.now() + (response.ok ? PERIOD_MS : TICK_MS))
       const result: HealthState = response.ok
-        ? { last: { works: response.value.status === 'OK', message: response.value.message, at: Date.now() } }
+        ? { last: { ...response.value, at: Date.now() } }
         : { failure: errorSentence(response.error) }
       setTested((before) => ({ ...before, [uid]: response.ok ? result : { ...before[uid], ...result } }))
       testDue()
@@ -61,6 +61,12 @@ export function useHealth(sources: ListedSource[]): Record<string, HealthState> 
   return tested
 }
 
+function Verdict({ status, isPartial }: Health): JSX.Element {
+  if (status === 'OK') return <StateWord state="ok" word={t('source.reaches')} />
+  if (isPartial) return <StateWord state="warning" word={t('source.partlyFailing')} />
+  return <StateWord state="down" word={t('source.cannotReach')} />
+}
+
 export function HealthCell({
   source,
   tested: { last, failure } = {},
@@ -71,15 +77,11 @@ export function HealthCell({
   const isFresh = last !== undefined && !failure && Date.now() - last.at < FRESH_MS
   const unknown = !isTestable(source) ? t('source.notTested') : last || failure ? t('source.unknown') : t('source.testing')
   const detail =
-    isSupported(source) === false ? t('source.unsupported', source.type) : (failure ?? (last && !last.works ? last.message : ''))
+    isSupported(source) === false ? t('source.unsupported', source.type) : (failure ?? (last && last.status !== 'OK' ? last.message : ''))
   return (
     <div class="source-health">
       <span class="row wrap">
-        {isFresh ? (
-          <StateWord state={last.works ? 'ok' : 'down'} word={last.works ? t('source.reaches') : t('source.cannotReach')} />
-        ) : (
-          <StateWord state="unknown" word={unknown} />
-        )}
+        {isFresh ? <Verdict {...last} /> : <StateWord state="unknown" word={unknown} />}
         {last && <span class="soft caption nowrap">{t('source.tested', sinceText(last.at, Date.now()))}</span>}
       </span>
       {detail && <span class="soft caption">{detail}</span>}

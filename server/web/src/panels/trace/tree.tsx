@@ -19,6 +19,8 @@ const EXTRA_ROWS = 12
 const MAX_INDENT = 14
 /** In px, with the durations. */
 const MIN_TIMELINE = 320
+/** In px. On a narrow screen, the timeline gives way to the names. */
+const MIN_NAMES = 220
 const MEASURED_SPANS = 2000
 /** In px: the arrow, the service's stripe, a glyph and the gaps. */
 const NAME_EXTRAS = 72
@@ -127,7 +129,7 @@ export function SpanTree(props: TreeProps): JSX.Element {
   const { width, height } = useSize(box) ?? { width: 1000, height: 600 }
   const [dragged, setDragged] = useState<number>()
   const needed = useMemo(() => (box.current ? namesWidth(trace, box.current) : 0), [trace, box.current])
-  const percent = dragged ?? Math.max(25, Math.min(60, (Math.min(needed, width - MIN_TIMELINE) / width) * 100))
+  const percent = dragged ?? Math.max(25, Math.min(60, (Math.min(needed, Math.max(MIN_NAMES, width - MIN_TIMELINE)) / width) * 100))
   const pageSize = Math.ceil(height / ROW_HEIGHT)
   useLayoutEffect(() => {
     const y = rows.findIndex(({ index }) => index === selected) * ROW_HEIGHT
