@@ -53,7 +53,12 @@ type AnswerProps = Omit<BodyProps, 'kind'> & {
   onKind: (kind: ViewKind) => void
 }
 
-function Body({ preview: { view, busy, range, stages }, kind, title, look, onRun, onRange }: BodyProps): JSX.Element {
+/** Some data sources find nothing and still return their columns, of which a graph would draw the legend. */
+export const isEmptyResult = ({ view, stages }: Preview): boolean =>
+  view?.state === 'nodata' || (view?.state === 'done' && stages[0]?.every(({ data }) => !data.values[0]?.length) === true)
+
+function Body({ preview, kind, title, look, onRun, onRange }: BodyProps): JSX.Element {
+  const { view, busy, range } = preview
   if (!view && !busy)
     return (
       <Blank state="unknown" icon={compassIcon} title={t('explore.ask')}>
@@ -61,8 +66,7 @@ function Body({ preview: { view, busy, range, stages }, kind, title, look, onRun
       </Blank>
     )
   if (view?.type !== PANEL_TYPES[kind]) return <Loading />
-  const hasNoRows = view.state === 'done' && stages[0]?.every(({ data }) => !data.values[0]?.length)
-  if ((view.state === 'nodata' || hasNoRows) && !view.notices?.length)
+  if (isEmptyResult(preview) && !view.notices?.length)
     return (
       <Blank state="unknown" icon={chartIcon} title={t('explore.nothing')}>
         {t('explore.nothingDo')}

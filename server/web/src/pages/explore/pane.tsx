@@ -18,7 +18,7 @@ import { Button } from '../../ui/button'
 import { SelectField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { plainChoices } from '../alerting/forms/fields'
-import { Answer } from './answer'
+import { Answer, isEmptyResult } from './answer'
 import { FoldingEditors } from './editors'
 import { HistoryDialog } from './history'
 import { layoutOf, mainKindOf, PANEL_TYPES, panelsOf, queriesOf, viewOfQueries, type Layout } from './panelof'
@@ -95,8 +95,10 @@ function useDraft<Value>(initial: () => Value, source: unknown): [Value, (value:
 }
 
 /** The editors have something to correct or to say: an error, no data, or a data source that stands in for a missing one. */
-const needsEditors = ({ preview: { view, missingSources }, table }: Result): boolean =>
-  view?.state !== 'done' || Boolean(view.error ?? table.view?.error ?? missingSources?.length)
+const needsEditors = ({ preview, table }: Result): boolean =>
+  preview.view?.state !== 'done' ||
+  isEmptyResult(preview) ||
+  Boolean(preview.view.error ?? table.view?.error ?? preview.missingSources?.length)
 
 /** Editors start folded if there are queries to run. Each run folds or opens them, unless the user has typed on. */
 function useFolding(queries: JsonObject[], result: Result, isEdited: boolean): Folding {
