@@ -27,10 +27,14 @@ bool mayOtherReplicaDoBetter(const std::optional<Error> &error)
     return isFailureOfReplica(error) || (error && (isIncomplete(*error) || error->messageId == "query.upstream"_L1));
 }
 
+std::string serverUrlOf(const std::string &url)
+{
+    return url.substr(0, url.find_last_not_of('/') + 1);
+}
+
 QueriedServer queriedServerOf(const DataSourceSettings &replica, ReplicaMonitor &monitor)
 {
-    const std::string url = replica.url.substr(0, replica.url.find_last_not_of('/') + 1);
-    const auto id = static_cast<ServerId>(sha256Hex(replica.uid + ' ' + url).first(8).toUInt(nullptr, 16));
+    const auto id = static_cast<ServerId>(sha256Hex(replica.uid + ' ' + serverUrlOf(replica.url)).first(8).toUInt(nullptr, 16));
     return {id, replica.id, replica.replica, monitor.isDown(replica)};
 }
 
@@ -90,7 +94,7 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::vector<Querie
 /// A server that is listed twice passes each test, but stands in for nothing.
 UserTextList repeatedServersOf(const DataSourceSettings &source)
 {
-    const auto addressOf = [](const std::string &url) { return QUrl(QString::fromStdString(url)).adjusted(QUrl::StripTrailingSlash); };
+    const auto addressOf = [](const std::string &url) { return QUrl(QString::fromStdString(serverUrlOf(url))); };
     QList<QUrl> servers{addressOf(source.url)};
     UserTextList repeats;
     for (const std::string &replica : source.replicas) {
