@@ -352,6 +352,8 @@ qtTrId("source.reaches");
 qtTrId("source.silent");
 //% "Failing"
 qtTrId("source.cannotReach");
+//% "Partly working"
+qtTrId("source.partlyFailing");
 //% "Health"
 qtTrId("source.health");
 //% "Not tested"

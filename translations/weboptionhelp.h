@@ -274,7 +274,7 @@ qtTrId("optionHelp.enablePagination");
 qtTrId("optionHelp.cellHeight");
 //% "This many stay in view while the table scrolls sideways."
 qtTrId("optionHelp.frozenColumnsLeft");
-//% "Which of several results is shown first, counted from 0."
+//% "Which of several results is shown first, counted from 0. With -1, all are shown as one table."
 qtTrId("optionHelp.frameIndex");
 //% "One calculation below all columns."
 qtTrId("optionHelp.footerShow");

@@ -28,6 +28,8 @@ qtTrId("home.attention");
 qtTrId("home.quiet");
 //% "Data source “%1” is failing"
 qtTrId("home.sourceDown");
+//% "Data source “%1” works, but not all of its servers do"
+qtTrId("home.sourcePartlyDown");
 //% "%n alert rule(s) firing"
 //~ one %n alert rule is firing
 //~ other %n alert rules are firing

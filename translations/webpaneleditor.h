@@ -32,6 +32,8 @@ qtTrId("explore.leftPane");
 qtTrId("explore.levelAndLabels");
 //% "Logs volume"
 qtTrId("explore.linesOverTime");
+//% "Lines: %1 of at least %2"
+qtTrId("explore.linesOfAtLeast");
 //% "Lines: %1 of %2"
 qtTrId("explore.linesShown");
 //% "The link is incomplete."

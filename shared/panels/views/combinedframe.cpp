@@ -1,5 +1,7 @@
 #include "panels/views/combinedframe.h"
 
+#include "base/asciitext.h"
+
 #include <algorithm>
 #include <iterator>
 #include <numeric>
@@ -112,6 +114,24 @@ std::optional<PanelFrame> combinedFrame(const PanelFrames &frames, const MemoryC
     }
     return !parts.empty() && std::ranges::all_of(parts, isJoinableSeries) ? partsJoinedByTime(parts, memory)
                                                                           : partsBelowEachOther(parts, memory);
+}
+
+std::optional<PanelFrame> combinedTable(const PanelFrames &frames, const MemoryCharge &memory)
+{
+    const auto isSeries = [](const PanelFrame &frame) {
+        return frame.rows() == 0 || (isJoinableSeries(&frame) && lowered(frame.fields.front().field.name) == "time");
+    };
+    const auto isOfFirstQuery = [&frames](const PanelFrame &frame) { return frame.refId == frames.front().refId; };
+    if (std::ranges::all_of(frames, isSeries) || std::ranges::all_of(frames, isOfFirstQuery))
+        return combinedFrame(frames, memory);
+    PanelFrames named = frames;
+    for (PanelFrame &frame : named) {
+        PanelField query;
+        query.name = query.field.name = "Query";
+        query.field.values = Column::strings(std::vector(frame.rows(), frame.refId));
+        frame.fields.insert(frame.fields.begin(), std::move(query));
+    }
+    return combinedFrame(named, memory);
 }
 
 } // namespace mdash

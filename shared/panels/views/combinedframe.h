@@ -10,4 +10,7 @@ namespace mdash {
 /// or if @p memory has no room for them.
 [[nodiscard]] std::optional<PanelFrame> combinedFrame(const PanelFrames &frames, const MemoryCharge &memory);
 
+/// As combinedFrame(), for the rows of a table: only series are joined, and the rows of several queries say which one they are from.
+[[nodiscard]] std::optional<PanelFrame> combinedTable(const PanelFrames &frames, const MemoryCharge &memory);
+
 } // namespace mdash

@@ -75,14 +75,14 @@ view::Cell dataCellOf(const Reduced &value, const ValueDisplay &display, const D
     return cell;
 }
 
-/// Names @p frames in @p body, and chooses one. Except for a table, their combination is appended and is the default.
+/// Names @p frames in @p body, and chooses one. Except for a table of single frames, their combination is appended and is the default.
 void chooseDataFrame(const PanelModel &panel, PanelFrames &frames, const ViewContext &context, view::TableBody &body,
                      std::vector<Notice> &notices, const MemoryCharge &memory)
 {
     if (frames.size() == 1)
         return;
-    if (panel.type != "table") {
-        auto all = combinedFrame(frames, memory);
+    if (panel.type != "table" || showsAllFrames(panel.options)) {
+        auto all = panel.type == "table" ? combinedTable(frames, memory) : combinedFrame(frames, memory);
         body.combined = all.has_value();
         if (all)
             frames.push_back(*std::move(all));

@@ -7,6 +7,7 @@
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/combinedframe.h"
 #include "panels/views/datarows.h"
 #include "panels/views/tablecolumn.h"
 #include "panels/views/tablefooter.h"
@@ -273,6 +274,11 @@ std::size_t chosenTableFrame(const ViewInput &input)
     return asked >= 0 && asked < static_cast<double>(input.frames.size()) ? static_cast<std::size_t>(asked) : 0;
 }
 
+bool showsAllFrames(const JsonValue &options)
+{
+    return options["frameIndex"].number(0) == -1;
+}
+
 view::TableColumn plainTableColumn(const PanelField &field)
 {
     checkpoint();
@@ -325,9 +331,16 @@ void buildTable(const ViewInput &input, PanelView &view)
         return;
     }
     view::TableBody body;
-    body.frame = chosenTableFrame(input);
-    const PanelFrame &frame = input.frames[body.frame];
     readOptions(input, body);
+    const MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)};
+    const std::size_t count = input.frames.size();
+    const auto all = count > 1 && showsAllFrames(input.options()) ? combinedTable(input.frames, memory) : std::nullopt;
+    body.combined = all.has_value();
+    if (all)
+        body.frames.push_back(tableFrameName(*all));
+    const bool showsAll = all && (!input.context.frame || std::cmp_greater_equal(*input.context.frame, count));
+    body.frame = showsAll ? count : chosenTableFrame(input);
+    const PanelFrame &frame = showsAll ? *all : input.frames[body.frame];
     const std::vector<Shown> columns = columnsOf(frame, input.context);
     for (const Shown &column : columns)
         body.columns.push_back(styledTableColumn(*column.field));

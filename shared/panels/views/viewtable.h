@@ -27,5 +27,7 @@ void addTableRows(const std::function<TableRow(std::size_t)> &rowAt, RowSink *si
 [[nodiscard]] std::string tableFrameName(const PanelFrame &frame);
 /// The viewer's choice, else the panel's. One that no longer exists gives the first.
 [[nodiscard]] std::size_t chosenTableFrame(const ViewInput &input);
+/// Whether a table shows its frames as one, until the viewer chooses a single one.
+[[nodiscard]] bool showsAllFrames(const JsonValue &options);
 
 } // namespace mdash

@@ -116,6 +116,19 @@ private Q_SLOTS:
         QCOMPARE(bodyOf(panel.view(frames, context)).frame, std::size_t(0));
     }
 
+    void build_showsAllFramesAsOneUntilTheViewerChoosesOne()
+    {
+        const PanelFixture panel(R"json({"type":"table","options":{"frameIndex":-1}})json");
+        const auto counted = [](const char *refId) { return Frame{{}, refId, {}, {{"n", {}, Column::numbers({60, 60}), {}}}}; };
+        const view::TableBody all = bodyOf(panel.view({counted("A"), counted("B")}));
+        QCOMPARE(all.rows.size(), std::size_t(4));
+        QCOMPARE(all.rows[3][0].text + ' ' + all.rows[3][1].text, std::string("B 60"));
+        QCOMPARE(bodyOf(panel.view({series("a", {1}), series("b", {2, 3})})).columns.size(), std::size_t(3));
+        ViewContext context = PanelFixture::context();
+        context.frame = 1;
+        QCOMPARE(bodyOf(panel.view({counted("A"), counted("B")}, context)).rows.size(), std::size_t(2));
+    }
+
     void otherVisualizations_reportFramesThatTheyLeaveOut()
     {
         Frame words;

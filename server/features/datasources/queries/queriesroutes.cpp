@@ -8,6 +8,7 @@
 #include "features/datasources/queries/infinity/chosenrequest.h"
 #include "features/datasources/queries/postingqueries.h"
 #include "features/datasources/queries/queryjson.h"
+#include "features/datasources/queries/replicatedbackend.h"
 #include "features/datasources/queries/tokenforwarding.h"
 #include "model/failurereason.h"
 #include "panels/queries/namedvalue.h"
@@ -38,7 +39,7 @@ Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList
     if (health)
         return Response::json(jsonOf(SourceTest{u"OK"_s, *health, warnings}));
     const UserText reason = withFailureReason(health.error(), isServerAdmin).detail;
-    return Response::json(jsonOf(SourceTest{u"ERROR"_s, reason, warnings}), statusOfFailure);
+    return Response::json(jsonOf(SourceTest{u"ERROR"_s, reason, warnings, health.error().messageId == partlyHealthyId}), statusOfFailure);
 }
 
 Result<DataSourceRef> dataSourceRefOf(const Request &request)

@@ -52,7 +52,7 @@ async function open(uid: string, signal: AbortSignal): Promise<Result<EditorSess
   const drafts = new Drafts(editing)
   await drafts.resume()
   const handed = takePendingPanel(uid)
-  if (handed) await paste(editing, handed)
+  if (handed) await paste(editing, handed.text)
   return ok({ editing, drafts, locked: lockReason(stored.value, tool.ok ? tool.value : '') })
 }
 

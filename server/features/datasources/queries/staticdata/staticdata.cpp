@@ -5,6 +5,7 @@
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
 #include "frames/numbertext.h"
+#include "features/datasources/queries/sql/sqlrows.h"
 
 namespace mdash {
 
@@ -24,6 +25,8 @@ std::string withSeparateValues(const JsonValue &frame)
                 json.value(value.json());
             else if (const auto number = isNumeric && value.isString() ? numberInText(value.string()) : std::nullopt)
                 longDigits(*number, value.string()).empty() ? json.value(*number) : json.raw(longDigits(*number, value.string()));
+            else if (const auto time = field["type"].string() == "time" ? parseSqlTime(value.string()) : std::nullopt)
+                json.value(static_cast<double>(*time));
             else
                 json.raw(!isText && value.isString() && value.string().empty() ? "null" : value.json());
         }

@@ -22,7 +22,11 @@ async function failingSources(signal: AbortSignal): Promise<Result<Problem[]>> {
   await Promise.all(Array.from({ length: SOURCES_AT_ONCE }, async () => {
     for (let source = waiting.shift(); source?.uid && !signal.aborted; source = waiting.shift()) {
       const answer = await probeSource(source.uid, signal)
-      if (answer.ok && answer.value.status !== 'OK') matters.push({ state: 'down', title: t('home.sourceDown', source.name), sentence: answer.value.message, path: `datasources/edit/${encodeURIComponent(source.uid)}` })
+      if (!answer.ok || answer.value.status === 'OK') continue
+      const { isPartial, message } = answer.value
+      const title = isPartial ? t('home.sourcePartlyDown', source.name) : t('home.sourceDown', source.name)
+      const path = `datasources/edit/${encodeURIComponent(source.uid)}`
+      matters.push({ state: isPartial ? 'warning' : 'down', title, sentence: message, path })
     }
   }))
   return ok(matters)

@@ -45,9 +45,12 @@ function Form(): JSX.Element {
   const suggested = start === QUESTION ? question.text.trim() : start.template ? t(start.word) : ''
   const name = title.trim() || suggested
   const save = async (): Promise<Result<Saved>> => {
-    const panels = start === QUESTION ? await question.panels() : ok(handed ? [objectAt(parseJson(handed))] : [])
+    const panels = start === QUESTION ? await question.panels() : ok(handed ? [objectAt(parseJson(handed.text))] : [])
     if (!panels.ok) return panels
-    return firstVersion(start, name, panels.value).then((json) => saveDashboard(json, { folderUid: folder }), (problem) => fail({ kind: 'unreachable', status: 0, message: String(problem) }))
+    return firstVersion(start, name, panels.value).then(
+      (json) => saveDashboard(handed ? { ...json, time: handed.range } : json, { folderUid: folder }),
+      (problem) => fail({ kind: 'unreachable', status: 0, message: String(problem) }),
+    )
   }
   const create = (event: Event): void => {
     event.preventDefault()

@@ -80,6 +80,15 @@ function content(cell: Cell, column: Column, palette: Palette, zone: string): JS
   return text
 }
 
+/** What the cell's text leaves out: a time's milliseconds, a number's further digits, or the end of a long text. */
+function tipOf({ t: text = '', v: value }: Cell, { type }: Column, zone: string): string | undefined {
+  if (typeof value === 'number' && Math.abs(value) <= Number.MAX_SAFE_INTEGER) {
+    if (type === 'time' && value % 1000 && new Date(value).toJSON()) return dateTimeText(value, zone, 'ms')
+    if (type === 'number' && text && text !== String(value)) return String(value)
+  }
+  return text.length > 40 ? text : undefined
+}
+
 type CellProps = { cell: Cell | undefined; column: Column; onOpen?: () => void; children?: ComponentChildren }
 
 export function TableCell({ cell, column, onOpen, children }: CellProps): JSX.Element {
@@ -111,7 +120,7 @@ export function TableCell({ cell, column, onOpen, children }: CellProps): JSX.El
     <td
       class={`${align}${cell.b && !cell.p ? ' filled' : ''}${cell.tip ? ' has-tip' : ''}`}
       style={style}
-      title={cell.tip ?? ((cell.t?.length ?? 0) > 40 ? cell.t : undefined)}
+      title={cell.tip ?? tipOf(cell, column, panels.zone.peek())}
     >
       {column.wrap ? <div class="cell-lines">{shown}</div> : shown}
       {children}

@@ -84,7 +84,7 @@ export const TABLE = [
         bounds: [0, 500],
         help: msg('optionHelp.frozenColumnsLeft'),
       }),
-      numeric('frameIndex', msg('option.frame'), { defaultValue: 0, bounds: [0, 10_000], help: msg('optionHelp.frameIndex') }),
+      numeric('frameIndex', msg('option.frame'), { defaultValue: 0, bounds: [-1, 10_000], help: msg('optionHelp.frameIndex') }),
       text('sortBy.0.displayName', msg('query.orderBy'), { ...SUGGEST_FIELDS, help: msg('optionHelp.sortBy') }),
       flag('sortBy.0.desc', msg('query.descending'), { help: msg('optionHelp.sortDesc') }),
       // Only for tables that have Grafana 11's footer.
