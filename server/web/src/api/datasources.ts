@@ -13,7 +13,13 @@ const sourceDecoder = object({
   warnings: withDefault(array(string), []),
 })
 const savedDecoder = object({ message: string, datasource: sourceDecoder })
-const healthDecoder = object({ status: string, message: withDefault(string, ''), isPartial: optional(boolean), details: optional(unknown) })
+const healthDecoder = object({
+  status: string,
+  message: withDefault(string, ''),
+  messageTranslation: optional(object({ id: string })),
+  isPartial: optional(boolean),
+  details: optional(unknown),
+})
 
 export type ListedSource = Decoded<typeof listedDecoder>
 export type DataSource = Decoded<typeof sourceDecoder>

@@ -61,7 +61,8 @@ export function useHealth(sources: ListedSource[]): Record<string, HealthState> 
   return tested
 }
 
-function Verdict({ status, isPartial }: Health): JSX.Element {
+function Verdict({ status, isPartial, messageTranslation }: Health): JSX.Element {
+  if (messageTranslation?.id === 'infinity.notTested') return <StateWord state="unknown" word={t('source.notTested')} />
   if (status === 'OK') return <StateWord state="ok" word={t('source.reaches')} />
   if (isPartial) return <StateWord state="warning" word={t('source.partlyFailing')} />
   return <StateWord state="down" word={t('source.cannotReach')} />
