@@ -13640,8 +13640,8 @@
         <translation>So viele bleiben beim seitlichen Rollen sichtbar.</translation>
     </message>
     <message id="optionHelp.frameIndex">
-        <source>Which of several results is shown first, counted from 0.</source>
-        <translation>Welches von mehreren Ergebnissen zuerst erscheint, ab 0 gezählt.</translation>
+        <source>Which of several results is shown first, counted from 0. With -1, all are shown as one table.</source>
+        <translation>Welches von mehreren Ergebnissen zuerst erscheint, ab 0 gezählt. Mit -1 erscheinen alle als eine Tabelle.</translation>
     </message>
     <message id="optionHelp.footerShow">
         <source>One calculation below all columns.</source>
@@ -14879,6 +14879,92 @@
     <message id="import.sameUid">
         <source>“%1” in %2 has the same UID as this file.</source>
         <translation>„%1“ in %2 hat dieselbe UID wie diese Datei.</translation>
+    </message>
+    <message id="source.partlyFailing">
+        <source>Partly working</source>
+        <translation>Funktioniert teilweise</translation>
+    </message>
+    <message id="trash.restoreSelected" numerus="yes">
+        <source>Restore %n items?</source>
+        <translation>
+            <numerusform>%n Eintrag wiederherstellen?</numerusform>
+            <numerusform>%n Einträge wiederherstellen?</numerusform>
+        </translation>
+        <extra-one>Restore %n item?</extra-one>
+        <extra-other>Restore %n items?</extra-other>
+    </message>
+    <message id="trash.selectedEffect">
+        <source>They return to their former places, with their permissions, versions, annotations and stars.</source>
+        <translation>Sie kehren mit ihren Berechtigungen, Versionen, Annotationen und Favoriten an ihren früheren Ort zurück.</translation>
+    </message>
+    <message id="trash.restoreTicked">
+        <source>Restore selected</source>
+        <translation>Auswahl wiederherstellen</translation>
+    </message>
+    <message id="trash.restoredSelected" numerus="yes">
+        <source>Restored %n items</source>
+        <translation>
+            <numerusform>%n Eintrag wiederhergestellt</numerusform>
+            <numerusform>%n Einträge wiederhergestellt</numerusform>
+        </translation>
+        <extra-one>Restored %n item</extra-one>
+        <extra-other>Restored %n items</extra-other>
+    </message>
+    <message id="alerting.exampleIsMadeUp">
+        <source>The example’s labels, values, times and links are made up.</source>
+        <translation>Die Labels, Werte, Zeiten und Links des Beispiels sind erfunden.</translation>
+    </message>
+    <message id="alerting.previewIsCut">
+        <source>Only the first %1 of %2 alerts are used.</source>
+        <translation>Nur die ersten %1 von %2 Alarmen werden verwendet.</translation>
+    </message>
+    <message id="alerting.unsavedIntegration">
+        <source>Unsaved integration</source>
+        <translation>Nicht gespeicherte Integration</translation>
+    </message>
+    <message id="alerting.routesOfImported">
+        <source>For imported rules and received alerts:</source>
+        <translation>Für importierte Regeln und empfangene Alarme:</translation>
+    </message>
+    <message id="alerting.matcherInName">
+        <source>Enter only the label’s name here. Its value has its own field.</source>
+        <translation>Geben Sie hier nur den Namen des Labels ein. Sein Wert hat ein eigenes Feld.</translation>
+    </message>
+    <message id="home.sourcePartlyDown">
+        <source>Data source “%1” works, but not all of its servers do</source>
+        <translation>Die Datenquelle „%1“ funktioniert, aber nicht jeder ihrer Server</translation>
+    </message>
+    <message id="browse.parent">
+        <source>Parent folder</source>
+        <translation>Übergeordneter Ordner</translation>
+    </message>
+    <message id="explore.linesOfAtLeast">
+        <source>Lines: %1 of at least %2</source>
+        <translation>Zeilen: %1 von mindestens %2</translation>
+    </message>
+    <message id="query.namespaceHelp">
+        <source>In an account with more than 10,000 metrics, the list may lack your own namespaces. You can still type them.</source>
+        <translation>In einem Konto mit mehr als 10.000 Metriken können eigene Namespaces in der Liste fehlen. Sie können sie trotzdem eingeben.</translation>
+    </message>
+    <message id="query.decimalMark">
+        <source>Decimal mark</source>
+        <translation>Dezimalzeichen</translation>
+    </message>
+    <message id="query.dateOrder">
+        <source>Date order</source>
+        <translation>Datumsreihenfolge</translation>
+    </message>
+    <message id="query.dayFirst">
+        <source>Day, month, year</source>
+        <translation>Tag, Monat, Jahr</translation>
+    </message>
+    <message id="query.monthFirst">
+        <source>Month, day, year</source>
+        <translation>Monat, Tag, Jahr</translation>
+    </message>
+    <message id="query.yearFirst">
+        <source>Year, month, day</source>
+        <translation>Jahr, Monat, Tag</translation>
     </message>
 </context>
 <context>
@@ -28773,11 +28859,6 @@ Browser: %3</translation>
         <translation>Periode eines Index</translation>
     </message>
     <message>
-        <source>Metrics with PromQL, also from compatible servers</source>
-        <comment>sourceTypes.prometheus</comment>
-        <translation>Metriken per PromQL; auch Server, die es verstehen</translation>
-    </message>
-    <message>
         <source>Forward alerts to this Alertmanager</source>
         <comment>sourceTypes.receivesAlerts</comment>
         <translation>Alarme an diesen Alertmanager weiterleiten</translation>
@@ -31198,19 +31279,9 @@ Browser: %3</translation>
         <translation>eine Trace-ID aus bis zu 32 Hexadezimalziffern</translation>
     </message>
     <message>
-        <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
-        <comment>infinity.noHosts</comment>
-        <translation>Die Datenquelle darf keine Adresse abfragen: Setzen Sie ihre URL oder jsonData.allowedHosts</translation>
-    </message>
-    <message>
         <source>The selector &quot;%1&quot; matches nothing in the response.</source>
         <comment>infinity.noMatch</comment>
         <translation>Der Selektor „%1“ trifft nichts in der Antwort.</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not within the data source&apos;s URL or jsonData.allowedHosts</source>
-        <comment>infinity.notAllowed</comment>
-        <translation>„%1“ liegt nicht innerhalb der URL der Datenquelle oder von jsonData.allowedHosts</translation>
     </message>
     <message>
         <source>The data is not JSON: %1</source>
@@ -31221,11 +31292,6 @@ Browser: %3</translation>
         <source>The settings are valid. No server was tested: set a health check URL for that.</source>
         <comment>infinity.notTested</comment>
         <translation>Die Einstellungen sind gültig. Kein Server wurde getestet: Legen Sie dafür eine Prüf-URL fest.</translation>
-    </message>
-    <message>
-        <source>The server redirects too often, or outside the data source&apos;s URL and jsonData.allowedHosts</source>
-        <comment>infinity.redirect</comment>
-        <translation>Der Server leitet zu oft um, oder an ein Ziel außerhalb der URL der Datenquelle und von jsonData.allowedHosts</translation>
     </message>
     <message>
         <source>A query must not set the header or parameter &quot;%1&quot;</source>
@@ -31276,11 +31342,6 @@ Browser: %3</translation>
         <source>The statistic is not a number: %1. Use the query type for log lines.</source>
         <comment>logsql.notANumber</comment>
         <translation>Die Statistik ist keine Zahl: %1. Verwenden Sie den Abfragetyp für Logzeilen.</translation>
-    </message>
-    <message>
-        <source>There may be more results: the query&apos;s %1 is %2.</source>
-        <comment>queries.limitReached</comment>
-        <translation>Es gibt möglicherweise weitere Ergebnisse: %1 der Abfrage ist %2.</translation>
     </message>
     <message>
         <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
@@ -32313,16 +32374,6 @@ Browser: %3</translation>
         <translation>Die Datenbank würde Verbindungen ablehnen. Erhöhen Sie ihr Limit (%1) oder senken Sie [server] worker_threads.</translation>
     </message>
     <message>
-        <source>Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy.</source>
-        <comment>infinity.dateOrder</comment>
-        <translation>Spalte %1: %2 wurde mit dem Monat zuerst gelesen. Setzen Sie dateOrder auf dmy oder mdy.</translation>
-    </message>
-    <message>
-        <source>If the decimal mark is unclear, set decimalMark.</source>
-        <comment>infinity.decimalMark</comment>
-        <translation>Wenn das Dezimalzeichen unklar ist, setzen Sie decimalMark.</translation>
-    </message>
-    <message>
         <source>%1: expected at most %2 combinations of values</source>
         <comment>variables.tooManyCombinations</comment>
         <translation>%1: höchstens %2 Kombinationen von Werten erwartet</translation>
@@ -32783,11 +32834,6 @@ Browser: %3</translation>
         <translation>der Text ist kein gültiges %1: speichern Sie ihn als UTF-8</translation>
     </message>
     <message>
-        <source>CSV row %1 does not have %2 cells: check csv_options</source>
-        <comment>infinity.csvRow</comment>
-        <translation>CSV-Zeile %1 hat nicht %2 Zellen: prüfen Sie csv_options</translation>
-    </message>
-    <message>
         <source>%1, or choose the encoding in the query</source>
         <comment>infinity.encoding</comment>
         <translation>%1, oder wählen Sie die Kodierung in der Abfrage</translation>
@@ -33061,6 +33107,171 @@ Browser: %3</translation>
         <source>%1 is not deleted while an entry that may replace it has a mistake</source>
         <comment>provisioning.deletionWaits</comment>
         <translation>%1 wird nicht gelöscht, solange ein möglicher Ersatz einen Fehler enthält</translation>
+    </message>
+    <message>
+        <source>%1: an empty value may be NaN or infinite, which this server returns as null.</source>
+        <comment>clickhouse.nullMayBeNaN</comment>
+        <translation>%1: Ein leerer Wert kann NaN oder unendlich sein, was dieser Server als null zurückgibt.</translation>
+    </message>
+    <message>
+        <source>%1: times at the end of summer time may be an hour off. Convert them to UTC with toTimeZone().</source>
+        <comment>clickhouse.repeatedHour</comment>
+        <translation>%1: Zeiten am Ende der Sommerzeit können um eine Stunde abweichen. Wandeln Sie sie mit toTimeZone() in UTC um.</translation>
+    </message>
+    <message>
+        <source>The row of WITH TOTALS is not shown. Use WITH ROLLUP to get it as a row.</source>
+        <comment>clickhouse.totals</comment>
+        <translation>Die Zeile von WITH TOTALS wird nicht angezeigt. Mit WITH ROLLUP erhalten Sie sie als Zeile.</translation>
+    </message>
+    <message>
+        <source>The result has only %1 values of %2. To get the others, raise the limit (size) of that grouping.</source>
+        <comment>elasticsearch.termsLimited</comment>
+        <translation>Das Ergebnis enthält nur %1 Werte von %2. Um die übrigen zu erhalten, erhöhen Sie das Limit (size) dieser Gruppierung.</translation>
+    </message>
+    <message>
+        <source>$values has only the first %1 of %2 matching series</source>
+        <comment>evaluation.classicMatchesCut</comment>
+        <translation>$values enthält nur die ersten %1 von %2 zutreffenden Zeitreihen</translation>
+    </message>
+    <message>
+        <source>the value of a native histogram is shown as 0: use histogram_count or histogram_quantile</source>
+        <comment>evaluation.histogramValue</comment>
+        <translation>der Wert eines nativen Histogramms wird als 0 angezeigt: Verwenden Sie histogram_count oder histogram_quantile</translation>
+    </message>
+    <message>
+        <source>CSV row %1, which begins with &quot;%2&quot;: expected %3 cells as in the header, got %4</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV-Zeile %1, die mit „%2“ beginnt: %3 Zellen wie in der Kopfzeile erwartet, %4 erhalten</translation>
+    </message>
+    <message>
+        <source>Set &quot;Date order&quot; (dateOrder) in the query to confirm or change that.</source>
+        <comment>infinity.dateOrder</comment>
+        <translation>Setzen Sie „Datumsreihenfolge“ (dateOrder) in der Abfrage, um das zu bestätigen oder zu ändern.</translation>
+    </message>
+    <message>
+        <source>If the decimal mark is unclear, set &quot;Decimal mark&quot; (decimalMark) in the query.</source>
+        <comment>infinity.decimalMark</comment>
+        <translation>Wenn das Dezimalzeichen unklar ist, setzen Sie „Dezimalzeichen“ (decimalMark) in der Abfrage.</translation>
+    </message>
+    <message>
+        <source>The data source may not request any address: set its URL or &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.noHosts</comment>
+        <translation>Die Datenquelle darf keine Adresse abfragen: Setzen Sie ihre URL oder „Erlaubte Hosts“ (allowedHosts)</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not within the data source&apos;s URL or &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.notAllowed</comment>
+        <translation>„%1“ liegt nicht innerhalb der URL der Datenquelle oder von „Erlaubte Hosts“ (allowedHosts)</translation>
+    </message>
+    <message>
+        <source>A host without http:// before it is allowed only with https.</source>
+        <comment>infinity.onlyHttps</comment>
+        <translation>Ein Host ohne vorangestelltes http:// ist nur mit https erlaubt.</translation>
+    </message>
+    <message>
+        <source>The server redirects too often, or outside the data source&apos;s URL and &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.redirect</comment>
+        <translation>Der Server leitet zu oft um, oder an ein Ziel außerhalb der URL der Datenquelle und von „Erlaubte Hosts“ (allowedHosts)</translation>
+    </message>
+    <message>
+        <source>Several CSV columns are named &quot;%1&quot;. The last keeps that name, and the first is &quot;%2&quot;.</source>
+        <comment>infinity.repeatedName</comment>
+        <translation>Mehrere CSV-Spalten heißen „%1“. Die letzte behält diesen Namen, und die erste heißt „%2“.</translation>
+    </message>
+    <message>
+        <source>Set &quot;Time zone&quot; (timeZone) in the query to confirm or change that.</source>
+        <comment>infinity.timeZone</comment>
+        <translation>Setzen Sie „Zeitzone“ (timeZone) in der Abfrage, um das zu bestätigen oder zu ändern.</translation>
+    </message>
+    <message>
+        <source>The annotations &quot;%1&quot; may lack events: their query did not get a complete result.</source>
+        <comment>panels.annotationsIncomplete</comment>
+        <translation>Den Annotationen „%1“ fehlen möglicherweise Ereignisse: Ihre Abfrage hat kein vollständiges Ergebnis erhalten.</translation>
+    </message>
+    <message>
+        <source>The buckets of all timestamps are added up. For a single count, use an instant query.</source>
+        <comment>panels.bucketsAdded</comment>
+        <translation>Die Buckets aller Zeitpunkte werden addiert. Für eine einzelne Zählung verwenden Sie eine Instant-Abfrage.</translation>
+    </message>
+    <message>
+        <source>Or give times and numbers their type under &quot;Columns&quot; in the query.</source>
+        <comment>panels.columnTypes</comment>
+        <translation>Oder geben Sie Zeiten und Zahlen unter „Spalten“ in der Abfrage ihren Typ.</translation>
+    </message>
+    <message>
+        <source>the threshold %1 comes before %2, expected ascending order</source>
+        <comment>panels.thresholdsUnordered</comment>
+        <translation>der Schwellenwert %1 steht vor %2, erwartet wird eine aufsteigende Reihenfolge</translation>
+    </message>
+    <message>
+        <source>There may be more results: the query&apos;s %1 is %2. Raise this limit, or narrow the query.</source>
+        <comment>queries.limitReached</comment>
+        <translation>Es gibt möglicherweise weitere Ergebnisse: %1 der Abfrage ist %2. Erhöhen Sie dieses Limit oder grenzen Sie die Abfrage ein.</translation>
+    </message>
+    <message>
+        <source>Server %1 of the data source has the same address as server %2: expected another server</source>
+        <comment>queries.replicaRepeated</comment>
+        <translation>Server %1 der Datenquelle hat dieselbe Adresse wie Server %2: erwartet wird ein anderer Server</translation>
+    </message>
+    <message>
+        <source>global: only resolve_timeout has an effect: set the others in each receiver</source>
+        <comment>routing.globalIgnored</comment>
+        <translation>global: Nur resolve_timeout wirkt: Legen Sie die anderen in jedem Empfänger fest</translation>
+    </message>
+    <message>
+        <source>Annotations of a single row or tab are not shown. Move them to the dashboard.</source>
+        <comment>schemaV2.sectionAnnotations</comment>
+        <translation>Annotationen einer einzelnen Zeile oder eines Tabs werden nicht angezeigt. Verschieben Sie sie in das Dashboard.</translation>
+    </message>
+    <message>
+        <source>Tables and time series with SQL, also from TimescaleDB</source>
+        <comment>sourceTypes.postgres</comment>
+        <translation>Tabellen und Serien per SQL; auch TimescaleDB</translation>
+    </message>
+    <message>
+        <source>Metrics with PromQL, also from Thanos, Mimir, Cortex and other compatible servers</source>
+        <comment>sourceTypes.prometheus</comment>
+        <translation>Metriken per PromQL; auch Thanos, Mimir, Cortex und andere Server, die es verstehen</translation>
+    </message>
+    <message>
+        <source>Only the last statement&apos;s result is shown. Use one query for each.</source>
+        <comment>sql.lastResult</comment>
+        <translation>Nur das Ergebnis der letzten Anweisung wird angezeigt. Verwenden Sie für jede eine eigene Abfrage.</translation>
+    </message>
+    <message>
+        <source>Some times occur twice because the clocks went back, and may be an hour off. To place a TIMESTAMP exactly, select $__time(column).</source>
+        <comment>sql.repeatedHour</comment>
+        <translation>Einige Zeiten kommen wegen der Zeitumstellung zweimal vor und können um eine Stunde abweichen. Wählen Sie $__time(column) aus, um einen TIMESTAMP genau einzuordnen.</translation>
+    </message>
+    <message>
+        <source>Syntax error: expected a statement such as SELECT, got &quot;%1&quot;</source>
+        <comment>sql.unknownStatement</comment>
+        <translation>Syntaxfehler: Eine Anweisung wie SELECT erwartet, „%1“ erhalten</translation>
+    </message>
+    <message>
+        <source>Tempo has returned exemplars, which are not drawn.</source>
+        <comment>tempo.exemplars</comment>
+        <translation>Tempo hat Exemplare zurückgegeben, die nicht gezeichnet werden.</translation>
+    </message>
+    <message>
+        <source>A condition of filterByValue matches no row, because no field is named &quot;%1&quot;.</source>
+        <comment>transformations.filterFieldMissing</comment>
+        <translation>Eine Bedingung von filterByValue trifft auf keine Zeile zu, weil kein Feld „%1“ heißt.</translation>
+    </message>
+    <message>
+        <source>A calculation takes empty values as 0. To avoid that, filter out those rows first.</source>
+        <comment>transformations.nullsAsZero</comment>
+        <translation>Eine Berechnung wertet leere Werte als 0. Um das zu vermeiden, filtern Sie diese Zeilen vorher heraus.</translation>
+    </message>
+    <message>
+        <source>The variable %1 may lack values: its query did not get a complete result.</source>
+        <comment>variables.optionsCut</comment>
+        <translation>Der Variablen %1 fehlen möglicherweise Werte: Ihre Abfrage hat kein vollständiges Ergebnis erhalten.</translation>
+    </message>
+    <message>
+        <source>%1; between brackets or braces, a value with a question mark must be in quotes</source>
+        <comment>yaml.questionMark</comment>
+        <translation>%1; in eckigen oder geschweiften Klammern muss ein Wert mit einem Fragezeichen in Anführungszeichen stehen</translation>
     </message>
 </context>
 <context>

@@ -13579,8 +13579,8 @@
         <translation>横向滚动时保持可见的列数。</translation>
     </message>
     <message id="optionHelp.frameIndex">
-        <source>Which of several results is shown first, counted from 0.</source>
-        <translation>有多个结果时首先显示哪一个，从 0 开始。</translation>
+        <source>Which of several results is shown first, counted from 0. With -1, all are shown as one table.</source>
+        <translation>有多个结果时首先显示哪一个，从 0 开始。设为 -1 时，所有结果显示为一个表格。</translation>
     </message>
     <message id="optionHelp.footerShow">
         <source>One calculation below all columns.</source>
@@ -14813,6 +14813,90 @@
     <message id="import.sameUid">
         <source>“%1” in %2 has the same UID as this file.</source>
         <translation>%2 中的“%1”与此文件的 UID 相同。</translation>
+    </message>
+    <message id="source.partlyFailing">
+        <source>Partly working</source>
+        <translation>部分正常</translation>
+    </message>
+    <message id="trash.restoreSelected" numerus="yes">
+        <source>Restore %n items?</source>
+        <translation>
+            <numerusform>还原 %n 项？</numerusform>
+        </translation>
+        <extra-one>Restore %n item?</extra-one>
+        <extra-other>Restore %n items?</extra-other>
+    </message>
+    <message id="trash.selectedEffect">
+        <source>They return to their former places, with their permissions, versions, annotations and stars.</source>
+        <translation>它们将回到原位置，其权限、版本、注解和收藏也会一并恢复。</translation>
+    </message>
+    <message id="trash.restoreTicked">
+        <source>Restore selected</source>
+        <translation>还原所选项</translation>
+    </message>
+    <message id="trash.restoredSelected" numerus="yes">
+        <source>Restored %n items</source>
+        <translation>
+            <numerusform>已还原 %n 项</numerusform>
+        </translation>
+        <extra-one>Restored %n item</extra-one>
+        <extra-other>Restored %n items</extra-other>
+    </message>
+    <message id="alerting.exampleIsMadeUp">
+        <source>The example’s labels, values, times and links are made up.</source>
+        <translation>示例的标签、值、时间和链接均为虚构。</translation>
+    </message>
+    <message id="alerting.previewIsCut">
+        <source>Only the first %1 of %2 alerts are used.</source>
+        <translation>仅使用 %2 条告警中的前 %1 条。</translation>
+    </message>
+    <message id="alerting.unsavedIntegration">
+        <source>Unsaved integration</source>
+        <translation>未保存的集成</translation>
+    </message>
+    <message id="alerting.routesOfImported">
+        <source>For imported rules and received alerts:</source>
+        <translation>对于导入的规则和接收的告警：</translation>
+    </message>
+    <message id="alerting.matcherInName">
+        <source>Enter only the label’s name here. Its value has its own field.</source>
+        <translation>此处只输入标签名称，标签值请填入单独的字段。</translation>
+    </message>
+    <message id="home.sourcePartlyDown">
+        <source>Data source “%1” works, but not all of its servers do</source>
+        <translation>数据源“%1”可用，但并非所有服务器都正常</translation>
+    </message>
+    <message id="browse.parent">
+        <source>Parent folder</source>
+        <translation>上级文件夹</translation>
+    </message>
+    <message id="explore.linesOfAtLeast">
+        <source>Lines: %1 of at least %2</source>
+        <translation>行数：%1/至少 %2</translation>
+    </message>
+    <message id="query.namespaceHelp">
+        <source>In an account with more than 10,000 metrics, the list may lack your own namespaces. You can still type them.</source>
+        <translation>如果账户中的指标超过 10,000 个，列表可能缺少您自己的命名空间。您仍可手动输入。</translation>
+    </message>
+    <message id="query.decimalMark">
+        <source>Decimal mark</source>
+        <translation>小数点符号</translation>
+    </message>
+    <message id="query.dateOrder">
+        <source>Date order</source>
+        <translation>日期顺序</translation>
+    </message>
+    <message id="query.dayFirst">
+        <source>Day, month, year</source>
+        <translation>日、月、年</translation>
+    </message>
+    <message id="query.monthFirst">
+        <source>Month, day, year</source>
+        <translation>月、日、年</translation>
+    </message>
+    <message id="query.yearFirst">
+        <source>Year, month, day</source>
+        <translation>年、月、日</translation>
     </message>
 </context>
 <context>
@@ -28707,11 +28791,6 @@ IP 地址：%2
         <translation>索引周期</translation>
     </message>
     <message>
-        <source>Metrics with PromQL, also from compatible servers</source>
-        <comment>sourceTypes.prometheus</comment>
-        <translation>通过 PromQL 查询指标，也支持兼容的服务器</translation>
-    </message>
-    <message>
         <source>Forward alerts to this Alertmanager</source>
         <comment>sourceTypes.receivesAlerts</comment>
         <translation>将告警转发到此 Alertmanager</translation>
@@ -31132,19 +31211,9 @@ IP 地址：%2
         <translation>最多 32 位十六进制数字的追踪 ID</translation>
     </message>
     <message>
-        <source>The data source may not request any address: set its URL or jsonData.allowedHosts</source>
-        <comment>infinity.noHosts</comment>
-        <translation>数据源不能请求任何地址：请设置其 URL 或 jsonData.allowedHosts</translation>
-    </message>
-    <message>
         <source>The selector &quot;%1&quot; matches nothing in the response.</source>
         <comment>infinity.noMatch</comment>
         <translation>选择器“%1”在响应中没有匹配项。</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not within the data source&apos;s URL or jsonData.allowedHosts</source>
-        <comment>infinity.notAllowed</comment>
-        <translation>“%1”不在数据源的 URL 或 jsonData.allowedHosts 范围内</translation>
     </message>
     <message>
         <source>The data is not JSON: %1</source>
@@ -31155,11 +31224,6 @@ IP 地址：%2
         <source>The settings are valid. No server was tested: set a health check URL for that.</source>
         <comment>infinity.notTested</comment>
         <translation>设置有效。未测试任何服务器：如需测试，请设置健康检查 URL。</translation>
-    </message>
-    <message>
-        <source>The server redirects too often, or outside the data source&apos;s URL and jsonData.allowedHosts</source>
-        <comment>infinity.redirect</comment>
-        <translation>服务器重定向次数过多，或目标不在数据源的 URL 和 jsonData.allowedHosts 范围内</translation>
     </message>
     <message>
         <source>A query must not set the header or parameter &quot;%1&quot;</source>
@@ -31210,11 +31274,6 @@ IP 地址：%2
         <source>The statistic is not a number: %1. Use the query type for log lines.</source>
         <comment>logsql.notANumber</comment>
         <translation>统计结果不是数字：%1。请使用日志行查询类型。</translation>
-    </message>
-    <message>
-        <source>There may be more results: the query&apos;s %1 is %2.</source>
-        <comment>queries.limitReached</comment>
-        <translation>可能还有更多结果：查询的 %1 为 %2。</translation>
     </message>
     <message>
         <source>A query with the method POST runs only in a saved panel or rule, or when an Editor previews it or sends it to /api/ds/query</source>
@@ -32247,16 +32306,6 @@ IP 地址：%2
         <translation>数据库将拒绝连接。请提高其上限（%1），或降低 [server] worker_threads。</translation>
     </message>
     <message>
-        <source>Column %1: %2 was read with the month first. Set dateOrder to dmy or mdy.</source>
-        <comment>infinity.dateOrder</comment>
-        <translation>列 %1：%2 按月份在前读取。请将 dateOrder 设为 dmy 或 mdy。</translation>
-    </message>
-    <message>
-        <source>If the decimal mark is unclear, set decimalMark.</source>
-        <comment>infinity.decimalMark</comment>
-        <translation>如果小数点符号不明确，请设置 decimalMark。</translation>
-    </message>
-    <message>
         <source>%1: expected at most %2 combinations of values</source>
         <comment>variables.tooManyCombinations</comment>
         <translation>%1：值的组合最多应为 %2 个</translation>
@@ -32717,11 +32766,6 @@ IP 地址：%2
         <translation>文本不是有效的 %1：请保存为 UTF-8</translation>
     </message>
     <message>
-        <source>CSV row %1 does not have %2 cells: check csv_options</source>
-        <comment>infinity.csvRow</comment>
-        <translation>CSV 第 %1 行不是 %2 个单元格：请检查 csv_options</translation>
-    </message>
-    <message>
         <source>%1, or choose the encoding in the query</source>
         <comment>infinity.encoding</comment>
         <translation>%1，或在查询中选择编码</translation>
@@ -32995,6 +33039,171 @@ IP 地址：%2
         <source>%1 is not deleted while an entry that may replace it has a mistake</source>
         <comment>provisioning.deletionWaits</comment>
         <translation>可能取代 %1 的条目有错误，因此暂不删除它</translation>
+    </message>
+    <message>
+        <source>%1: an empty value may be NaN or infinite, which this server returns as null.</source>
+        <comment>clickhouse.nullMayBeNaN</comment>
+        <translation>%1：空值可能是 NaN 或无穷大，此服务器会将其返回为 null。</translation>
+    </message>
+    <message>
+        <source>%1: times at the end of summer time may be an hour off. Convert them to UTC with toTimeZone().</source>
+        <comment>clickhouse.repeatedHour</comment>
+        <translation>%1：夏令时结束时的时间可能相差一小时。请用 toTimeZone() 将其转换为 UTC。</translation>
+    </message>
+    <message>
+        <source>The row of WITH TOTALS is not shown. Use WITH ROLLUP to get it as a row.</source>
+        <comment>clickhouse.totals</comment>
+        <translation>不显示 WITH TOTALS 的合计行。使用 WITH ROLLUP 可将其作为普通行返回。</translation>
+    </message>
+    <message>
+        <source>The result has only %1 values of %2. To get the others, raise the limit (size) of that grouping.</source>
+        <comment>elasticsearch.termsLimited</comment>
+        <translation>结果仅包含 %2 的 %1 个值。要获取其余的值，请提高该分组的数量上限（size）。</translation>
+    </message>
+    <message>
+        <source>$values has only the first %1 of %2 matching series</source>
+        <comment>evaluation.classicMatchesCut</comment>
+        <translation>$values 只包含 %2 个匹配序列中的前 %1 个</translation>
+    </message>
+    <message>
+        <source>the value of a native histogram is shown as 0: use histogram_count or histogram_quantile</source>
+        <comment>evaluation.histogramValue</comment>
+        <translation>原生直方图的值显示为 0：请使用 histogram_count 或 histogram_quantile</translation>
+    </message>
+    <message>
+        <source>CSV row %1, which begins with &quot;%2&quot;: expected %3 cells as in the header, got %4</source>
+        <comment>infinity.csvRow</comment>
+        <translation>CSV 第 %1 行（以“%2”开头）：应与表头一样有 %3 个单元格，实际为 %4 个</translation>
+    </message>
+    <message>
+        <source>Set &quot;Date order&quot; (dateOrder) in the query to confirm or change that.</source>
+        <comment>infinity.dateOrder</comment>
+        <translation>请在查询中设置“日期顺序”（dateOrder）以确认或更改。</translation>
+    </message>
+    <message>
+        <source>If the decimal mark is unclear, set &quot;Decimal mark&quot; (decimalMark) in the query.</source>
+        <comment>infinity.decimalMark</comment>
+        <translation>如果小数点符号不明确，请在查询中设置“小数点符号”（decimalMark）。</translation>
+    </message>
+    <message>
+        <source>The data source may not request any address: set its URL or &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.noHosts</comment>
+        <translation>数据源不能请求任何地址：请设置其 URL 或“允许的主机”（allowedHosts）</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not within the data source&apos;s URL or &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.notAllowed</comment>
+        <translation>“%1”不在数据源的 URL 或“允许的主机”（allowedHosts）范围内</translation>
+    </message>
+    <message>
+        <source>A host without http:// before it is allowed only with https.</source>
+        <comment>infinity.onlyHttps</comment>
+        <translation>前面没有 http:// 的主机只允许通过 https 访问。</translation>
+    </message>
+    <message>
+        <source>The server redirects too often, or outside the data source&apos;s URL and &quot;Allowed hosts&quot; (allowedHosts)</source>
+        <comment>infinity.redirect</comment>
+        <translation>服务器重定向次数过多，或目标不在数据源的 URL 和“允许的主机”（allowedHosts）范围内</translation>
+    </message>
+    <message>
+        <source>Several CSV columns are named &quot;%1&quot;. The last keeps that name, and the first is &quot;%2&quot;.</source>
+        <comment>infinity.repeatedName</comment>
+        <translation>多个 CSV 列名为“%1”。最后一列保留该名称，第一列名为“%2”。</translation>
+    </message>
+    <message>
+        <source>Set &quot;Time zone&quot; (timeZone) in the query to confirm or change that.</source>
+        <comment>infinity.timeZone</comment>
+        <translation>请在查询中设置“时区”（timeZone）以确认或更改。</translation>
+    </message>
+    <message>
+        <source>The annotations &quot;%1&quot; may lack events: their query did not get a complete result.</source>
+        <comment>panels.annotationsIncomplete</comment>
+        <translation>标注“%1”可能缺少部分事件：其查询未获得完整结果。</translation>
+    </message>
+    <message>
+        <source>The buckets of all timestamps are added up. For a single count, use an instant query.</source>
+        <comment>panels.bucketsAdded</comment>
+        <translation>所有时间点的桶已相加。如需单次计数，请使用即时查询。</translation>
+    </message>
+    <message>
+        <source>Or give times and numbers their type under &quot;Columns&quot; in the query.</source>
+        <comment>panels.columnTypes</comment>
+        <translation>或在查询的“列”中为时间和数值指定类型。</translation>
+    </message>
+    <message>
+        <source>the threshold %1 comes before %2, expected ascending order</source>
+        <comment>panels.thresholdsUnordered</comment>
+        <translation>阈值 %1 位于 %2 之前，应为升序</translation>
+    </message>
+    <message>
+        <source>There may be more results: the query&apos;s %1 is %2. Raise this limit, or narrow the query.</source>
+        <comment>queries.limitReached</comment>
+        <translation>可能还有更多结果：查询的 %1 为 %2。请提高此上限，或缩小查询范围。</translation>
+    </message>
+    <message>
+        <source>Server %1 of the data source has the same address as server %2: expected another server</source>
+        <comment>queries.replicaRepeated</comment>
+        <translation>数据源的服务器 %1 与服务器 %2 的地址相同：应为另一台服务器</translation>
+    </message>
+    <message>
+        <source>global: only resolve_timeout has an effect: set the others in each receiver</source>
+        <comment>routing.globalIgnored</comment>
+        <translation>global：仅 resolve_timeout 生效：请在各接收器中设置其他项</translation>
+    </message>
+    <message>
+        <source>Annotations of a single row or tab are not shown. Move them to the dashboard.</source>
+        <comment>schemaV2.sectionAnnotations</comment>
+        <translation>不显示单个行或标签页的注解。请将其移至仪表板。</translation>
+    </message>
+    <message>
+        <source>Tables and time series with SQL, also from TimescaleDB</source>
+        <comment>sourceTypes.postgres</comment>
+        <translation>通过 SQL 查询表和序列，也支持 TimescaleDB</translation>
+    </message>
+    <message>
+        <source>Metrics with PromQL, also from Thanos, Mimir, Cortex and other compatible servers</source>
+        <comment>sourceTypes.prometheus</comment>
+        <translation>通过 PromQL 查询指标，也支持 Thanos、Mimir、Cortex 和其他兼容的服务器</translation>
+    </message>
+    <message>
+        <source>Only the last statement&apos;s result is shown. Use one query for each.</source>
+        <comment>sql.lastResult</comment>
+        <translation>仅显示最后一条语句的结果。请为每条语句使用单独的查询。</translation>
+    </message>
+    <message>
+        <source>Some times occur twice because the clocks went back, and may be an hour off. To place a TIMESTAMP exactly, select $__time(column).</source>
+        <comment>sql.repeatedHour</comment>
+        <translation>由于时钟回拨，部分时间出现了两次，可能相差一小时。要精确定位 TIMESTAMP，请查询 $__time(column)。</translation>
+    </message>
+    <message>
+        <source>Syntax error: expected a statement such as SELECT, got &quot;%1&quot;</source>
+        <comment>sql.unknownStatement</comment>
+        <translation>语法错误：应为 SELECT 之类的语句，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Tempo has returned exemplars, which are not drawn.</source>
+        <comment>tempo.exemplars</comment>
+        <translation>Tempo 返回了 Exemplar，但不会绘制。</translation>
+    </message>
+    <message>
+        <source>A condition of filterByValue matches no row, because no field is named &quot;%1&quot;.</source>
+        <comment>transformations.filterFieldMissing</comment>
+        <translation>filterByValue 的一个条件不匹配任何行，因为没有名为“%1”的字段。</translation>
+    </message>
+    <message>
+        <source>A calculation takes empty values as 0. To avoid that, filter out those rows first.</source>
+        <comment>transformations.nullsAsZero</comment>
+        <translation>计算将空值视为 0。如需避免，请先筛除这些行。</translation>
+    </message>
+    <message>
+        <source>The variable %1 may lack values: its query did not get a complete result.</source>
+        <comment>variables.optionsCut</comment>
+        <translation>变量 %1 可能缺少部分值：其查询未获得完整结果。</translation>
+    </message>
+    <message>
+        <source>%1; between brackets or braces, a value with a question mark must be in quotes</source>
+        <comment>yaml.questionMark</comment>
+        <translation>%1；在方括号或花括号中，含问号的值必须放在引号中</translation>
     </message>
 </context>
 <context>

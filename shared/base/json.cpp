@@ -186,9 +186,18 @@ JsonValue JsonDocument::root() const
 bool JsonValue::isNull() const { return !m_exists || m_element.is_null(); }
 bool JsonValue::isObject() const { return m_exists && m_element.is_object(); }
 bool JsonValue::isArray() const { return m_exists && m_element.is_array(); }
-bool JsonValue::isString() const { return m_exists && m_element.is_string() && wideIntegerIn(m_element).empty(); }
-bool JsonValue::isNumber() const { return m_exists && (m_element.is_number() || !wideIntegerIn(m_element).empty()); }
-bool JsonValue::isInteger() const { return isNumber() && m_element.type() != simdjson::dom::element_type::DOUBLE; }
+bool JsonValue::isString() const
+{
+    return m_exists && m_element.is_string() && wideIntegerIn(m_element).empty();
+}
+bool JsonValue::isNumber() const
+{
+    return m_exists && (m_element.is_number() || !wideIntegerIn(m_element).empty());
+}
+bool JsonValue::isInteger() const
+{
+    return isNumber() && m_element.type() != simdjson::dom::element_type::DOUBLE;
+}
 bool JsonValue::isBool() const { return m_exists && m_element.is_bool(); }
 
 JsonValue JsonValue::operator[](std::string_view key) const

@@ -201,8 +201,14 @@ void Column::appendFrom(const Column &other, std::size_t row)
         writable());
 }
 
-bool Column::hasDigits() const { return m_extras && !m_extras->digits.empty(); }
-bool Column::hasNested() const { return m_extras && !m_extras->nested.empty(); }
+bool Column::hasDigits() const
+{
+    return m_extras && !m_extras->digits.empty();
+}
+bool Column::hasNested() const
+{
+    return m_extras && !m_extras->nested.empty();
+}
 
 std::string_view Column::digits(std::size_t row) const
 {

@@ -105,7 +105,7 @@ private:
 
     std::shared_ptr<Data> m_data;
     std::shared_ptr<std::vector<std::uint8_t>> m_missing; // by row, not 0 if null; nullptr = no nulls
-    std::shared_ptr<Extras> m_extras;                     // nullptr = none
+    std::shared_ptr<Extras> m_extras; // nullptr = none
     bool m_isJson = false;
 };
 

@@ -200,8 +200,9 @@ Result<Frames> filterByValue(Frames frames, const TransformContext &context)
         const auto hasField = [&condition](const std::vector<std::string> &own) { return std::ranges::count(own, condition.field()) > 0; };
         if (hasRows && context.notices && std::ranges::none_of(names, hasField))
             context.notices->push_back(
-                {"warning", userText("transformations.filterFieldMissing",
-                                     u"A condition of filterByValue matches no row, because no field is named \"%1\"."_s, condition.field())});
+                {"warning",
+                 userText("transformations.filterFieldMissing",
+                          u"A condition of filterByValue matches no row, because no field is named \"%1\"."_s, condition.field())});
     }
     for (std::size_t i = 0; i < frames.size(); ++i) {
         const std::vector<std::size_t> counts = holdingCounts(frames[i], names[i], conditions);

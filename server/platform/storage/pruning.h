@@ -4,8 +4,8 @@
 
 #include <QStringList>
 
-// For jobs that remove old rows. They find the keys without locks, and delete by key. A DELETE with a subquery would read and lock the whole
-// table on MariaDB.
+// For jobs that remove old rows. They find the keys without locks, and delete by key. A DELETE with a subquery would read and lock the
+// whole table on MariaDB.
 
 namespace mdash {
 

@@ -21,9 +21,9 @@ struct RowMacros
 {
     const PanelFrame &frame;
     const PanelField &field;
-    std::optional<std::size_t> row;    // absent: the series as a whole
+    std::optional<std::size_t> row; // absent: the series as a whole
     std::optional<Reduced> calculated; // value of a stat
-    bool isOpen = false;               // `${__value.…}` stays: the page puts the value there that the reader points at
+    bool isOpen = false; // `${__value.…}` stays: the page puts the value there that the reader points at
 };
 
 /// The links of @p field for one row: `${__value.text}`, `${__data.fields.x}` and the like are replaced, as are

@@ -17,7 +17,7 @@ struct ShownValue
     std::string text;
     std::string suffix;
     std::optional<double> number; // absent if the value is no number
-    std::string digits;           // of a long number
+    std::string digits; // of a long number
     view::Colour colour;
     double ratio = 0; // place between min and max, 0…1; 0 if there is no number
 

@@ -1,5 +1,5 @@
-#include "panels/views/view.h"
 #include "base/computation.h"
+#include "panels/views/view.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewhtml.h"
 

@@ -86,10 +86,7 @@ public:
     Result<std::vector<FormerSource>> formerSources(OrgId) override { return {}; }
     Result<void> keepSourceChoices(OrgId, DashboardId, const std::vector<SourceChoice> &) override { return {}; }
     Result<LibraryState> library(const Principal &, const QStringList &) override { return {}; }
-    Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &, const Scope &, std::vector<Notice> &) override
-    {
-        return {};
-    }
+    Result<std::vector<AnnotationItem>> storedAnnotations(const ViewSubject &, const Scope &, std::vector<Notice> &) override { return {}; }
     Result<std::vector<CorrelationLink>> correlations(const Principal &) override { return {}; }
     QString organisationName(OrgId) override { return u"Main Org."_s; }
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override

@@ -167,5 +167,7 @@ it('saves nested settings and lists, and keeps what the form does not show', asy
   assert.equal((await save('clickhouse', { 'Default database': 'shop' })).defaultDatabase, 'shop')
   assert.equal((await save('aws', { 'Default region': 'us-east-1' })).defaultRegion, 'us-east-1')
   await page.goto(`${stage.node.url}/connections/datasources`)
-  await role('row', /infinity/i).getByText('Not tested').waitFor()
+  await role('row', /infinity/i)
+    .getByText('Not tested')
+    .waitFor()
 })

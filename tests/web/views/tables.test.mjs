@@ -145,5 +145,8 @@ it('long numbers keep their digits in the table, its order, its CSV file and the
   assert.deepEqual(await page.getByRole('cell').allInnerTexts(), ids.toSorted())
   assert.deepEqual((await downloaded(await csvItem())).split('\n').slice(1).toSorted(), ids.toSorted())
   await show('table', `id\n${ids[0]}`, {}, '&inspect=1&inspectTab=query')
-  await page.getByRole('dialog').getByText(/\[\s+7340982211456700022\s+\]/).waitFor()
+  await page
+    .getByRole('dialog')
+    .getByText(/\[\s+7340982211456700022\s+\]/)
+    .waitFor()
 })

@@ -90,9 +90,8 @@ AlertImagesWorker::AlertImagesWorker(WorkerBase &worker, Dependencies deps)
 
 void AlertImagesWorker::declare(Router &router)
 {
-    router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0, [this](const Request &request, const Principal &) {
-                    return fileReply(m_node.png(request.param("code")), "image/png");
-                }});
+    router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0,
+                [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
 }
 
 QFuture<Result<std::string>> AlertImagesWorker::draw(const AlertImage &image)

@@ -132,8 +132,7 @@ bool beginsAsUrl(std::string_view text)
 
 SyntaxContext::SyntaxContext(const MarkedText &text, Syntax syntax, Escape escape)
     : m_text(text), m_syntax(syntaxOfOutput(text, syntax)), m_escape(escape)
-{
-}
+{}
 
 bool SyntaxContext::advance()
 {

@@ -12,8 +12,8 @@ namespace mdash {
 void TransferRoutes::declare(Router &router)
 {
     const Access writes = Access::to("dashboards:create|dashboards:write");
-    router.add(inBulk({Method::Get, "/api/content/export", Access::to("dashboards:read"), 0,
-                       handler(this, &TransferRoutes::exportSelection)}));
+    router.add(
+        inBulk({Method::Get, "/api/content/export", Access::to("dashboards:read"), 0, handler(this, &TransferRoutes::exportSelection)}));
     router.add({Method::Post, "/api/content/import", writes,
                 Effect::writes({"content"}).worded(userText("auditAction.imported", u"{actor} imported {object}"_s)), maxTransferMiB << 20,
                 std::bind_front(&TransferRoutes::import, this, ImportMode::Write)});

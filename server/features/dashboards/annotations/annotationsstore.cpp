@@ -249,12 +249,14 @@ Result<qint64> AnnotationsStore::insert(OrgId orgId, const StoredAnnotation &ann
 /// MySQL does not return the ids of several rows. Annotations that others add meanwhile become visible together with their tags.
 Result<void> AnnotationsStore::insertAll(OrgId orgId, const std::vector<StoredAnnotation> &annotations)
 {
-    const auto lastId = TRY(m_database.selectOne(u"SELECT COALESCE(MAX(id), 0) FROM annotation"_s, {}, [](const Row &row) { return row.integer(0); }));
+    const auto lastId =
+        TRY(m_database.selectOne(u"SELECT COALESCE(MAX(id), 0) FROM annotation"_s, {}, [](const Row &row) { return row.integer(0); }));
     std::vector<ColumnValues> rows;
     for (const StoredAnnotation &annotation : annotations)
         rows.push_back(annotationRowOf(orgId, annotation));
     TRY(insertRows(m_database, u"annotation"_s, rows));
-    const QString lacksTags = u" WHERE a.id > ? AND a.org_id = ? AND a.id NOT IN (SELECT annotation_id FROM annotation_tag WHERE annotation_id > ?)"_s;
+    const QString lacksTags =
+        u" WHERE a.id > ? AND a.org_id = ? AND a.id NOT IN (SELECT annotation_id FROM annotation_tag WHERE annotation_id > ?)"_s;
     const auto added = TRY(m_database.select(selectAnnotation + lacksTags, {lastId, orgId, lastId}, readAnnotationRow));
     return insertTags(orgId, added);
 }

@@ -1,8 +1,8 @@
 #include "features/datasources/queries/framevalues.h"
 
 #include "base/utf8.h"
-#include "frames/reducers.h"
 #include "features/datasources/queries/responselimits.h"
+#include "frames/reducers.h"
 #include "panels/queries/namedvalue.h"
 #include "panels/variables/properties.h"
 

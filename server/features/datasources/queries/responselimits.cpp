@@ -56,9 +56,9 @@ void noteLimitReached(Frame &frame, std::size_t rows, const char *name, qint64 l
 {
     if (std::cmp_greater_equal(rows, limit))
         frame.meta.notices.push_back(
-            {"warning", userText("queries.limitReached",
-                                 u"There may be more results: the query's %1 is %2. Raise this limit, or narrow the query."_s,
-                                 std::string_view(name), limit)});
+            {"warning",
+             userText("queries.limitReached", u"There may be more results: the query's %1 is %2. Raise this limit, or narrow the query."_s,
+                      std::string_view(name), limit)});
 }
 
 bool mayBeIncomplete(const Frame &frame)

@@ -81,7 +81,8 @@ Result<QStringList> dropIndexesOf(Database &target, const TableSchema &table)
     return definitions;
 }
 
-Result<void> restoreTable(BackupReader &file, Database &target, TableCopy &copy, const TableSchema &table, const TableCopy::Progress &progress)
+Result<void> restoreTable(BackupReader &file, Database &target, TableCopy &copy, const TableSchema &table,
+                          const TableCopy::Progress &progress)
 {
     constexpr qint64 manyRows = 1000;
     RowChecksum expected;

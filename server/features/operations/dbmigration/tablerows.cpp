@@ -194,7 +194,8 @@ Result<std::size_t> TableRows::rowsThatFit(const Condition &ordered)
         if (column.type == TableColumn::Type::Text || column.type == TableColumn::Type::Bytes)
             size += (isSqlite ? u" + COALESCE(LENGTH(%1), 0)"_s : u" + COALESCE(OCTET_LENGTH(%1), 0)"_s).arg(column.name);
     }
-    const QString sum = u"SELECT COALESCE(SUM(size), 0) FROM (SELECT %1 AS size FROM %2 WHERE %3 LIMIT "_s.arg(size, m_table.name, ordered.sql);
+    const QString sum =
+        u"SELECT COALESCE(SUM(size), 0) FROM (SELECT %1 AS size FROM %2 WHERE %3 LIMIT "_s.arg(size, m_table.name, ordered.sql);
     std::size_t rows = std::min(8 * m_pageRows, maxPageRows);
     while (rows > 1) {
         std::size_t bytes = 0;

@@ -45,8 +45,9 @@ void appendKeyParts(std::string &key, const auto &...parts)
 void appendRequestKey(std::string &key, const ViewRequest &request)
 {
     appendKeyParts(key, request.from, request.to, request.timezone, request.browserZone, request.weekStart, request.compareWith,
-                   request.rounded, request.reveal, request.revealedClone.value_or(-1), request.everyTab, request.everyRow, std::ssize(request.variables),
-                   std::ssize(request.openRows), std::ssize(request.tabs), request.changedVariables, request.hasTimeChanged);
+                   request.rounded, request.reveal, request.revealedClone.value_or(-1), request.everyTab, request.everyRow,
+                   std::ssize(request.variables), std::ssize(request.openRows), std::ssize(request.tabs), request.changedVariables,
+                   request.hasTimeChanged);
     for (const auto &[name, values] : request.variables)
         appendKeyParts(key, name, values);
     for (const auto &[row, isOpen] : request.openRows)

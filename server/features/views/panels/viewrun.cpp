@@ -442,8 +442,9 @@ void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult 
         m_annotationNotices.push_back(annotationsLimitedNotice(annotation, mostEvents));
     else if (std::ranges::any_of(answer.frames, mayBeIncomplete))
         m_annotationNotices.push_back(
-            {"warning", userText("panels.annotationsIncomplete",
-                                 u"The annotations \"%1\" may lack events: their query did not get a complete result."_s, annotation.name)});
+            {"warning",
+             userText("panels.annotationsIncomplete",
+                      u"The annotations \"%1\" may lack events: their query did not get a complete result."_s, annotation.name)});
     std::move(items.end() - std::min(std::ssize(items), mostEvents), items.end(), std::back_inserter(m_annotations));
     if (--*m_missingAnnotations == 0)
         m_stream->write(annotationsLine(m_annotations, m_annotationNotices));

@@ -146,8 +146,8 @@ void VisitorsRoutes::declare(Router &router)
     const std::string one = "/api/public/dashboards/:code";
     router.add({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)});
     router.add({Method::Post, one + "/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &VisitorsRoutes::view)});
-    router.add({Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB,
-                handler(this, &VisitorsRoutes::query)});
+    router.add(
+        {Method::Post, one + "/panels/:panelId/query", Access::everyone(), Effect::reads(), 16_KiB, handler(this, &VisitorsRoutes::query)});
     router.add({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)});
 }
 

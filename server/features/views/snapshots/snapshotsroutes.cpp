@@ -61,8 +61,8 @@ void SnapshotsRoutes::declare(Router &router)
     router.add(forViewers({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), changes, 256_KiB,
                            handler(this, &SnapshotsRoutes::takeSnapshot)}));
     router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
-    router.add({Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB,
-                handler(this, &SnapshotsRoutes::view)});
+    router.add(
+        {Method::Post, "/api/snapshots/:code/view", Access::everyone(), Effect::reads(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
     router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), changes, 1_KiB, handler(this, &SnapshotsRoutes::remove)});
     router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(),
                 changes.worded(userText("auditAction.deleted", u"{actor} deleted {object}"_s)), 0,

@@ -126,7 +126,8 @@ extern "C" MYSQL *mysql_real_connect(MYSQL *mysql, const char *host, const char 
     return original(mysql, host, user, passwd, db, port, socket, flags);
 }
 
-/// For a connection without a CA, which verifies nothing, MariaDB's library would parse the system's whole trust store, under a global lock.
+/// For a connection without a CA, which verifies nothing, MariaDB's library would parse the system's whole trust store, under a global
+/// lock.
 extern "C" int SSL_CTX_set_default_verify_paths(SSL_CTX *context)
 {
     static const auto original =

@@ -188,9 +188,9 @@ std::vector<Notice> doubtsOfClickHouseTable(const Frame &table, const std::vecto
         const Field &field = table.fields[i];
         const auto isNull = [&field](std::size_t row) { return field.values.isNull(row); };
         if (types[i].contains("Float"_L1) && std::ranges::any_of(std::views::iota(std::size_t(0), table.rows()), isNull))
-            notices.push_back({"info", userText("clickhouse.nullMayBeNaN",
-                                                u"%1: an empty value may be NaN or infinite, which this server returns as null."_s,
-                                                field.name)});
+            notices.push_back(
+                {"info", userText("clickhouse.nullMayBeNaN",
+                                  u"%1: an empty value may be NaN or infinite, which this server returns as null."_s, field.name)});
         const auto column = clickHouseColumn(types[i], serverZone, QTimeZone::utc());
         if (column && column->zone && field.type() == FieldType::Time && hasRepeatedHour(field.values, *column->zone))
             notices.push_back(

@@ -110,13 +110,13 @@ QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::v
                                        : model.root()["autoFormat"].boolean() ? SqlResultFormat::Automatic
                                                                               : SqlResultFormat::Series;
         SqlRequest requested = querySql(m_pool, reader.done().and_then([&] { return database; }), text, query, format);
-        results.push_back(
-            thenOn(m_executor, requested.table, [sql = std::move(requested.sql), query, format, started, dialect = m_dialect](Result<Frame> table) {
-                AnsweredQuery result(query.refId, resultOfSql(std::move(table), sql, query, format));
-                noteReplacedSqlResults(result.second.frames, sql.text, dialect);
-                result.second.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - started);
-                return result;
-            }));
+        results.push_back(thenOn(m_executor, requested.table,
+                                 [sql = std::move(requested.sql), query, format, started, dialect = m_dialect](Result<Frame> table) {
+                                     AnsweredQuery result(query.refId, resultOfSql(std::move(table), sql, query, format));
+                                     noteReplacedSqlResults(result.second.frames, sql.text, dialect);
+                                     result.second.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - started);
+                                     return result;
+                                 }));
     }
     return gatherAnswers(std::move(results), {});
 }

@@ -70,9 +70,7 @@ void SqlRows::addCell(std::size_t column, const char *text, std::size_t length)
     case FieldType::String: values.append(repairedUtf8(cell)); break;
     case FieldType::Boolean: values.append(cell == "t"); break;
     case FieldType::Number: values.appendNumber(numberInText(cell), cell); break;
-    case FieldType::Time:
-        const auto time = parseSqlTime(cell);
-        time ? values.append(*time) : values.appendNull();
+    case FieldType::Time: const auto time = parseSqlTime(cell); time ? values.append(*time) : values.appendNull();
     }
 }
 

@@ -4,8 +4,8 @@
 #include "base/try.h"
 #include "features/datasources/queries/modelreader.h"
 #include "features/datasources/queries/querymodel.h"
-#include "frames/numbertext.h"
 #include "features/datasources/queries/sql/sqlrows.h"
+#include "frames/numbertext.h"
 
 namespace mdash {
 

@@ -38,9 +38,7 @@ export function useHealth(sources: ListedSource[]): Record<string, HealthState> 
       if (signal.aborted) return
       running -= 1
       due.set(uid, Date.now() + (response.ok ? PERIOD_MS : TICK_MS))
-      const result: HealthState = response.ok
-        ? { last: { ...response.value, at: Date.now() } }
-        : { failure: errorSentence(response.error) }
+      const result: HealthState = response.ok ? { last: { ...response.value, at: Date.now() } } : { failure: errorSentence(response.error) }
       setTested((before) => ({ ...before, [uid]: response.ok ? result : { ...before[uid], ...result } }))
       testDue()
     }
