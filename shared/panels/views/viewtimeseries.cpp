@@ -4,6 +4,7 @@
 #include "panels/fields/viewlong.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/queries/datasourcelist.h"
 #include "panels/views/markstyle.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
@@ -269,7 +270,10 @@ void buildTimeSeries(const ViewInput &input, PanelView &view)
     if (candidates.empty()) {
         view.state = view::PanelState::NoData;
         UserText text = userText("panels.timeSeriesFields", u"The data has no time field or no numeric field. Try a table."_s);
-        if (input.panel.datasource.type == "yesoreyeram-infinity-datasource")
+        const auto hasColumns = [](const auto &target) { // the other HTTP editor has fields, whose types it detects
+            return queryLanguageOf(target.datasource.type) == QueryLanguage::HttpRequest && !target.model["fields"].exists();
+        };
+        if (std::ranges::any_of(input.panel.targets, hasColumns))
             text += u' ' + userText("panels.columnTypes", u"Or give times and numbers their type under \"Columns\" in the query."_s);
         if (std::ranges::any_of(frames, [](const PanelFrame &frame) { return frame.rows() > 0; }))
             view.notices.push_back({"warning", text});
