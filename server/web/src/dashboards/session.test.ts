@@ -1,44 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import type { Line, ViewRequest } from '../api/panelview'
-import type { StreamEnd } from '../live/viewstream'
+import type { Line } from '../api/panelview'
 import { findCell } from './repeats'
-import { DashboardSession } from './session'
 import { choice, dashboard, end, hostLine, layoutWith, panel, row, view } from './session.fixture'
-import type { Surroundings } from './surroundings'
+import { asked, cell, immediate, opened, runTimers, session, startSession, timers } from './session.harness'
 
-type Asked = { request: ViewRequest; send: (line: Line) => void; finish: (end: StreamEnd) => Promise<void>; signal: AbortSignal }
-
-let asked: Asked[]
-let timers: { ms: number; run: () => void }[]
-let session: DashboardSession
-const immediate = { add: (_: string, __: number, work: () => void) => work(), drop: () => {}, clear: () => {} }
-
-const around = (): Surroundings => ({
-  ask: (request, onLine, signal) => new Promise((resolve) => {
-    asked.push({ request, send: onLine, signal, finish: async (how) => { resolve(how); await Promise.resolve(); await Promise.resolve() } })
-    signal.addEventListener('abort', () => resolve({ kind: 'cancelled' }))
-  }),
-  queue: immediate, now: () => 5000, window: () => ({ width: 1600, height: 900 }), reader: () => ({ browserZone: 'Europe/Berlin' }), sizeOf: () => ({ width: 300, height: 200 }), drawable: () => null,
-  later: (ms, run) => { const timer = { ms, run }; timers.push(timer); return () => { timers = timers.filter((one) => one !== timer) } },
-})
-
-const runTimers = () => { const due = timers; timers = []; for (const timer of due) timer.run() }
-const cell = (key: string) => session.cells.value.find((one) => one.key === key)!
-
-beforeEach(() => {
-  asked = []
-  timers = []
-  session = new DashboardSession(around())
-})
-
-async function opened(ids: number[], visible: number[]) {
-  session.open(choice)
-  asked[0]!.send(dashboard(ids))
-  session.near(visible.map((id) => [String(id), true]))
-  for (const id of visible) asked[0]!.send(panel(id))
-  await asked[0]!.finish(end)
-  runTimers()
-}
+beforeEach(() => startSession())
 
 test('open asks for one window first, because the layout is not known', () => {
   session.open(choice)
@@ -60,7 +26,7 @@ test('an older answer that waited for code does not replace a newer one', async 
   const waiting: (() => void)[] = []
   const works = new Map<string, () => void>()
   const queue = { ...immediate, add: (key: string, _: number, work: () => void) => { works.set(key, work) } }
-  session = new DashboardSession({ ...around(), queue, drawable: () => (waiting.length ? null : new Promise<void>((resolve) => { waiting.push(resolve) })) })
+  startSession({ queue, drawable: () => (waiting.length ? null : new Promise<void>((resolve) => { waiting.push(resolve) })) })
   session.open(choice)
   asked[0]!.send(dashboard([1]))
   session.near([['1', true]])
@@ -256,7 +222,7 @@ test('the range moves with a refresh, but not with a panel that comes near later
 
 test('a slow panel holds up neither the refreshes of others nor the time range', async () => {
   let now = 5000
-  session = new DashboardSession({ ...around(), now: () => now })
+  startSession({ now: () => now })
   await opened([1, 2], [1, 2])
   for (const round of [1, 2, 3, 4]) {
     now += 5000
@@ -270,7 +236,7 @@ test('a slow panel holds up neither the refreshes of others nor the time range',
 
 test('values that could not be refreshed keep their age, until the range or a variable changes', async () => {
   let now = 5000
-  session = new DashboardSession({ ...around(), now: () => now })
+  startSession({ now: () => now })
   await opened([1], [1])
   const failed: Line = { kind: 'panel', id: 1, etag: 'e2', view: view('error') }
   const same: Line = { kind: 'panel', id: 1, etag: 'e2', same: true }

@@ -3,6 +3,7 @@ import { batch, signal } from '@preact/signals'
 import type { DashboardLine, Line, PanelLine, PanelView, Placed, VariableLine, ViewRequest } from '../api/panelview'
 import type { StreamEnd } from '../live/viewstream'
 import { outdate, receive, release, requestOf, statusOf, type PanelCell, type PanelKey } from './cell'
+import type { Choice } from './choice'
 import { withRow, type OpenRows } from './openrows'
 import { Question } from './question'
 import { losesRepeat, placeCells } from './repeats'
@@ -10,19 +11,8 @@ import { RunningQuestions } from './runningquestions'
 import { ShownAnnotations } from './shownannotations'
 import { byOrder, isSameJson, ShownVariables } from './shownvariables'
 import type { Surroundings } from './surroundings'
-import type { RangeText } from './time/range'
 import { withToggledRows } from './toggledrows'
 import { VariableTimes } from './variabletimes'
-
-export type Choice = {
-  /** Null: as saved in the dashboard */
-  range: RangeText | null
-  timezone: string | null
-  compareWith?: string | undefined
-  rounded?: string | undefined
-  variables: Record<string, string[]>
-  sections?: Pick<ViewRequest, 'tabs' | 'reveal'>
-}
 
 export type Refusal = { status: number; messageId: string; message: string }
 

@@ -1,7 +1,7 @@
 import type { ComponentType, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { record, unknown } from '../../api/decode'
-import { isDeepEqual, listAt, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
+import { isDeepEqual, listAt, textAt, type Json, type JsonObject } from '../../editor/json'
 import { JsonField } from '../../pages/alerting/forms/fields'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'

@@ -146,8 +146,8 @@ function LocationFields({ rule, change, showErrors, folders }: SectionProps & { 
       {formerFolder && rule.folderUID !== formerFolder && <AccessGain moved={{ folders: [formerFolder] }} folderUid={rule.folderUID} />}
       <PairFields
         legend={t('alerting.labels')}
-        value={filterPairs(rule.labels, (name) => name !== ORIGIN_LABEL)}
-        onValue={(labels) => change({ labels: { ...filterPairs(rule.labels, (name) => name === ORIGIN_LABEL), ...labels } })}
+        value={filterPairs(rule.labels, (key) => key !== ORIGIN_LABEL)}
+        onValue={(labels) => change({ labels: { ...filterPairs(rule.labels, (key) => key === ORIGIN_LABEL), ...labels } })}
       />
       {(rule.data[0]?.refId === 'query' || hasPrometheusLabels(rule)) && (
         <Check

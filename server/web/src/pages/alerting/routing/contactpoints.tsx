@@ -67,6 +67,18 @@ const contactPointEdit = (point: ContactPoint, next: ContactPoint | undefined): 
 })
 
 /** The contact points, their last delivery status, and the rules and policies that use them. */
+function PointsToolbar({ text, onText, onNew }: { text: string; onText: (text: string) => void; onNew: () => void }): JSX.Element {
+  return (
+    <div class="row wrap">
+      <div class="grow">
+        <Filter label={t('alerting.searchPoints')} text={text} onText={onText} choices={[]} choice="" onChoice={() => {}} />
+      </div>
+      <ExportMenu of="contactPoints" />
+      {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={onNew} />}
+    </div>
+  )
+}
+
 export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
   const config = useList(getConfig, 0, onReady)
   const notifiers = useLoaded('notifiers', listNotifiers).value ?? []
@@ -79,13 +91,7 @@ export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
   const found = routing.receivers.filter((one) => matchesSearch(text, [one.name, ...integrationsOf(one).map(({ type }) => type)]))
   return (
     <div class="stack">
-      <div class="row wrap">
-        <div class="grow">
-          <Filter label={t('alerting.searchPoints')} text={text} onText={setText} choices={[]} choice="" onChoice={() => {}} />
-        </div>
-        <ExportMenu of="contactPoints" />
-        {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={() => setEdited(BLANK)} />}
-      </div>
+      <PointsToolbar text={text} onText={setText} onNew={() => setEdited(BLANK)} />
       {found.length === 0 && <NoMatches title={t('alerting.noPointFits')} onClear={() => setText('')} />}
       <ShowMore of={found}>
         {(shown) => (

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { listRules, type AlertRule } from '../../../api/alerting'
-import { deleteRule, editRules, getRule, listVersions, type Rule } from '../../../api/alertrules'
+import { deleteRule, editRules, getRule, listVersions, type Revision, type Rule } from '../../../api/alertrules'
 import { withQuery } from '../../../api/client'
 import { ok } from '../../../api/result'
 import { navigate, url } from '../../../app/router'
@@ -74,7 +74,9 @@ function Problems({ uid, status, unknownMetrics }: ProblemsProps): JSX.Element {
 export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.Element {
   const stored = useList((signal) => getRule(uid, signal), POLL_INTERVAL_MS, onReady)
   const live = usePolled((signal) => listRules({ rule_uid: uid }, signal), POLL_INTERVAL_MS)
-  const versions = useData(String(stored.value?.version), async (signal) => (stored.value ? listVersions(uid, signal) : ok(undefined)))
+  const versions = useData<Revision[] | undefined>(String(stored.value?.version), async (signal) =>
+    stored.value ? listVersions(uid, signal) : ok(undefined),
+  )
   const createdAt = versions.value?.find((one) => one.version === 1)?.updatedAt ?? 0
   const [at, setAt] = useState<number>()
   if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />

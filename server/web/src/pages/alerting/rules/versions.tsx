@@ -13,7 +13,7 @@ import type { Choices, ValueProps } from '../forms/fields'
 import { actionsColumn, RequestState, Timestamp, Rows } from '../parts'
 import { fieldName } from './fieldnames'
 
-type Props = { uid: string; versions: Data<Revision[]>; canEdit: boolean; onRestored: () => void }
+type Props = { uid: string; versions: Data<Revision[] | undefined>; canEdit: boolean; onRestored: () => void }
 
 function sideText(path: string, value: unknown, folders: Choices): string {
   if (path === 'intervalSeconds' && typeof value === 'number') return durationOf(value)
@@ -80,7 +80,7 @@ export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Ele
   return (
     <Card title={t('alerting.versions')}>
       <RequestState to={versions}>
-        {(rows) => (
+        {(rows = []) => (
           <Rows
             label={t('alerting.versions')}
             rows={rows}
