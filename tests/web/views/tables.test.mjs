@@ -122,6 +122,20 @@ it('Explore downloads the rows of its query', async () => {
   assert.equal(await downloaded(button('Download CSV').first()), 'time,n,site\n2026-01-01T00:00:00.000Z,1.23456789012,north')
 })
 
+it('long numbers keep their digits in the table, its order, its CSV file and the inspector', async () => {
+  const ids = ['7340982211456700022', '5', '7340982211456700021']
+  await show('table', `id\n${ids.join('\n')}`)
+  await page.getByRole('columnheader').getByRole('button').first().click()
+  await page.locator('[aria-sort="ascending"]').waitFor()
+  assert.deepEqual(await page.getByRole('cell').allInnerTexts(), ids.toSorted())
+  assert.deepEqual((await downloaded(await csvItem())).split('\n').slice(1).toSorted(), ids.toSorted())
+  await show('table', `id\n${ids[0]}`, {}, '&inspect=1&inspectTab=query')
+  await page
+    .getByRole('dialog')
+    .getByText(/\[\s+7340982211456700022\s+\]/)
+    .waitFor()
+})
+
 it('with a node that sends only the first rows, sorting and the download say so', async () => {
   await page.route('**/view', (route) =>
     route.continue({
@@ -135,18 +149,4 @@ it('with a node that sends only the first rows, sorting and the download say so'
   await page.getByRole('dialog').getByText('The first 10000 of 10500 rows').waitFor()
   await picture(page, 'csv-limit')
   assert.equal((await downloaded(button('Download anyway'))).split('\n').length, 10_001)
-})
-
-it('long numbers keep their digits in the table, its order, its CSV file and the inspector', async () => {
-  const ids = ['7340982211456700022', '5', '7340982211456700021']
-  await show('table', `id\n${ids.join('\n')}`)
-  await page.getByRole('columnheader').getByRole('button').first().click()
-  await page.locator('[aria-sort="ascending"]').waitFor()
-  assert.deepEqual(await page.getByRole('cell').allInnerTexts(), ids.toSorted())
-  assert.deepEqual((await downloaded(await csvItem())).split('\n').slice(1).toSorted(), ids.toSorted())
-  await show('table', `id\n${ids[0]}`, {}, '&inspect=1&inspectTab=query')
-  await page
-    .getByRole('dialog')
-    .getByText(/\[\s+7340982211456700022\s+\]/)
-    .waitFor()
 })
