@@ -91,7 +91,7 @@ QueryResult resultForRule(ReplicaQuery::Values &values, const std::vector<Querie
     return first;
 }
 
-/// A server that is listed twice passes each test, but stands in for nothing.
+/// A server that is listed twice passes each test, but adds no redundancy.
 UserTextList repeatedServersOf(const DataSourceSettings &source)
 {
     const auto addressOf = [](const std::string &url) { return QUrl(QString::fromStdString(serverUrlOf(url))); };
