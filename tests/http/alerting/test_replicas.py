@@ -60,7 +60,7 @@ def warning(scenario):
 @pytest.mark.parametrize("fault", ["down", "silent"])
 def test_panels_use_the_first_replica_that_works(scenario, pair, fault):
     pair.servers[0].set(load=1), pair.servers[1].set(load=2)
-    assert (panel(scenario, pair.uid), pair.servers[1].asked) == ((1, []), [])
+    assert (panel(scenario, pair.uid), pair.servers[1].count_of("load")) == ((1, []), 0)
     getattr(pair.links[0], fault)()
     value, [notice] = panel(scenario, pair.uid)
     assert (value, "server 2" in notice, "127.0.0.1" in notice) == (2, True, False)
@@ -176,8 +176,8 @@ def test_an_incomplete_result_of_one_replica_resolves_nothing(scenario, pair):
     scenario.notified("disk", 1)
     pair.servers[0].warnings["disk"] = ["receive series from Addr: 10.0.0.1:10901: rpc error: code = Unavailable"]
     wait_until(lambda: pair.uid in warning(scenario), 60, "the warning", 0.3)
-    seen = len(pair.servers[1].asked)
-    wait_until(lambda: len(pair.servers[1].asked) > seen, 60, "another evaluation", 0.3)
+    seen = pair.servers[1].count_of("disk")
+    wait_until(lambda: pair.servers[1].count_of("disk") > seen, 60, "another evaluation", 0.3)
     assert len(scenario.notified("disk")) == 1
     pair.servers[0].warnings.clear(), pair.servers[0].set(disk=0)
     assert scenario.notified("disk", 2)[1]["status"] == "resolved"

@@ -84,6 +84,10 @@ class ScriptedPrometheus:
             before = self.expressions.get(name)
             self.expressions[name] = lambda at, value=value, before=before: before(at) if before and at < now else value
 
+    def count_of(self, expression):
+        """`asked` also has the probes, which a node sends to the replicas of a data source at any time."""
+        return sum(form["query"] == expression for form in self.asked)
+
     def respond(self, form):
         value_at = self.expressions.get(form["query"], lambda _: None)
         is_range = "step" in form
