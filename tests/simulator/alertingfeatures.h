@@ -25,8 +25,9 @@ struct Services
     EvaluationContext context;
     Database &database = *context.database;
     AlertRulesStore rules{database};
+    RuleCatalogue catalogue;
     std::atomic<int> generation{0};
-    ReceivedAlertsService received{database, context.configs, rules, generation};
+    ReceivedAlertsService received{database, context.configs, catalogue, generation};
 };
 
 /// The evaluation, the delivery and the workers of a node, on the shared database or on its working copy.

@@ -2,6 +2,8 @@
 
 #include "base/computation.h"
 #include "base/try.h"
+#include "features/alerting/import/rulesmerge.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
 
@@ -43,12 +45,15 @@ Result<RuleCatalogue::Snapshot> snapshotAfter(const RuleCatalogue::Snapshot &kno
 } // namespace
 
 CataloguedRule::CataloguedRule(AlertRule whole, const CataloguedRule *previous)
-    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), isRecording(isRecordingRule(rule)), problem(problemOfPanelAlert(rule))
+    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), alertName(importedAlertName(rule)), isRecording(isRecordingRule(rule)),
+      problem(problemOfPanelAlert(rule))
 {
     for (const AlertQuery &query : std::exchange(rule.data, {})) {
         if (query.datasourceUid != "__expr__")
             sources.append(QString::fromStdString(query.datasourceUid));
     }
+    if (const auto found = rule.labels.find(originLabel); found != rule.labels.end())
+        origin = found->second;
     std::erase_if(rule.labels, [](const auto &label) { return label.first.starts_with("__"); });
     rule.annotations.clear();
     std::string("{}").swap(rule.otherSettings);

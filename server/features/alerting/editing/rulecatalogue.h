@@ -19,6 +19,7 @@ struct CataloguedRule
     AlertRule rule; // without queries, annotations and settings
     EvaluationSchedule schedule = EvaluationSchedule::of(rule);
     QStringList sources, receivers;
+    std::string origin, alertName; // by which a posted alert is recognised as one of this rule
     bool isRecording = false;
     QString problem; // for a legacy panel alert
     mutable std::atomic<bool> isEvaluated{false}; // a stored state has been seen, so the database need not be asked again

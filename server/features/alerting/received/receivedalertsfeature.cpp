@@ -1,6 +1,7 @@
 #include "features/alerting/received/receivedalertsfeature.h"
 
 #include "features/alerting/delivery/alertdeliveryfeature.h"
+#include "features/alerting/editing/ruleeditorfeature.h"
 
 namespace mdash {
 
@@ -55,7 +56,7 @@ void ReceivedAlertsNode::check(Worker &worker)
 }
 
 ReceivedAlertsWorker::ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps)
-    : service(worker.database, deps.get<AlertingWorker>().configs, deps.get<AlertingWorker>().rulesStore,
+    : service(worker.database, deps.get<AlertingWorker>().configs, deps.get<RuleEditorNode>().catalogue,
               deps.get<ReceivedAlertsNode>().generation),
       routes(
           service,

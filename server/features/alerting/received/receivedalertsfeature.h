@@ -7,6 +7,7 @@ namespace mdash {
 
 class AlertDeliveryNode;
 struct ReceivedAlertsWorker;
+struct RuleEditorNode;
 
 /// Schedules checks of received alerts on a worker: every second while there are any, otherwise rarely.
 class ReceivedAlertsNode final : public NodePartWithWorker<ReceivedAlertsWorker>
@@ -47,7 +48,7 @@ private:
 
 struct ReceivedAlertsWorker final : WorkerPart
 {
-    using Dependencies = Uses<ReceivedAlertsNode, AlertDeliveryNode, AlertingWorker>;
+    using Dependencies = Uses<ReceivedAlertsNode, AlertDeliveryNode, RuleEditorNode, AlertingWorker>;
     ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override { routes.declare(router); }
 

@@ -3,7 +3,6 @@
 #include "base/duration.h"
 #include "base/try.h"
 #include "features/alerting/evaluation/alertrecorder.h"
-#include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/received/receivedstep.h"
 #include "features/alerting/routing/alertoriginstore.h"
 
@@ -53,27 +52,20 @@ Result<void> ReceivedAlertsService::readConfig(OrgId orgId)
     });
 }
 
-Result<void> ReceivedAlertsService::readRules(OrgId orgId)
+Result<ReceivedAlertsService::RulesByName> ReceivedAlertsService::rulesNamed(OrgId orgId, const std::set<std::string> &names)
 {
-    Known &known = m_known[orgId];
-    const auto change = TRY(m_rules.lastChange());
-    if (change == known.rulesChange)
-        return {};
-    decltype(known.rules) byName;
-    TRY(m_rules.forEachPage(orgId, {}, [&](const std::vector<AlertRule> &rules) {
-        constexpr std::chrono::seconds failoverTime{20}; // for another node to take over a node's rules
-        for (const AlertRule &rule : rules) {
-            if (rule.isPaused)
-                continue;
-            SameNameRules &sameNameRules = byName[{receivedLabel(rule.labels, originLabel), importedAlertName(rule)}];
-            sameNameRules.uids.append(rule.uid);
-            sameNameRules.timeout = std::max<Millis>(sameNameRules.timeout, 2 * rule.interval + failoverTime);
-        }
-        return Result<void>();
-    }));
-    known.rules = std::move(byName);
-    known.rulesChange = change;
-    return {};
+    constexpr std::chrono::seconds failoverTime{20}; // for another node to take over a node's rules
+    AlertRulesStore store(m_database);
+    const auto all = TRY(m_rules.read(store, orgId));
+    RulesByName byName;
+    for (const auto &each : all->rules) {
+        if (each->rule.isPaused || !names.contains(each->alertName))
+            continue;
+        SameNameRules &sameNameRules = byName[{each->origin, each->alertName}];
+        sameNameRules.uids.append(each->rule.uid);
+        sameNameRules.timeout = std::max<Millis>(sameNameRules.timeout, 2 * each->rule.interval + failoverTime);
+    }
+    return byName;
 }
 
 /// An alert with the name of an imported rule is held back to see whether that rule produces it too. It gets no instance as long as the
@@ -87,8 +79,10 @@ Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stor
         if (alert.endsAt > now && (before == stored.end() || (alert.heldUntil > TimePoint() && alert.heldUntil <= now)))
             undecided[{receivedLabel(alert.labels, originLabel), receivedLabel(alert.labels, "alertname")}].push_back(&alert);
     }
-    TRY(undecided.empty() ? Result<void>() : readRules(orgId));
-    const auto &rules = m_known[orgId].rules;
+    std::set<std::string> names;
+    for (const auto &[name, named] : undecided)
+        names.insert(name.second);
+    const RulesByName rules = TRY(names.empty() ? RulesByName() : rulesNamed(orgId, names));
     for (const auto &[name, named] : undecided) {
         const bool isImported = rules.contains(name);
         // A rule that has lost its origin still has it on the alerts that were firing then.

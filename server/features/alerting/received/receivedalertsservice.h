@@ -1,8 +1,8 @@
 #pragma once
 
+#include "features/alerting/editing/rulecatalogue.h"
 #include "features/alerting/received/receivedalertsstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
-#include "features/alerting/rules/alertrulesstore.h"
 
 #include <atomic>
 
@@ -16,7 +16,7 @@ class ReceivedAlertsService
 {
 public:
     /// @p generation is incremented when the database may have lost versions.
-    ReceivedAlertsService(Database &database, NotificationConfigStore &configs, AlertRulesStore &rules, const std::atomic<int> &generation)
+    ReceivedAlertsService(Database &database, NotificationConfigStore &configs, RuleCatalogue &rules, const std::atomic<int> &generation)
         : m_database(database), m_store(database), m_configs(configs), m_rules(rules), m_generation(generation)
     {}
 
@@ -39,18 +39,18 @@ private:
         QStringList uids;
         Millis timeout{}; // time within which they detect what the old system detects
     };
-    /// Cached data of an organisation, valid while its versions are unchanged.
+    /// Cached data of an organisation, valid while its version is unchanged.
     struct Known
     {
         NotificationConfigPtr config;
         Millis resolveTimeout{};
-        qint64 rulesChange = -1;
-        std::map<std::pair<std::string, std::string>, SameNameRules> rules; // by origin and alertname
     };
 
     Result<AlertOrigins> begin(OrgId orgId);
     Result<void> readConfig(OrgId orgId);
-    Result<void> readRules(OrgId orgId);
+    /// By origin and alertname.
+    using RulesByName = std::map<std::pair<std::string, std::string>, SameNameRules>;
+    Result<RulesByName> rulesNamed(OrgId orgId, const std::set<std::string> &names);
     Result<void> hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, TimePoint now);
     Result<void> write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts,
                        std::optional<TimePoint> postedAt = {});
@@ -58,7 +58,7 @@ private:
     Database &m_database;
     ReceivedAlertsStore m_store;
     NotificationConfigStore &m_configs;
-    AlertRulesStore &m_rules;
+    RuleCatalogue &m_rules;
     const std::atomic<int> &m_generation;
     int m_knownGeneration = 0;
     std::map<OrgId, Known> m_known;
