@@ -10,7 +10,7 @@ namespace mdash {
 enum class Copied {
     No,
     ReadOnly,
-    AfterEvents, // as ReadOnly, but compared only after a cluster event or once a minute, because it is large
+    AfterEvents, // as ReadOnly, but compared only after a cluster event, a change of accounts, or a minute, because it is large
     Writable, // by outage mode, in its working copy
     Empty, // no rows are copied, but outage mode needs the table
 };

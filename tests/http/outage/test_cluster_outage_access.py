@@ -111,6 +111,9 @@ def test_the_copy_follows_any_change_and_replaces_itself_when_damaged(make_outag
         outage.cluster.sql(statement)
         outage.wait_for_copies()
         assert rows_in_copy(node, "SELECT id, name FROM team ORDER BY id") == outage.cluster.sql("SELECT id, name FROM team ORDER BY id")
+    outage.call("PUT", "/api/users/1", {"login": "admin", "email": "admin@example.org", "name": "Changed without an event"})
+    outage.wait_for_copies()
+    assert rows_in_copy(node, "SELECT name FROM user_account WHERE id = 1") == [["Changed without an event"]]
     assert rows_in_copy(node, "SELECT COUNT(password_hash), (SELECT COUNT(*) FROM audit_event) FROM user_account") == [["0", "0"]]
     assert stat.S_IMODE(copy_of(node).stat().st_mode) == 0o600
     assert "outage-copy" not in outage.warnings()

@@ -1,6 +1,7 @@
 #include "features/identity/people/identitiesstore.h"
 
 #include "base/try.h"
+#include "features/identity/people/namesstore.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -8,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables identityTables{{u"user_identity"_s, Copied::ReadOnly}};
+const DeclaredTables identityTables{{u"user_identity"_s, Copied::AfterEvents}};
 
 namespace {
 
@@ -66,6 +67,7 @@ Result<bool> IdentitiesStore::link(const LinkedIdentity &identity)
     TRY(m_database.execute(u"INSERT INTO user_identity (method, subject_hash, subject, user_id, disabled_by_sync, stable_id, created_at)"
                            " VALUES (?, ?, ?, ?, ?, ?, DBNOW)"_s,
                            {identity.method, key, identity.subject, identity.userId, identity.isDisabledBySync, identity.stableId}));
+    TRY(NamesStore(m_database, nullptr).recordChange());
     return true;
 }
 
@@ -73,14 +75,14 @@ Result<void> IdentitiesStore::unlink(const LinkedIdentity &identity)
 {
     TRY(m_database.execute(u"DELETE FROM user_identity WHERE method = ? AND subject_hash = ?"_s,
                            {identity.method, subjectKeyOf(identity)}));
-    return {};
+    return NamesStore(m_database, nullptr).recordChange();
 }
 
 Result<void> IdentitiesStore::setSubject(const LinkedIdentity &identity, const QString &subject, const QString &stableId)
 {
     TRY(m_database.execute(u"UPDATE user_identity SET subject = ?, subject_hash = ?, stable_id = ? WHERE method = ? AND subject_hash = ?"_s,
                            {subject, hashOf(subject), stableId, identity.method, subjectKeyOf(identity)}));
-    return {};
+    return NamesStore(m_database, nullptr).recordChange();
 }
 
 Result<void> IdentitiesStore::setDisabledBySync(UserId userId, const QString &method, bool isDisabled)

@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables memberTables{{u"org_user"_s, Copied::ReadOnly}};
+const DeclaredTables memberTables{{u"org_user"_s, Copied::AfterEvents}};
 
 Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &filter)
 {

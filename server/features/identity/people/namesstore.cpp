@@ -29,6 +29,23 @@ Result<void> NamesStore::recordChange()
     return {};
 }
 
+Result<NamesStore::Stamp> NamesStore::stamp()
+{
+    Stamp found;
+    TRY(m_database.forEach(
+        u"SELECT mark, (SELECT MAX(updated_at) FROM user_account), (SELECT MAX(updated_at) FROM org_user),"
+        " (SELECT MAX(updated_at) FROM team), (SELECT MAX(created_at) FROM team_member) FROM name_change WHERE one = 1"_s,
+        {}, [&](const Row &row) {
+            found.text = row.text(0);
+            for (const int column : {1, 2, 3, 4}) {
+                const qint64 time = row.optionalInteger(column).value_or(0);
+                found.text += QString::number(time);
+                found.newestTime = std::max(found.newestTime, time);
+            }
+        }));
+    return found;
+}
+
 Result<std::shared_ptr<const NameIndex>> NamesStore::readIndex(const NamedList &list)
 {
     const auto entries = TRY(m_database.select(list.namesSql, list.namesValues, [&](const Row &row) {
@@ -44,21 +61,13 @@ Result<std::shared_ptr<const NameIndex>> NamesStore::currentIndex(const NamedLis
 {
     if (!m_kept || list.key.isEmpty())
         return readIndex(list);
-    QString stamp;
-    TRY(m_database.forEach(
-        u"SELECT mark, (SELECT MAX(updated_at) FROM user_account), (SELECT MAX(updated_at) FROM org_user),"
-        " (SELECT MAX(updated_at) FROM team), (SELECT MAX(created_at) FROM team_member) FROM name_change WHERE one = 1"_s,
-        {}, [&](const Row &row) {
-            stamp = row.text(0);
-            for (const int column : {1, 2, 3, 4})
-                stamp += QString::number(row.optionalInteger(column).value_or(0));
-        }));
-    if (auto kept = m_kept->find(stamp, list.key))
+    const Stamp present = TRY(stamp());
+    if (auto kept = m_kept->find(present.text, list.key))
         return kept;
     const Computation withoutLimits({}); // other requests need it too, even if this one ends
     auto index = readIndex(list);
     if (index)
-        m_kept->keep(stamp, list.key, *index);
+        m_kept->keep(present.text, list.key, *index);
     return index;
 }
 

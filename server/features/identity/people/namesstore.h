@@ -40,6 +40,13 @@ public:
     /// Call as the last statement of a transaction that adds, removes or renames an entry of a cached list. All such transactions lock this
     /// one row.
     Result<void> recordChange();
+    /// Differs after each such change, and after each change of an account, a membership or a team.
+    struct Stamp
+    {
+        QString text;
+        qint64 newestTime = 0; // database ms
+    };
+    [[nodiscard]] Result<Stamp> stamp();
 
 private:
     Result<qint64> forEachOnPage(const NamedList &list, const ListFilter &filter,

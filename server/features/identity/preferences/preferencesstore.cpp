@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables preferenceTables{{u"preference"_s, Copied::ReadOnly}};
+const DeclaredTables preferenceTables{{u"preference"_s, Copied::AfterEvents}};
 
 namespace {
 

@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-const DeclaredTables teamSyncTables{{u"identity_group"_s, Copied::ReadOnly}};
+const DeclaredTables teamSyncTables{{u"identity_group"_s, Copied::AfterEvents}};
 
 namespace {
 

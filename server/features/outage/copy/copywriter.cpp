@@ -1,6 +1,7 @@
 #include "features/outage/copy/copywriter.h"
 
 #include "base/try.h"
+#include "features/identity/people/namesstore.h"
 #include "features/operations/dbmigration/tablecopy.h"
 #include "platform/cluster/previousrelease.h"
 #include "platform/storage/migrationlock.h"
@@ -95,12 +96,22 @@ Result<QSet<QString>> CopyWriter::tablesToOmit()
     return omitted;
 }
 
-Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster, const QSet<QString> &omitted)
+/// Whether the tables that are copied after events need a comparison.
+Result<bool> CopyWriter::mayHaveChanged(const ClusterFacts &cluster)
 {
     constexpr qint64 minute = 60'000;
-    const bool comparesAll = cluster.lastEvent != m_comparedEvent || std::abs(cluster.time - m_comparedAt) >= minute;
-    if (comparesAll)
-        std::tie(m_comparedEvent, m_comparedAt) = std::pair(cluster.lastEvent, cluster.time);
+    constexpr qint64 longestTransaction = 15'000; // one that commits late does not raise the stamp's newest time
+    const NamesStore::Stamp accounts = TRY(NamesStore(*m_source, nullptr).stamp());
+    if (cluster.lastEvent == m_comparedEvent && accounts.text == m_comparedAccounts && std::abs(cluster.time - m_comparedAt) < minute &&
+        m_comparedAt > accounts.newestTime + longestTransaction)
+        return false;
+    std::tie(m_comparedEvent, m_comparedAccounts, m_comparedAt) = std::tie(cluster.lastEvent, accounts.text, cluster.time);
+    return true;
+}
+
+Result<void> CopyWriter::copyTables(Database &copy, const ClusterFacts &cluster, const QSet<QString> &omitted)
+{
+    const bool comparesAll = TRY(omitted.isEmpty() ? mayHaveChanged(cluster) : true); // the stamp could wait for a locked table
     QStringList selects;
     for (std::size_t i = 0; i < m_tables.size(); ++i) {
         const TableDeclaration &table = m_tables[i].table();

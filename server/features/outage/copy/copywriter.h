@@ -29,6 +29,7 @@ private:
     [[nodiscard]] Result<std::unique_ptr<Database>> openCopy();
     [[nodiscard]] Result<bool> isMigrating();
     Result<void> readSchemas(Database &copy);
+    Result<bool> mayHaveChanged(const ClusterFacts &cluster);
     Result<void> copyTables(Database &copy, const ClusterFacts &cluster, const QSet<QString> &omitted);
     Result<void> readSource(const std::function<Result<void>()> &read);
     Result<QSet<QString>> tablesToOmit();
@@ -39,6 +40,7 @@ private:
     std::vector<TableSync> m_tables;
     qint64 m_storedTime = 0; // of the header that this object wrote last
     qint64 m_comparedEvent = -1, m_comparedAt = 0; // when all tables were last compared
+    QString m_comparedAccounts; // their stamp at that time
 };
 
 } // namespace mdash
