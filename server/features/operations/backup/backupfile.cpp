@@ -7,6 +7,7 @@
 #include <QFileInfo>
 #include <QtEndian>
 
+#include <array>
 #include <unistd.h>
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,18 +21,31 @@ constexpr qint64 backupHashBytes = 32, maxBackupBlockBytes = 256 << 20;
 
 enum class BackupValue : quint8 { Null, Integer, Real, Text, Bytes };
 
-void writeBackupValue(QDataStream &out, const SqlValue &value)
+// Pages have the encoding of QDataStream, which takes several times as long for their many small values.
+template<class Number>
+void appendBackupNumber(std::string &out, BackupValue kind, Number number)
 {
+    std::array<char, 1 + sizeof number> bytes{static_cast<char>(kind)};
+    qToBigEndian(number, &bytes[1]);
+    out.append(bytes.data(), bytes.size());
+}
+
+void appendBackupValue(std::string &out, const SqlValue &value)
+{
+    const auto appendBytes = [&](BackupValue kind, const QByteArray &bytes) {
+        appendBackupNumber(out, kind, static_cast<quint32>(bytes.size()));
+        out.append(bytes.constData(), static_cast<std::size_t>(bytes.size()));
+    };
     if (const auto *integer = std::get_if<qint64>(&value.content()))
-        out << BackupValue::Integer << *integer;
+        appendBackupNumber(out, BackupValue::Integer, *integer);
     else if (const auto *real = std::get_if<double>(&value.content()))
-        out << BackupValue::Real << *real;
+        appendBackupNumber(out, BackupValue::Real, *real);
     else if (const auto *text = std::get_if<SqlValue::Utf8>(&value.content()))
-        out << BackupValue::Text << text->bytes;
+        appendBytes(BackupValue::Text, text->bytes);
     else if (const auto *bytes = std::get_if<QByteArray>(&value.content()))
-        out << BackupValue::Bytes << *bytes;
+        appendBytes(BackupValue::Bytes, *bytes);
     else
-        out << BackupValue::Null;
+        out += static_cast<char>(BackupValue::Null);
 }
 
 template<class Value>
@@ -42,17 +56,38 @@ Value decodedFrom(QDataStream &in)
     return value;
 }
 
-SqlValue readBackupValue(QDataStream &in)
+template<class Number>
+std::optional<Number> takeBackupNumber(std::string_view &in)
 {
-    switch (decodedFrom<BackupValue>(in)) {
-    case BackupValue::Null: return std::nullopt;
-    case BackupValue::Integer: return decodedFrom<qint64>(in);
-    case BackupValue::Real: return decodedFrom<double>(in);
-    case BackupValue::Text: return SqlValue::text(decodedFrom<QByteArray>(in).toStdString());
-    case BackupValue::Bytes: return decodedFrom<QByteArray>(in);
+    if (in.size() < sizeof(Number))
+        return std::nullopt;
+    return qFromBigEndian<Number>(std::exchange(in, in.substr(sizeof(Number))).data());
+}
+
+/// Moves the first value of @p in to @p row. False if it is cut or of an unknown kind.
+bool takeBackupValue(std::string_view &in, TableRow &row)
+{
+    const auto add = [&](const auto &number) {
+        row.emplace_back(number.value_or(0));
+        return number.has_value();
+    };
+    const auto kind = takeBackupNumber<quint8>(in).transform([](quint8 number) { return BackupValue{number}; });
+    if (kind == BackupValue::Integer)
+        return add(takeBackupNumber<qint64>(in));
+    if (kind == BackupValue::Real)
+        return add(takeBackupNumber<double>(in));
+    if (kind != BackupValue::Text && kind != BackupValue::Bytes) {
+        row.emplace_back(std::nullopt);
+        return kind == BackupValue::Null;
     }
-    in.setStatus(QDataStream::ReadCorruptData);
-    return std::nullopt;
+    constexpr quint32 nullBytesLength = 0xffff'ffff; // of a null QByteArray
+    const auto length = takeBackupNumber<quint32>(in);
+    if (!length || (*length != nullBytesLength && *length > in.size()))
+        return false;
+    const std::string_view bytes = in.substr(0, *length == nullBytesLength ? 0 : *length);
+    in.remove_prefix(bytes.size());
+    row.push_back(kind == BackupValue::Text ? SqlValue::text(bytes) : SqlValue(QByteArray(bytes.data(), std::ssize(bytes))));
+    return true;
 }
 
 bool backupMayReplace(const QString &path)
@@ -105,14 +140,12 @@ Result<void> BackupWriter::begin(const BackupHeader &header)
 
 Result<void> BackupWriter::writePage(std::span<const TableRow> rows)
 {
-    QByteArray content;
-    QDataStream out(&content, QIODevice::WriteOnly);
-    out.setVersion(backupEncoding);
+    std::string content;
     for (const TableRow &row : rows) {
         for (const SqlValue &value : row)
-            writeBackupValue(out, value);
+            appendBackupValue(content, value);
     }
-    return writeBlock(content);
+    return writeBlock(QByteArray::fromRawData(content.data(), std::ssize(content)));
 }
 
 Result<void> NewBackupFile::commit()
@@ -178,13 +211,14 @@ Result<BackupHeader> BackupReader::begin()
 Result<std::vector<TableRow>> BackupReader::nextPage(const TableSchema &table)
 {
     const QByteArray content = TRY(readBlock());
-    QDataStream in(content);
-    in.setVersion(backupEncoding);
     std::vector<TableRow> rows;
-    while (!in.atEnd()) {
-        std::generate_n(std::back_inserter(rows.emplace_back()), table.columns.size(), [&] { return readBackupValue(in); });
-        if (in.status() != QDataStream::Ok)
-            return damaged();
+    for (std::string_view in(content.begin(), content.end()); !in.empty();) {
+        TableRow &row = rows.emplace_back();
+        row.reserve(table.columns.size());
+        while (row.size() < table.columns.size()) {
+            if (!takeBackupValue(in, row))
+                return damaged();
+        }
     }
     return rows;
 }

@@ -69,15 +69,17 @@ Result<void> createSchemaOfBackup(Database &target, const BackupHeader &header)
 /// PostgreSQL builds an index much faster than it maintains one. Returns the statements that create them again.
 Result<QStringList> dropIndexesOf(Database &target, const TableSchema &table)
 {
-    QStringList names, definitions;
-    TRY(target.forEach(u"SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid) FROM pg_index WHERE indrelid = ?::regclass"
-                       " AND NOT EXISTS (SELECT 1 FROM pg_constraint WHERE conindid = indexrelid)"_s,
-                       {table.name}, [&](const Row &row) {
-                           names.append(row.text(0));
-                           definitions.append(row.text(1));
-                       }));
-    if (!names.isEmpty())
-        TRY(target.run(u"DROP INDEX "_s + names.join(", "_L1)));
+    QStringList removals, definitions;
+    TRY(target.forEach(
+        u"SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid), pg_get_constraintdef(c.oid) FROM pg_index"
+        " LEFT JOIN pg_constraint c ON conindid = indexrelid WHERE indrelid = ?::regclass"_s,
+        {table.name}, [&](const Row &row) {
+            const QString name = row.text(0);
+            removals.append(row.isNull(2) ? u"DROP INDEX "_s + name : u"ALTER TABLE %1 DROP CONSTRAINT %2"_s.arg(table.name, name));
+            definitions.append(row.isNull(2) ? row.text(1) : u"ALTER TABLE %1 ADD CONSTRAINT %2 %3"_s.arg(table.name, name, row.text(2)));
+        }));
+    for (const QString &removal : std::as_const(removals))
+        TRY(target.run(removal));
     return definitions;
 }
 
