@@ -15,7 +15,8 @@ AccountsNode::AccountsNode(NodeBase &node, Dependencies deps)
 
 std::vector<PeriodicJob> AccountsNode::jobs(NodeBase &)
 {
-    return {guardedJob(u"identity-conflicts"_s, 1h, [](Database &database) { return SyncStore(database).removeOldConflicts(); })};
+    return {guardedJob(u"identity-conflicts"_s, 1h,
+                       [](Database &database) { return SyncStore(database).removeOldConflicts(Jobs::batchRows); })};
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/storage/batchwrite.h"
+#include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -124,10 +125,10 @@ Result<std::optional<LinkedIdentity>> SyncStore::takeConflict(qint64 id)
     return identity;
 }
 
-Result<qint64> SyncStore::removeOldConflicts()
+Result<qint64> SyncStore::removeOldConflicts(qint64 limit)
 {
     constexpr qint64 retention = std::chrono::milliseconds(std::chrono::days(30)).count();
-    return m_database.execute(u"DELETE FROM identity_conflict WHERE created_at < SCANNOW - ?"_s, {retention});
+    return pruneRows(m_database, {u"identity_conflict"_s, u"created_at < SCANNOW - ?"_s, {retention}}, limit);
 }
 
 } // namespace mdash

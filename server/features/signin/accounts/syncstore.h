@@ -29,7 +29,7 @@ public:
     [[nodiscard]] Result<std::vector<IdentityConflict>> conflicts();
     /// Removes the conflict. Returns the link that would resolve it, or nothing if there is no such conflict.
     Result<std::optional<LinkedIdentity>> takeConflict(qint64 id);
-    Result<qint64> removeOldConflicts();
+    Result<qint64> removeOldConflicts(qint64 limit);
 
 private:
     /// The user's next request with a JWT or proxy headers is synchronised again.
