@@ -1,7 +1,6 @@
 #include "base/timestamp.h"
 
 #include <chrono>
-#include <cstdio>
 
 namespace mdash {
 
@@ -14,10 +13,18 @@ std::string formatTimestamp(qint64 millis)
     const sys_days day = floor<days>(time);
     const year_month_day date(day);
     const hh_mm_ss clock(time - day);
-    char text[40];
-    std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02dZ", static_cast<int>(date.year()),
-                  static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
-                  static_cast<int>(clock.minutes().count()), static_cast<int>(clock.seconds().count()));
+    std::string text;
+    text.reserve(24);
+    const auto append = [&text](qint64 number, std::size_t width, char separator) { // snprintf() takes a tenth of a list of alerts
+        const std::string digits = std::to_string(number);
+        text.append(width - std::min(width, digits.size()), '0').append(digits).push_back(separator);
+    };
+    append(static_cast<int>(date.year()), 4, '-');
+    append(static_cast<unsigned>(date.month()), 2, '-');
+    append(static_cast<unsigned>(date.day()), 2, 'T');
+    append(clock.hours().count(), 2, ':');
+    append(clock.minutes().count(), 2, ':');
+    append(clock.seconds().count(), 2, 'Z');
     return text;
 }
 
