@@ -52,13 +52,14 @@ export function NobodyNotified({ uid }: { uid: string }): JSX.Element | null {
   ) : null
 }
 
-/** The badge is the beginning of a sentence that starts with its words. */
+/** Each sentence states its verdict. If it starts with the usual words, they become a badge. */
 function Verdict({ told, sentence }: { told: boolean; sentence: string }): JSX.Element {
   const word = told ? t('alerting.notified') : t('alerting.notNotified')
+  if (!sentence.startsWith(word)) return <span class="soft">{sentence}</span>
   return (
     <>
       <span class={told ? 'badge ok' : 'badge'}>{word}</span>
-      <span class="soft">{sentence.startsWith(word) ? sentence.slice(word.length) : ` ${sentence}`}</span>
+      <span class="soft">{sentence.slice(word.length)}</span>
     </>
   )
 }
