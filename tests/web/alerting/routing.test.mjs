@@ -126,3 +126,17 @@ it('creates a named tree, chooses it for a rule, and exports that rule', async (
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: /JSON/ }).click()])
   assert.deepEqual(JSON.parse(await readFile(await download.path())).groups[0].rules[0].notification_settings, { policy: 'payments' })
 })
+
+it('lets the browser find a policy far down a long list, and builds it when it is shown', async () => {
+  const path = 'api/alertmanager/grafana/config/api/v1/alerts'
+  const config = await api(path)
+  const { route } = config.alertmanager_config
+  route.routes = Array.from({ length: 200 }, (_, at) => ({ receiver: route.receiver, object_matchers: [['team', '=', `t${at}`]] }))
+  await api(path, config)
+  await page.goto(`${node.url}/alerting/routes`)
+  const last = page.locator('.alert-tree li li').filter({ hasText: 't199' })
+  await last.waitFor()
+  assert.equal(await last.getByRole('button').count(), 0)
+  await last.evaluate((element) => element.scrollIntoView())
+  await last.getByRole('button', { name: 'Edit' }).waitFor()
+})

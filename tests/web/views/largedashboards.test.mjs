@@ -63,6 +63,11 @@ describe('a dashboard of 100 panels', () => {
     assert.deepEqual([...new Set(drawings)], [1])
   })
 
+  it('builds only the title of a panel far below', async () => {
+    assert.equal(await panels().last().textContent(), 'Chart 100')
+    assert.equal(await panels().last().getByRole('button').count(), 0)
+  })
+
   it('skips the content of off-screen panels, but not their titles', async () => {
     await panels().last().scrollIntoViewIfNeeded()
     await drawn(99)

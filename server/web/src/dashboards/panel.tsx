@@ -62,6 +62,11 @@ function AskingLine({ cell }: { cell: PanelCell }): JSX.Element | null {
   return cell.asking.value && cell.view.value && !cell.view.value.streams ? <span class="asking" aria-hidden="true" /> : null
 }
 
+function heading(cell: PanelCell): JSX.Element {
+  const title = titleOf(cell)
+  return <h2 id={titleId(cell)} data-panel-title class={title ? 'clip' : 'visually-hidden'} title={title}>{title || typeWords(cell.placed.value.type)}</h2>
+}
+
 function Head({ cell, late, tabular, onTabular }: { cell: PanelCell; late: boolean; tabular: boolean; onTabular: () => void }): JSX.Element {
   const view = cell.view.value
   const { session, alerts } = useDashboard()
@@ -69,7 +74,7 @@ function Head({ cell, late, tabular, onTabular }: { cell: PanelCell; late: boole
   const isInterrupted = Boolean(view?.streams) && session.areStreamsInterrupted.value
   return (
     <div class={`p-head${title ? '' : ' bare'}`}>
-      <h2 id={titleId(cell)} data-panel-title class={title ? 'clip' : 'visually-hidden'} title={title}>{title || typeWords(cell.placed.value.type)}</h2>
+      {heading(cell)}
       {alerts.badgeOf.value(cell)}
       {view?.timeInfo && <span class="unit">{view.timeInfo}</span>}
       {view?.description && <HeadDescription view={view} />}
@@ -114,6 +119,9 @@ function Content({ cell, tabular }: { cell: PanelCell; tabular: boolean }): JSX.
 
 const errorText = (view: PanelView | null): string | undefined => (view?.state === 'unsupported' ? unsupportedText(view) : view?.state === 'error' ? view.error?.message || t('panel.failed') : undefined)
 
+/** Panels that begin further down, in grid rows, have only their title until they come near the window and are asked for. */
+const ROWS_BUILT_AT_ONCE = 100
+
 /** One panel: title, state, drawing. Its attributes say to assistive software and to checks what it shows. */
 export function Panel({ cell, alone = false }: { cell: PanelCell; alone?: boolean }): JSX.Element {
   const { session, pointed } = useDashboard()
@@ -132,16 +140,18 @@ export function Panel({ cell, alone = false }: { cell: PanelCell; alone?: boolea
   }, [])
   useEffect(() => { if (section.current?.matches(':hover')) pointed.value = cell.key }, [cell.key])
   const { x, y, w, h } = placed.value
+  const isBuilt = useRef(false)
+  isBuilt.current ||= y < ROWS_BUILT_AT_ONCE || view !== null || cell.asking.value
   return (
     <section
-      ref={section} role="group" class={`panel${placed.value.transparent ? ' transparent' : ''}${late ? ' late' : ''}${cell.outdated.value ? ' outdated' : ''}${alone ? ' alone' : ''}`} style={alone ? {} : { '--x': x, '--y': y, '--w': w, '--h': h }}
+      ref={section} role="group" class={`panel${placed.value.transparent ? ' transparent' : ''}${late ? ' late' : ''}${cell.outdated.value ? ' outdated' : ''}${alone ? ' alone' : ''}${isBuilt.current ? '' : ' far'}`} style={alone ? {} : { '--x': x, '--y': y, '--w': w, '--h': h }}
       data-panel-id={placed.value.id} data-repeat-index={placed.value.repeatIndex} data-panel-type={view?.type ?? placed.value.type} data-state={state} data-key={cell.key}
       data-series={state === 'done' && view?.count !== undefined ? view.count : undefined} data-error={errorText(view)} aria-labelledby={titleId(cell)}
       aria-busy={state === 'loading' || cell.outdated.value ? 'true' : undefined} hidden={!alone && isRuledOut(cell)}
       onPointerEnter={() => { pointed.value = cell.key }} onPointerLeave={() => { if (pointed.peek() === cell.key) pointed.value = null }}
     >
-      <Head cell={cell} late={late} tabular={tabular} onTabular={() => setTabular(!tabular)} />
-      <div class={`p-body kind-${view?.type ?? 'none'}`}><SelectionContext.Provider value={cell.selection}><Content cell={cell} tabular={tabular} /></SelectionContext.Provider></div>
+      {isBuilt.current ? <Head cell={cell} late={late} tabular={tabular} onTabular={() => setTabular(!tabular)} /> : <div class="p-head">{heading(cell)}</div>}
+      {isBuilt.current && <div class={`p-body kind-${view?.type ?? 'none'}`}><SelectionContext.Provider value={cell.selection}><Content cell={cell} tabular={tabular} /></SelectionContext.Provider></div>}
     </section>
   )
 }

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Policy, Routing, RouteMatch } from '../../../api/alertrouting'
 import { t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
@@ -35,7 +36,33 @@ export const PolicyTree = (extras: Extras): JSX.Element => (
   </ul>
 )
 
-function PolicyNode({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
+const SIBLINGS_BUILT_AT_ONCE = 30
+
+const linesOf = (policy: Policy): string[] => [
+  [...(policy.object_matchers ?? []).map((one) => matcherText(matcherOf(one))), policy.receiver].join(' '),
+  ...(policy.routes ?? []).flatMap(linesOf),
+]
+
+/** Far down a long list, a branch is only text for the browser's search, until it comes into the window. */
+function PolicyNode(props: Extras & { branch: Branch }): JSX.Element {
+  const { policy, path } = props.branch
+  const [isBuilt, setBuilt] = useState((path.at(-1) ?? 0) < SIBLINGS_BUILT_AT_ONCE)
+  const outline = useRef<HTMLLIElement>(null)
+  useEffect(() => {
+    if (!outline.current) return undefined
+    const observer = new IntersectionObserver((entries) => entries.some((one) => one.isIntersecting) && setBuilt(true))
+    observer.observe(outline.current)
+    return () => observer.disconnect()
+  }, [isBuilt])
+  if (isBuilt) return <BuiltPolicy {...props} />
+  return (
+    <li ref={outline} class="alert-outline">
+      {linesOf(policy).join('\n')}
+    </li>
+  )
+}
+
+function BuiltPolicy({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
   const { policy, path } = branch
   const { routes = [], object_matchers: matchers = [] } = policy
   const inherited = inheritedSettings(policy, branch.inherited)
