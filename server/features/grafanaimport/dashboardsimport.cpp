@@ -26,11 +26,9 @@ Result<void> pauseRulesOfPanels(Database &database, Transaction &transaction, co
     AlertRulesStore store(database);
     const auto change = TRY(store.nextChange(transaction, caller.orgId));
     auto rules = TRY(store.list(caller.orgId, {.dashboardUid = dashboardUid, .isOfPanel = true}));
-    for (AlertRule &rule : rules) {
+    for (AlertRule &rule : rules)
         rule.isPaused = true;
-        TRY(store.update(rule, change, caller.login));
-    }
-    return {};
+    return store.updateEach(rules, change, caller.login);
 }
 
 /// A dashboard as it is saved and compared.

@@ -77,9 +77,18 @@ bool AuditScope::isOpen()
 
 Result<void> noteAffectedObject(Database &database, const char *kind, ObjectChange change, const QString &key, const QString &name)
 {
+    const NamedObject object{key, name};
+    return noteAffectedObjects(database, kind, change, {&object, 1});
+}
+
+Result<void> noteAffectedObjects(Database &database, const char *kind, ObjectChange change, std::span<const NamedObject> objects)
+{
     if (!AuditScope::isOpen())
         return {};
-    return insertRows(database, u"audit_object"_s, {affectedRowOf(kind, change, key, name)});
+    std::vector<ColumnValues> rows;
+    for (const NamedObject &object : objects)
+        rows.push_back(affectedRowOf(kind, change, object.key, object.name));
+    return insertRows(database, u"audit_object"_s, rows);
 }
 
 Result<void> noteAffected(Database &database, const char *kind, ObjectChange change, const QString &condition, const SqlValues &values)
@@ -96,6 +105,14 @@ Result<void> noteAffected(Database &database, const char *kind, ObjectChange cha
     const auto rows =
         TRY(database.select(u"SELECT %1, %2 FROM %3 WHERE "_s.arg(keyColumn, place->name, place->table) + condition, values, read));
     return insertRows(database, u"audit_object"_s, rows);
+}
+
+Result<void> noteAffected(Database &database, const char *kind, ObjectChange change, const QString &condition, const SqlValues &leading,
+                          const SqlValues &keys)
+{
+    return forKeyBatches(leading, keys, [&](const QString &list, const SqlValues &values) {
+        return noteAffected(database, kind, change, condition.arg(list), values);
+    });
 }
 
 QString fittedToColumn(const QString &text, qsizetype length)

@@ -40,8 +40,16 @@ enum class ObjectChange { Created, Changed, Deleted, Restored };
 /// Lets the audit log find the current write by an object that the request may not name. Call it in the transaction of the change, so that
 /// both are committed or neither is.
 Result<void> noteAffectedObject(Database &database, const char *kind, ObjectChange change, const QString &key, const QString &name);
+struct NamedObject
+{
+    QString key, name;
+};
+Result<void> noteAffectedObjects(Database &database, const char *kind, ObjectChange change, std::span<const NamedObject> objects);
 /// The same for each row that meets @p condition in the table of @p kind. Call it before deleting them.
 Result<void> noteAffected(Database &database, const char *kind, ObjectChange change, const QString &condition, const SqlValues &values);
+/// As above. `%1` in @p condition is the list of @p keys, as in selectByKeys().
+Result<void> noteAffected(Database &database, const char *kind, ObjectChange change, const QString &condition, const SqlValues &leading,
+                          const SqlValues &keys);
 
 /// Client input must never prevent a write from being recorded.
 [[nodiscard]] QString fittedToColumn(const QString &text, qsizetype length);

@@ -61,6 +61,21 @@ inline Result<void> insertRows(Database &database, const QString &table, const s
     return writeRows(database, valuesOfRows(rows), [&](const Dialect &, qsizetype count) { return rows.front().insertInto(table, count); });
 }
 
+/// Lets @p insert, an INSERT with VALUES, set a `{serial}` column.
+[[nodiscard]] inline QString withOwnIds(QString insert)
+{
+    return insert.insert(insert.indexOf(QLatin1StringView(" VALUES ")), QLatin1StringView(" {ownid}"));
+}
+
+template<class Range, class Key = std::identity>
+[[nodiscard]] SqlValues keysOf(const Range &range, Key key = {})
+{
+    SqlValues keys;
+    for (const auto &each : range)
+        keys.emplace_back(std::invoke(key, each));
+    return keys;
+}
+
 /// Calls @p use with lists such as `(?,?)` and their values, which together cover @p keys. @p leading comes first in the values.
 inline Result<void> forKeyBatches(const SqlValues &leading, std::span<const SqlValue> keys,
                                   const std::function<Result<void>(const QString &list, const SqlValues &values)> &use)
@@ -83,6 +98,13 @@ inline Result<void> selectByKeys(Database &database, const QString &sql, const S
 {
     return forKeyBatches(leading, keys,
                          [&](const QString &list, const SqlValues &values) { return database.forEach(sql.arg(list), values, read); });
+}
+
+/// As selectByKeys(), for a COUNT.
+inline Result<qint64> countByKeys(Database &database, const QString &sql, const SqlValues &leading, const SqlValues &keys)
+{
+    qint64 count = 0;
+    return selectByKeys(database, sql, leading, keys, [&](const Row &row) { count += row.integer(0); }).map([&] { return count; });
 }
 
 /// As selectByKeys(), for an UPDATE or DELETE. In a transaction, it is deferred.

@@ -19,10 +19,10 @@ QString selectListOf(std::span<const SelectedColumn> columns, QStringView table)
     return list;
 }
 
-ColumnValues ColumnValues::with(std::initializer_list<Entry> more) const
+ColumnValues ColumnValues::with(const ColumnValues &more) const
 {
     ColumnValues all = *this;
-    all.m_entries.insert(all.m_entries.end(), more);
+    all.m_entries.insert(all.m_entries.end(), more.m_entries.begin(), more.m_entries.end());
     return all;
 }
 

@@ -101,7 +101,7 @@ public:
 
     ColumnValues(std::initializer_list<Entry> entries) : m_entries(entries) {}
     /// These columns, followed by @p more.
-    [[nodiscard]] ColumnValues with(std::initializer_list<Entry> more) const;
+    [[nodiscard]] ColumnValues with(const ColumnValues &more) const;
 
     [[nodiscard]] QString insertInto(const QString &table, qsizetype rows = 1) const;
     /// An INSERT of @p rows rows with these columns, none of which may be an expression.

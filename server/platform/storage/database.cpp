@@ -26,9 +26,10 @@ constexpr int maxLockAttempts = 3; // together, they outlast the locks of a froz
 
 /// Of a table without statistics PostgreSQL takes any index that begins with the organisation, reads all its rows for each one that is
 /// asked for, and keeps that plan. Autovacuum ends this only a minute later: too late for a first import.
-bool hasDoubledYoungTable(qint64 newId)
+bool hasDoubledYoungTable(qint64 lastId, qint64 newRows)
 {
-    return newId >= 64 && newId <= 8'192 && std::has_single_bit(static_cast<quint64>(newId));
+    const auto doubled = static_cast<qint64>(std::bit_floor(static_cast<quint64>(std::clamp<qint64>(lastId, 0, 8'192))));
+    return doubled >= 64 && doubled > lastId - newRows;
 }
 
 } // namespace
@@ -77,10 +78,18 @@ Result<qint64> Database::insert(const QString &sql, const SqlValues &values)
                 return fail(ErrorCode::Internal, u"the database returned no id for a new row"_s);
             return running.statement().integer(0);
         });
-    if (!id || d->options.kind != DatabaseKind::Postgres || !hasDoubledYoungTable(*id))
+    if (!id || d->options.kind != DatabaseKind::Postgres || !hasDoubledYoungTable(*id, 1))
         return id;
     const auto analysed = run(u"ANALYZE (SKIP_LOCKED) "_s + sql.section(u' ', 2, 2)); // INSERT INTO name …
     return analysed || !d->inTransaction ? id : tl::unexpected(analysed.error());
+}
+
+Result<void> Database::noteGrowth(const QString &table, qint64 rows)
+{
+    if (d->options.kind != DatabaseKind::Postgres || rows == 0)
+        return {};
+    const auto lastId = TRY(selectOne(u"SELECT MAX(id) FROM "_s + table, {}, [](const Row &row) { return row.integer(0); }));
+    return hasDoubledYoungTable(lastId.value_or(0), rows) ? run(u"ANALYZE (SKIP_LOCKED) "_s + table) : Result<void>();
 }
 
 Result<void> Database::writeUnlessLocked(const QString &table, const std::function<Result<void>()> &write)

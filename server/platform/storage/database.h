@@ -50,6 +50,8 @@ public:
     Result<void> run(const QString &sql);
     /// Runs INSERT into a table with an `id {serial}` column; answers the new id.
     Result<qint64> insert(const QString &sql, const SqlValues &values = {});
+    /// Call after adding so many @p rows to such a table without insert(), so that PostgreSQL plans for its new size.
+    Result<void> noteGrowth(const QString &table, qint64 rows);
     /// A write of a transaction that may wait for the next statement and share its exchange. That one, or the commit, then fails in its
     /// place.
     Result<void> defer(const QString &sql, SqlValues values);

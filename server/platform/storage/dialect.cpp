@@ -120,12 +120,16 @@ QString Dialect::insert(const QString &table, const QStringList &columns, qsizet
 
 QString Dialect::upsert(const QString &table, const QStringList &keys, const QStringList &values, qsizetype rows) const
 {
+    return insert(table, keys + values, rows) + onConflict(keys, values);
+}
+
+QString Dialect::onConflict(const QStringList &keys, const QStringList &values) const
+{
     QStringList changes;
     for (const QString &column : values)
         changes += m_kind == DatabaseKind::Mysql ? u"%1 = VALUES(%1)"_s.arg(column) : u"%1 = excluded.%1"_s.arg(column);
-    const QString onConflict = m_kind == DatabaseKind::Mysql ? u" ON DUPLICATE KEY UPDATE "_s
-                                                             : u" ON CONFLICT (%1) DO UPDATE SET "_s.arg(joined(keys));
-    return insert(table, keys + values, rows) + onConflict + joined(changes);
+    return (m_kind == DatabaseKind::Mysql ? u" ON DUPLICATE KEY UPDATE "_s : u" ON CONFLICT (%1) DO UPDATE SET "_s.arg(joined(keys))) +
+           joined(changes);
 }
 
 QString Dialect::insertIfAbsent(const QString &table, const QStringList &keys, const QStringList &values, qsizetype rows) const

@@ -29,6 +29,8 @@ public:
     [[nodiscard]] QString insert(const QString &table, const QStringList &columns, qsizetype rows = 1) const;
     /// INSERT that changes the row instead if @p keys (a unique index) are taken. Parameters: keys, then values.
     [[nodiscard]] QString upsert(const QString &table, const QStringList &keys, const QStringList &values, qsizetype rows = 1) const;
+    /// The end of that statement, for an INSERT that has further columns.
+    [[nodiscard]] QString onConflict(const QStringList &keys, const QStringList &values) const;
     /// INSERT that does nothing if a unique index is in its way. Parameters: keys, then values. To learn whether the row is
     /// new call Database::insertIfAbsent(): MySQL counts one row in both cases.
     [[nodiscard]] QString insertIfAbsent(const QString &table, const QStringList &keys, const QStringList &values,

@@ -1,5 +1,6 @@
 #include "platform/storage/eventstore.h"
 
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/database.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/pruning.h"
@@ -46,19 +47,25 @@ Result<qint64> writeEvents(Database &database, const std::vector<ClusterEvent> &
     if (const auto lengths = checkLengths(events); !lengths)
         return tl::unexpected(lengths.error());
     auto later = static_cast<qint64>(events.size());
-    auto done = database.defer(u"UPDATE cluster_event_seq SET last_id = last_id + ? WHERE one = 1"_s, {later});
+    TRY(database.defer(u"UPDATE cluster_event_seq SET last_id = last_id + ? WHERE one = 1"_s, {later}));
+    std::vector<ColumnValues> rows;
+    rows.reserve(events.size());
     for (const ClusterEvent &event : events) {
-        done = done.and_then([&] {
-            return database.defer(u"INSERT INTO cluster_event (id, nonce, topic, payload, origin, created_at)"
-                                  " VALUES ((SELECT last_id - ? FROM cluster_event_seq WHERE one = 1), ?, ?, ?, ?, DBNOW)"_s,
-                                  {--later, newNonce(), event.topic, event.payload, origin});
+        rows.push_back({
+            {"id", SqlExpression("(SELECT last_id - ? FROM cluster_event_seq WHERE one = 1)"), --later},
+            {"nonce", newNonce()},
+            {"topic", event.topic},
+            {"payload", event.payload},
+            {"origin", origin},
+            {"created_at", SqlExpression("DBNOW")},
         });
     }
+    TRY(insertRows(database, u"cluster_event"_s, rows));
     const QString last = database.dialect().hasNotify()
                              ? u"SELECT last_id, pg_notify('md', CAST(last_id AS TEXT)) FROM cluster_event_seq WHERE one = 1"_s
                              : u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s;
     qint64 id = 0;
-    return done.and_then([&] { return database.forEach(last, {}, [&](const Row &row) { id = row.integer(0); }); }).map([&] { return id; });
+    return database.forEach(last, {}, [&](const Row &row) { id = row.integer(0); }).map([&] { return id; });
 }
 
 Result<qint64> newestEventId(Database &database)

@@ -36,8 +36,10 @@ def test_folders_with_equal_titles_stay_apart_in_the_trash_and_in_an_export(make
     source, target = (make_node(**{SETTING: "true"}).start().api() for _ in range(2))
     for uid in "ab":
         assert add_folder(source, uid) == save(source, uid + "1", folderUid=uid) == save(source, uid + "2", folderUid=uid) == 200
+    assert add_folder(source, "c", parentUid="b") == add_folder(source, "d", parentUid="b") == 200
     deleted = source("DELETE", "/api/folders/b").json()["id"]
     assert source("POST", f"/api/trash/folders/{deleted}/restore", json={}).ok
+    assert found(source, "Team") == {"a": "", "b": "", "c": "b", "d": "b"}
 
     for _ in range(2):
         assert target("POST", "/api/content/import", json=source("GET", "/api/content/export").json()).ok

@@ -1,4 +1,5 @@
 """Deleting a folder or dashboard is reversible, and restoring it never gives more users access."""
+import random
 import uuid
 
 import pytest
@@ -141,6 +142,37 @@ def test_a_folder_is_restored_with_its_contents_but_without_users_who_left(node,
     for path in (f"/api/dashboards/uid/d-{uid}", f"/api/library-elements/{uid}", f"/api/alerting/rules/{uid}"):
         staying("GET", path)
     viewer("GET", f"/api/dashboards/uid/d-{uid}", status=403)
+
+
+def test_a_tree_that_exceeds_a_batch_comes_back_as_it_was(admin, editor, uid):
+    chance, folders = random.Random(1), [uid]
+    team = admin("POST", "/api/teams", {"name": uid})["teamId"]
+    folder(admin, uid, [{"role": "Editor", "permission": 2}, {"teamId": team, "permission": 1}])
+    for n in range(12):
+        grants = [{"role": "Viewer", "permission": 1}] if n % 5 == 4 else None
+        folder(admin, f"f{n}-{uid}", grants, parentUid=chance.choice(folders))
+        folders.append(f"f{n}-{uid}")
+    for n in range(140):
+        save(admin, f"d{n}-{uid}", chance.choice(folders), tags=[f"t{n % 3}"])
+        if n % 20 == 0:
+            admin("POST", f"/api/dashboards/uid/d{n}-{uid}/permissions", {"items": [{"teamId": team, "permission": 2}]})
+            admin("POST", f"/api/dashboards/uid/d{n}-{uid}/public-dashboards", {"isEnabled": True})
+            admin("POST", RULES, threshold_rule(f"r{n}-{uid}", folderUID=chance.choice(folders), isPaused=True), 201)
+
+    def state():
+        export = admin("GET", "/api/content/export", folderUid=uid)
+        return [*(sorted(export[kind], key=lambda each: each["uid"]) for kind in ("folders", "dashboards")),
+                admin("GET", "/api/search", folderUIDs=",".join(folders)), admin("GET", f"/api/folders/{uid}/counts"),
+                admin("GET", "/api/dashboards/public-dashboards")]
+    before = state()
+    assert [len(each) for each in before[:2]] == [13, 140]
+    for _ in range(2):
+        editor("DELETE", f"/api/folders/{uid}", forceDeleteRules="true")
+        assert admin("GET", "/api/search", query=uid) == []
+        assert restore(editor, uid)["warnings"] == []
+        assert state() == before
+    versions = admin("GET", f"/api/ruler/grafana/api/v1/rule/r0-{uid}/versions")
+    assert [each["grafana_alert"]["version"] for each in versions] == [3, 2, 1]
 
 
 def test_losing_its_folder_does_not_expose_a_dashboard(admin, editor, viewer, uid):

@@ -192,9 +192,9 @@ private Q_SLOTS:
         QCOMPARE(*permissions.rightOn(editor, folder), Right::Admin);
         QVERIFY(permissions.grantCreator(editor, board)); // inherits it
         QVERIFY(!*permissions.hasOwnGrants(fixture.orgId, board));
-        QVERIFY(permissions.suspend(fixture.orgId, folder));
+        QVERIFY(permissions.suspend(fixture.orgId, {&folder, 1}));
         QCOMPARE(*permissions.rightOn(editor, folder), Right::Edit);
-        QVERIFY(permissions.resume(fixture.orgId, folder));
+        QVERIFY(permissions.resume(fixture.orgId, {&folder, 1}));
         QCOMPARE(*permissions.rightOn(editor, folder), Right::Admin);
     }
 

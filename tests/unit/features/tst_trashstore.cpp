@@ -19,8 +19,8 @@ class tst_TrashStore : public QObject
         const DashboardId id = dashboards.insert(org, {.uid = uid, .title = uid}, seq).value();
         QVERIFY(dashboards.insertVersion({.dashboardId = id, .version = 1}, R"({"title":"kept"})"));
         QVERIFY(database.execute(u"INSERT INTO star (user_id, org_id, dashboard_id, created_at) VALUES (1, ?, ?, 0)"_s, {org, id}));
-        QVERIFY(TrashStore(database).add({org, seq, {}}, ContentKind::Dashboard, id.value, uid, {}));
-        QVERIFY(dashboards.remove(org, id));
+        QVERIFY(TrashStore(database).add({org, seq, {}}, ContentKind::Dashboard, {{id.value, {}}}));
+        QVERIFY(dashboards.remove(org, {id}));
     }
 
 private Q_SLOTS:
@@ -53,9 +53,9 @@ private Q_SLOTS:
         TrashStore trash(database);
         const TrashItem item = trash.list(fixture.orgId, {}).value().at(0);
         QVERIFY(!item.folderId && item.roles.of(OrgRole::Editor) == Right::None);
-        QVERIFY(trash.restore(fixture.orgId, item, {}, 2).value());
+        QVERIFY(trash.restore(fixture.orgId, {&item, 1}, 2).value().empty());
         QCOMPARE(DashboardsStore(database).data(DashboardId{item.id}, 1).value().value_or(""), R"({"title":"kept"})");
-        QCOMPARE(trash.restore(fixture.orgId, item, {}, 3).error().code, ErrorCode::NotFound);
+        QCOMPARE(trash.restore(fixture.orgId, {&item, 1}, 3).error().code, ErrorCode::NotFound);
     }
 };
 

@@ -254,13 +254,10 @@ Result<void> AlertRuleFiles::applyReferences(OrgId orgId, const std::vector<Prov
     if (stored.empty() && deleted.empty())
         return {};
     const qint64 change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
-    for (AlertRule &rule : stored) {
+    for (AlertRule &rule : stored)
         rule.otherSettings = withMembersOfObject(rule.otherSettings, routesOf(wanted[rule.uid]));
-        TRY(m_store.update(rule, change, {}));
-    }
-    for (const AlertRule &rule : deleted)
-        TRY(m_store.remove(orgId, rule.uid));
-    return {};
+    TRY(m_store.updateEach(stored, change, {}));
+    return m_store.remove(orgId, uidsOfRules(deleted));
 }
 
 /// Remembers the folders of provisioned rules for which none is recorded.

@@ -110,13 +110,14 @@ Result<qint64> LegacyAlertsService::pauseAll(const Principal &caller, bool isPau
         for (const OrgId orgId : organisations) {
             const auto change = TRY(m_store.nextChange(transaction, orgId));
             auto rules = TRY(m_store.list(orgId, {.isOfPanel = true}));
-            for (AlertRule &rule : rules) {
+            std::erase_if(rules, [&](const AlertRule &rule) {
                 const bool isProvisioned = !rule.provenance.isEmpty() && rule.provenance != dashboardProvenance;
-                if (isProvisioned || std::exchange(rule.isPaused, isPaused) == isPaused)
-                    continue;
-                TRY(m_store.update(rule, change, caller.login));
-                ++changed;
-            }
+                return isProvisioned || rule.isPaused == isPaused;
+            });
+            for (AlertRule &rule : rules)
+                rule.isPaused = isPaused;
+            TRY(m_store.updateEach(rules, change, caller.login));
+            changed += std::ssize(rules);
         }
         return changed;
     });

@@ -93,15 +93,14 @@ Result<QString> PanelAlertRules::put(const Pass &pass, const PanelModel &panel, 
     }
     if (!previous)
         return m_rules.insert(rule, pass.change, pass.by).map([&](qint64) { return uid; });
-    return isSameDefinition(rule, *previous) ? Result<QString>(uid)
-                                             : m_rules.update(rule, pass.change, pass.by).map([&](bool) { return uid; });
+    return isSameDefinition(rule, *previous) ? Result<QString>(uid) : m_rules.update(rule, pass.change, pass.by).map([&] { return uid; });
 }
 
 Result<void> PanelAlertRules::removeRules(const Pass &pass, const std::map<qint64, QString> &uids)
 {
     for (const auto &[panelId, uid] : uids) {
         const std::optional<AlertRule> rule = TRY(m_rules.find(pass.orgId, uid));
-        TRY(rule && rule->provenance == dashboardProvenance ? m_rules.remove(pass.orgId, rule->uid, pass.by) : Result<bool>(false));
+        TRY(rule && rule->provenance == dashboardProvenance ? m_rules.remove(pass.orgId, {uid}, pass.by) : Result<void>());
     }
     return {};
 }
@@ -150,7 +149,7 @@ Result<void> PanelAlertRules::reroute(OrgId orgId, const NotificationDocument &d
             continue;
         AlertRule rule = previous;
         routeToChannels(rule, block->root(), channels);
-        TRY(isSameDefinition(rule, previous) ? Result<bool>(false) : m_rules.update(rule, change, by));
+        TRY(isSameDefinition(rule, previous) ? Result<void>() : m_rules.update(rule, change, by));
     }
     return {};
 }

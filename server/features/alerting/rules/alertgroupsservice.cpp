@@ -50,16 +50,25 @@ Result<AlertRuleGroup> AlertGroupsService::find(const Principal &caller, const Q
     return std::move(found.front());
 }
 
-/// The current rule with that UID, taken from @p left or from another group, which it then leaves.
-Result<std::optional<AlertRule>> AlertGroupsService::loadPrevious(const Principal &caller, std::map<QString, AlertRule> &left,
-                                                                  const QString &uid)
+/// The rules @p present in the group, and those that it takes from other groups, by UID.
+Result<std::map<QString, AlertRule>> AlertGroupsService::previousRules(const Principal &caller, const AlertRuleGroup &wanted,
+                                                                       const std::vector<AlertRule> &present)
 {
-    if (auto known = left.extract(uid))
-        return std::optional(std::move(known.mapped()));
-    auto elsewhere = uid.isEmpty() ? Result<std::optional<AlertRule>>(std::nullopt) : m_store.find(caller.orgId, uid);
-    if (!elsewhere || !*elsewhere)
-        return elsewhere;
-    return m_folders.require(caller, **elsewhere, Right::Edit).map([&] { return *std::move(elsewhere); });
+    std::map<QString, AlertRule> previous;
+    for (const AlertRule &rule : present)
+        previous.emplace(rule.uid, rule);
+    QStringList others = uidsOfRules(wanted.rules);
+    others.removeIf([&](const QString &uid) { return uid.isEmpty() || previous.contains(uid); });
+    const auto elsewhere = TRY(m_store.findEach(caller.orgId, others));
+    std::vector<const AlertRule *> moved;
+    for (const AlertRule &rule : elsewhere)
+        moved.push_back(&previous.emplace(rule.uid, rule).first->second);
+    const std::vector<Right> rights = TRY(moved.empty() ? std::vector<Right>() : m_folders.permissionsOn(caller, moved));
+    for (std::size_t i = 0; i < moved.size(); ++i) {
+        if (rights[i] < Right::Edit)
+            TRY(m_folders.require(caller, *moved[i], Right::Edit)); // for its error
+    }
+    return previous;
 }
 
 /// Call after taking the next change number.
@@ -67,9 +76,7 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
                                                             UnknownUids unknown)
 {
     const auto present = TRY(m_store.list(caller.orgId, {.folderUid = wanted.folderUid, .group = wanted.name}));
-    std::map<QString, AlertRule> left;
-    for (const AlertRule &rule : present)
-        left.emplace(rule.uid, rule);
+    auto left = TRY(previousRules(caller, wanted, present));
     Plan plan;
     int position = 0;
     for (AlertRule rule : wanted.rules) {
@@ -78,8 +85,9 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
         rule.interval = wanted.interval;
         rule.groupIndex = ++position;
         rule.provenance = provenanceOf(changedBy);
-        const auto previous = TRY(loadPrevious(caller, left, rule.uid));
-        TRY(checkRuleExpressions(rule, previous ? &*previous : nullptr));
+        const auto taken = left.extract(rule.uid);
+        const AlertRule *previous = taken ? &taken.mapped() : nullptr;
+        TRY(checkRuleExpressions(rule, previous));
         if (!previous) {
             if (!rule.uid.isEmpty() && unknown == UnknownUids::Reject)
                 return alertRuleNotFound(rule.uid);
@@ -110,15 +118,11 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
     return plan;
 }
 
-Result<void> AlertGroupsService::execute(const Plan &plan, qint64 change, const QString &by)
+Result<void> AlertGroupsService::execute(const Principal &caller, const Plan &plan, qint64 change)
 {
-    for (const AlertRule &rule : plan.deleted)
-        TRY(m_store.remove(rule.orgId, rule.uid, by));
-    for (const AlertRule &rule : plan.updated)
-        TRY(m_store.update(rule, change, by));
-    for (const AlertRule &rule : plan.created)
-        TRY(m_store.insert(rule, change, by));
-    return {};
+    TRY(m_store.remove(caller.orgId, uidsOfRules(plan.deleted), caller.login));
+    TRY(m_store.updateEach(plan.updated, change, caller.login));
+    return m_store.insertEach(plan.created, change, caller.login);
 }
 
 Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy changedBy,
@@ -148,7 +152,7 @@ Result<AlertGroupChange> AlertGroupsService::replaceAll(const Principal &caller,
                 TRY(m_quotas.requireRoom(caller, u"alert_rule"_s));
             TRY(m_receivers.check(caller.orgId, plan.created));
             TRY(m_receivers.check(caller.orgId, plan.rerouted));
-            TRY(execute(plan, change, caller.login));
+            TRY(execute(caller, plan, change));
             all.created += uidsOfRules(plan.created);
             all.updated += uidsOfRules(plan.updated);
             all.deleted += uidsOfRules(plan.deleted);
@@ -159,6 +163,8 @@ Result<AlertGroupChange> AlertGroupsService::replaceAll(const Principal &caller,
 
 Result<void> AlertGroupsService::checkAlone(const Principal &caller, const AlertRule &rule)
 {
+    if (checkRuleExpressions(rule, nullptr))
+        return {};
     const QString emptyGroup = u"\u0001"_s; // no real name starts with a control character
     const auto plan = planOf(caller, {rule.folderUid, {}, emptyGroup, rule.interval, {rule}}, ChangedBy::File, UnknownUids::Create);
     return plan || plan.error().code != ErrorCode::InvalidInput ? Result<void>() : tl::unexpected(plan.error());
@@ -172,12 +178,14 @@ Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString
         auto rules = TRY(m_store.list(caller.orgId, {.folderUid = folderUid, .group = name}));
         if (changedBy == ChangedBy::Converter)
             std::erase_if(rules, [](const AlertRule &rule) { return rule.provenance != convertedProvenance; });
+        QStringList uids;
         for (const AlertRule &rule : rules) {
             if (name.isEmpty() && rule.provenance == dashboardProvenance)
                 continue;
             TRY(checkProvenance(rule.provenance, changedBy, nameOfRule(rule)));
-            TRY(m_store.remove(caller.orgId, rule.uid, caller.login));
+            uids.append(rule.uid);
         }
+        TRY(m_store.remove(caller.orgId, uids, caller.login));
         return static_cast<qint64>(rules.size());
     });
 }

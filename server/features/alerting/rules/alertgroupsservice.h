@@ -49,8 +49,9 @@ public:
 private:
     struct Plan;
     Result<Plan> planOf(const Principal &caller, const AlertRuleGroup &wanted, ChangedBy changedBy, UnknownUids unknown);
-    Result<std::optional<AlertRule>> loadPrevious(const Principal &caller, std::map<QString, AlertRule> &left, const QString &uid);
-    Result<void> execute(const Plan &plan, qint64 change, const QString &by);
+    Result<std::map<QString, AlertRule>> previousRules(const Principal &caller, const AlertRuleGroup &wanted,
+                                                       const std::vector<AlertRule> &present);
+    Result<void> execute(const Principal &caller, const Plan &plan, qint64 change);
 
     Database &m_database;
     AlertRulesStore &m_store;

@@ -11,11 +11,11 @@ class AlertRuleFolders final : public FolderContents
 public:
     explicit AlertRuleFolders(AlertRulesStore &store) : m_store(store) {}
 
-    [[nodiscard]] Result<qint64> count(OrgId orgId, const QString &folderUid) override
+    [[nodiscard]] Result<qint64> count(OrgId orgId, const SqlValues &folderUids) override
     {
-        return m_store.countIn(orgId, folderUid, AlertRulesStore::Counted::WithoutDashboardAlerts);
+        return m_store.countIn(orgId, folderUids, AlertRulesStore::Counted::WithoutDashboardAlerts);
     }
-    Result<void> remove(Transaction &transaction, OrgId orgId, const QString &folderUid, const QString &by) override;
+    Result<void> remove(Transaction &transaction, OrgId orgId, const SqlValues &folderUids, const QString &by) override;
     Result<void> rename(Transaction &transaction, OrgId orgId, const QString &previousUid, const QString &uid) override;
 
 private:

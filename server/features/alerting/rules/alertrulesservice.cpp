@@ -89,17 +89,15 @@ Result<void> AlertRulesService::setGroupInterval(const Principal &caller, AlertR
     rule.interval = *options.groupInterval;
     TRY(checkGroupInterval(rule.interval));
     auto group = TRY(m_store.list(rule.orgId, {.folderUid = rule.folderUid, .group = rule.group}));
+    std::erase_if(group, [&](const AlertRule &other) { return other.uid == rule.uid; });
     for (AlertRule &other : group) {
-        if (other.uid == rule.uid)
-            continue;
         other.interval = rule.interval;
         TRY((other.folderUid == generalRuleFolder ? m_folders.require(caller, other, Right::Edit) : Result<void>()));
         TRY(checkProvenance(
             other.provenance, rule.provenance == provenanceOf(ChangedBy::Api) ? ChangedBy::Api : ChangedBy::User,
             userText("rules.groupIntervalLocked", u"the interval applies to the whole group, and its %1"_s, nameOfRule(other))));
-        TRY(m_store.update(other, change, caller.login));
     }
-    return {};
+    return m_store.updateEach(group, change, caller.login);
 }
 
 Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule rule, ChangedBy changedBy, const RuleSaveOptions &options)
@@ -118,8 +116,8 @@ Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule r
         TRY(setGroupInterval(caller, rule, options, change));
         if (options.beforeWrite)
             TRY(options.beforeWrite());
-        const qint64 id = TRY(m_store.insert(rule, change, caller.login));
-        return options.isFromTrash ? RuleVersionsStore(m_database).resume(rule, id) : Result<void>();
+        TRY(m_store.insert(rule, change, caller.login));
+        return options.isFromTrash ? RuleVersionsStore(m_database).resume(caller.orgId, {&rule, 1}) : Result<void>();
     }));
     return find(caller, rule.uid);
 }
@@ -151,7 +149,7 @@ Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule r
         TRY(setGroupInterval(caller, rule, options, change));
         if (options.beforeWrite)
             TRY(options.beforeWrite());
-        return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, change, caller.login).map([](bool) {});
+        return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, change, caller.login);
     }));
     return find(caller, rule.uid);
 }
@@ -199,8 +197,7 @@ Result<QStringList> AlertRulesService::updateMany(const Principal &caller, const
     return m_database.transact([&](Transaction &transaction) -> Result<QStringList> {
         const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
         const auto rules = TRY(changedBy(caller, edit));
-        for (const AlertRule &rule : rules)
-            TRY(m_store.update(rule, change, caller.login));
+        TRY(m_store.updateEach(rules, change, caller.login));
         return uidsOfRules(rules);
     });
 }
@@ -213,9 +210,9 @@ Result<void> AlertRulesService::remove(const Principal &caller, const QString &u
     TRY(m_folders.require(caller, *rule, Right::Edit));
     TRY(checkProvenance(rule->provenance, changedBy, nameOfRule(*rule)));
     return m_database.transact([&](Transaction &transaction) {
-        return m_store.nextChange(transaction, caller.orgId)
-            .and_then([&](qint64) { return m_store.remove(caller.orgId, uid, caller.login); })
-            .map([](bool) {});
+        return m_store.nextChange(transaction, caller.orgId).and_then([&](qint64) {
+            return m_store.remove(caller.orgId, {uid}, caller.login);
+        });
     });
 }
 

@@ -47,6 +47,20 @@ ColumnValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
     };
 }
 
+ColumnValues newRowOf(const AlertRule &rule, qint64 change, const QString &by)
+{
+    return valuesOf(rule, change, by)
+        .with({{"org_id", rule.orgId}, {"uid", rule.uid}, {"version", 1}, {"updated_at", SqlExpression("DBNOW")}});
+}
+
+Result<void> noteAffectedRules(Database &database, ObjectChange change, std::span<const AlertRule> rules)
+{
+    std::vector<NamedObject> objects;
+    for (const AlertRule &rule : rules)
+        objects.push_back({rule.uid, rule.title});
+    return noteAffectedObjects(database, "alert-rule", change, objects);
+}
+
 std::pair<QString, SqlValues> conditionsOfRules(OrgId orgId, const AlertRulesStore::Filter &filter)
 {
     QString conditions = u" WHERE r.org_id = ?"_s;
@@ -129,18 +143,18 @@ Result<std::vector<AlertRule>> AlertRulesStore::list(OrgId orgId, const Filter &
 
 Result<std::vector<SqlValues>> AlertRulesStore::pagesOf(OrgId orgId, const Filter &filter)
 {
-    constexpr std::size_t pageSize = 1'000;
+    constexpr std::size_t firstPageSize = 64, doublings = 4; // a reader may need only the first group
     const auto [conditions, values] = conditionsOfRules(orgId, filter);
     std::vector<SqlValues> pages;
     std::pair<std::string, std::string> previous;
-    TRY(m_database.forEach(u"SELECT r.id, r.folder_uid, r.rule_group FROM alert_rule r"_s + conditions + inOrder, values,
-                           [&](const Row &row) {
-                               std::pair group(row.utf8(1), row.utf8(2));
-                               if (pages.empty() || (pages.back().size() >= pageSize && group != previous))
-                                   pages.emplace_back();
-                               pages.back().emplace_back(row.integer(0));
-                               previous = std::move(group);
-                           }));
+    TRY(m_database.forEach(
+        u"SELECT r.id, r.folder_uid, r.rule_group FROM alert_rule r"_s + conditions + inOrder, values, [&](const Row &row) {
+            std::pair group(row.utf8(1), row.utf8(2));
+            if (pages.empty() || (pages.back().size() >= firstPageSize << std::min(pages.size() - 1, doublings) && group != previous))
+                pages.emplace_back();
+            pages.back().emplace_back(row.integer(0));
+            previous = std::move(group);
+        }));
     return pages;
 }
 
@@ -179,16 +193,12 @@ Result<std::optional<AlertRule>> AlertRulesStore::find(OrgId orgId, const QStrin
 
 Result<std::vector<AlertRule>> AlertRulesStore::findEach(OrgId orgId, const QStringList &uids)
 {
-    constexpr qsizetype atOnce = 50;
-    const QString conditions = u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
     std::vector<AlertRule> rules;
-    for (qsizetype first = 0; first < uids.size(); first += atOnce) {
-        SqlValues values{orgId};
-        for (qsizetype i = first; i < first + atOnce; ++i)
-            values.emplace_back(uids.value(i, uids.last()));
-        auto found = TRY(select(conditions, values));
-        std::ranges::move(found, std::back_inserter(rules));
-    }
+    TRY(forKeyBatches({orgId}, keysOf(uids), [&](const QString &list, const SqlValues &values) {
+        return select(u" WHERE r.org_id = ? AND r.uid IN "_s + list, values).map([&](std::vector<AlertRule> found) {
+            std::ranges::move(found, std::back_inserter(rules));
+        });
+    }));
     return rules;
 }
 
@@ -199,35 +209,67 @@ Result<qint64> AlertRulesStore::nextChange(Transaction &transaction, OrgId orgId
 
 Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, const QString &by)
 {
-    TRY(noteAffectedObject(m_database, "alert-rule", ObjectChange::Created, rule.uid, rule.title));
-    const ColumnValues row = valuesOf(rule, change, by)
-                                 .with({{"org_id", rule.orgId}, {"uid", rule.uid}, {"version", 1}, {"updated_at", SqlExpression("DBNOW")}});
+    TRY(noteAffectedRules(m_database, ObjectChange::Created, {&rule, 1}));
+    const ColumnValues row = newRowOf(rule, change, by);
     return m_database.insert(row.insertInto(u"alert_rule"_s), row.values());
 }
 
-Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const QString &by)
+Result<void> AlertRulesStore::insertEach(std::span<const AlertRule> rules, qint64 change, const QString &by)
 {
-    TRY(noteAffectedObject(m_database, "alert-rule", ObjectChange::Changed, rule.uid, rule.title));
-    TRY(RuleVersionsStore(m_database).keep(rule.orgId, rule.uid));
-    const ColumnValues row =
-        valuesOf(rule, change, by).with({{"version", SqlExpression("version + 1")}, {"updated_at", SqlExpression("DBNOW")}});
-    return m_database.execute(row.update(u"alert_rule"_s, u"org_id = ? AND uid = ?"_s), row.values({rule.orgId, rule.uid})).map(anyRow);
+    TRY(noteAffectedRules(m_database, ObjectChange::Created, rules));
+    std::vector<ColumnValues> rows;
+    for (const AlertRule &rule : rules)
+        rows.push_back(newRowOf(rule, change, by));
+    TRY(insertRows(m_database, u"alert_rule"_s, rows));
+    return m_database.noteGrowth(u"alert_rule"_s, std::ssize(rules));
 }
 
-Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid, const QString &by)
+/// An upsert by id gives each of many rows its own values, and uses up no ids.
+Result<void> AlertRulesStore::updateEach(std::span<const AlertRule> rules, qint64 change, const QString &by)
 {
-    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Deleted, u"org_id = ? AND uid = ?"_s, {orgId, uid}));
-    TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"uid"_s, uid, by));
-    return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, uid}).map(anyRow);
+    if (rules.empty())
+        return {};
+    const OrgId orgId = rules.front().orgId;
+    const SqlValues uids = keysOf(rules, &AlertRule::uid);
+    TRY(noteAffectedRules(m_database, ObjectChange::Changed, rules));
+    TRY(RuleVersionsStore(m_database).keep(orgId, uids));
+    QHash<QString, const AlertRule *> byUid;
+    for (const AlertRule &rule : rules)
+        byUid.insert(rule.uid, &rule);
+    std::vector<ColumnValues> rows;
+    const auto read = [&](const Row &row) {
+        if (const AlertRule *rule = byUid.take(row.text(1))) {
+            const ColumnValues stored{{"id", row.integer(0)},
+                                      {"org_id", orgId},
+                                      {"uid", rule->uid},
+                                      {"version", row.integer(2) + 1},
+                                      {"updated_at", row.integer(3)}};
+            rows.push_back(stored.with(valuesOf(*rule, change, by)));
+        }
+    };
+    TRY(selectByKeys(m_database, u"SELECT id, uid, version, DBNOW FROM alert_rule WHERE org_id = ? AND uid IN %1"_s, {orgId}, uids, read));
+    return writeRows(m_database, valuesOfRows(rows), [&](const Dialect &dialect, qsizetype count) {
+        return withOwnIds(rows.front().upsertInto(dialect, u"alert_rule"_s, {.updatesExisting = true}, count));
+    });
 }
 
-Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid, Counted counted)
+Result<void> AlertRulesStore::removeBy(OrgId orgId, const QString &column, const SqlValues &values, const QString &by)
+{
+    const QString condition = u"org_id = ? AND "_s + column + u" IN %1"_s;
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Deleted, condition, {orgId}, values));
+    TRY(RuleVersionsStore(m_database).moveToTrash(orgId, column, values, by));
+    return writeByKeys(m_database, u"DELETE FROM alert_rule WHERE "_s + condition, {orgId}, values);
+}
+
+Result<void> AlertRulesStore::remove(OrgId orgId, const QStringList &uids, const QString &by)
+{
+    return removeBy(orgId, u"uid"_s, keysOf(uids), by);
+}
+
+Result<qint64> AlertRulesStore::countIn(OrgId orgId, const SqlValues &folderUids, Counted counted)
 {
     const QString which = counted == Counted::All ? QString() : u" AND provenance <> '%1'"_s.arg(dashboardProvenance);
-    return m_database
-        .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s + which, {orgId, folderUid},
-                   [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+    return countByKeys(m_database, u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid IN %1"_s + which, {orgId}, folderUids);
 }
 
 Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUid)
@@ -238,12 +280,9 @@ Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUi
         .map([](const std::optional<bool> &row) { return row.has_value(); });
 }
 
-Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, const QString &by)
+Result<void> AlertRulesStore::removeIn(OrgId orgId, const SqlValues &folderUids, const QString &by)
 {
-    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Deleted, u"org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}));
-    TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"folder_uid"_s, folderUid, by));
-    TRY(m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}));
-    return {};
+    return removeBy(orgId, u"folder_uid"_s, folderUids, by);
 }
 
 Result<void> AlertRulesStore::moveFolder(OrgId orgId, const QString &previousUid, const QString &uid, qint64 change)

@@ -3,6 +3,8 @@
 #include "features/alerting/rules/alertrule.h"
 #include "platform/storage/database.h"
 
+#include <span>
+
 namespace mdash {
 
 /// Rows of alert_rule. Each write takes the next number of alert_change, so that nodes can detect changes with one query.
@@ -49,16 +51,20 @@ public:
     [[nodiscard]] Result<qint64> nextChange(Transaction &transaction, OrgId orgId);
     /// Returns the new rule's id. Fails with Conflict if the UID is taken.
     Result<qint64> insert(const AlertRule &rule, qint64 change, const QString &by);
-    /// Replaces the rule with that UID and increments its version. Returns false if there is none.
-    Result<bool> update(const AlertRule &rule, qint64 change, const QString &by);
-    /// Moves the rule to the trash, as removeIn() does.
-    Result<bool> remove(OrgId orgId, const QString &uid, const QString &by = {});
+    /// The same for rules of one organisation. That error may come from a later statement.
+    Result<void> insertEach(std::span<const AlertRule> rules, qint64 change, const QString &by);
+    /// Replaces the rule with that UID, if there is one, and increments its version.
+    Result<void> update(const AlertRule &rule, qint64 change, const QString &by) { return updateEach({&rule, 1}, change, by); }
+    /// The same for rules of one organisation.
+    Result<void> updateEach(std::span<const AlertRule> rules, qint64 change, const QString &by);
+    /// Moves the rules to the trash, as removeIn() does.
+    Result<void> remove(OrgId orgId, const QStringList &uids, const QString &by = {});
 
     // For folder changes:
     enum class Counted { All, WithoutDashboardAlerts };
-    [[nodiscard]] Result<qint64> countIn(OrgId orgId, const QString &folderUid, Counted counted = Counted::All);
+    [[nodiscard]] Result<qint64> countIn(OrgId orgId, const SqlValues &folderUids, Counted counted = Counted::All);
     [[nodiscard]] Result<bool> hasSubfolders(OrgId orgId, const QString &folderUid);
-    Result<void> removeIn(OrgId orgId, const QString &folderUid, const QString &by = {});
+    Result<void> removeIn(OrgId orgId, const SqlValues &folderUids, const QString &by = {});
     /// Assigns the folder's rules to the folder @p uid, which may be the same folder with a new title.
     Result<void> moveFolder(OrgId orgId, const QString &previousUid, const QString &uid, qint64 change);
 
@@ -69,6 +75,7 @@ public:
 
 private:
     Result<std::vector<AlertRule>> select(const QString &conditions, const SqlValues &values);
+    Result<void> removeBy(OrgId orgId, const QString &column, const SqlValues &values, const QString &by);
     Database &m_database;
 };
 

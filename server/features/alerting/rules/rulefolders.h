@@ -51,8 +51,9 @@ public:
     /// permission, even if it has the same UID.
     [[nodiscard]] Result<std::vector<PastRule>> allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right minPermission);
 
+    [[nodiscard]] Result<std::vector<Right>> permissionsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
+
 private:
-    Result<std::vector<Right>> permissionsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;

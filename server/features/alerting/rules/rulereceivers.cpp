@@ -220,18 +220,19 @@ Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDo
     const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     auto rules = TRY(m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}));
     Error loss;
-    std::vector<AlertRule> users;
+    std::vector<AlertRule> users, changed;
     for (AlertRule &rule : rules) {
         const auto renamed = successors.rename(rule);
         if (!renamed && (users.empty() || renamed.error() == loss)) {
             loss = renamed.error();
             users.push_back(rule);
         } else if (renamed.value_or(false)) {
-            TRY(m_rules.update(rule, change, caller.login));
+            changed.push_back(std::move(rule));
         }
     }
     if (!users.empty())
         return rejectRemoval(caller, loss, std::move(users));
+    TRY(m_rules.updateEach(changed, change, caller.login));
     RuleVersionsStore versions(m_database);
     auto deleted = TRY(versions.trash(caller.orgId, {}));
     for (PastRule &each : deleted) { // they block no removal, because a restore can choose another contact point

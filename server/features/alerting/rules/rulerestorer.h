@@ -19,9 +19,8 @@ public:
                                  const QString &folderUid) override;
 
 private:
-    /// Why @p rule cannot be restored; empty if it can.
-    Result<UserText> blockerOf(const AlertRule &rule);
-    Result<void> insert(const Principal &caller, const AlertRule &rule, qint64 change);
+    /// Why the rules that cannot be restored cannot, by UID.
+    Result<QHash<QString, UserText>> blockersOf(OrgId orgId, const std::vector<AlertRule> &rules);
 
     AlertRulesStore m_rules;
     RuleVersionsStore m_versions;

@@ -5,6 +5,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <algorithm>
@@ -42,8 +43,8 @@ QString selectLiveRules()
 
 QString copyRuleRows(const QString &select, const QString &column)
 {
-    return u"INSERT INTO alert_rule_version (%1) %2 WHERE r.org_id = ? AND r.%3 = ? {ifabsent rule_id}"_s.arg(pastRuleColumns, select,
-                                                                                                              column);
+    return u"INSERT INTO alert_rule_version (%1) %2 WHERE r.org_id = ? AND r.%3"_s.arg(pastRuleColumns, select, column) +
+           u" IN %1 {ifabsent rule_id}"_s;
 }
 
 PastRule readPastRule(const Row &row)
@@ -55,16 +56,14 @@ PastRule readPastRule(const Row &row)
 
 } // namespace
 
-Result<void> RuleVersionsStore::keep(OrgId orgId, const QString &uid)
+Result<void> RuleVersionsStore::keep(OrgId orgId, const SqlValues &uids)
 {
-    TRY(m_database.execute(copyRuleRows(selectLiveRules(), u"uid"_s), {orgId, uid}));
-    return {};
+    return writeByKeys(m_database, copyRuleRows(selectLiveRules(), u"uid"_s), {orgId}, uids);
 }
 
-Result<void> RuleVersionsStore::moveToTrash(OrgId orgId, const QString &column, const QString &value, const QString &by)
+Result<void> RuleVersionsStore::moveToTrash(OrgId orgId, const QString &column, const SqlValues &values, const QString &by)
 {
-    TRY(m_database.execute(copyRuleRows(selectRuleRows(u", r.updated_by, DBNOW, ?"_s), column), {by, orgId, value}));
-    return {};
+    return writeByKeys(m_database, copyRuleRows(selectRuleRows(u", r.updated_by, DBNOW, ?"_s), column), {by, orgId}, values);
 }
 
 Result<std::vector<PastRule>> RuleVersionsStore::of(qint64 ruleId)
@@ -95,10 +94,13 @@ Result<void> RuleVersionsStore::redefineInTrash(const AlertRule &deleted)
     return {};
 }
 
-Result<std::optional<PastRule>> RuleVersionsStore::inTrash(qint64 ruleId)
+Result<std::vector<AlertRule>> RuleVersionsStore::inTrash(const SqlValues &ruleIds)
 {
-    return m_database.selectOne(u"SELECT %1 FROM alert_rule_version WHERE rule_id = ? AND deleted_at > 0"_s.arg(pastRuleColumns), {ruleId},
-                                readPastRule);
+    std::vector<AlertRule> rules;
+    TRY(selectByKeys(m_database,
+                     u"SELECT "_s + pastRuleColumns + u" FROM alert_rule_version WHERE deleted_at > 0 AND rule_id IN %1 ORDER BY rule_id"_s,
+                     {}, ruleIds, [&](const Row &row) { rules.push_back(readRuleRow(row)); }));
+    return rules;
 }
 
 Result<std::vector<PastRule>> RuleVersionsStore::deleted(OrgId orgId, Deleted which)
@@ -124,12 +126,18 @@ Result<std::multimap<qint64, std::string>> RuleVersionsStore::alertsOfDeleted(Or
     return hashes;
 }
 
-Result<void> RuleVersionsStore::resume(const AlertRule &deleted, qint64 ruleId)
+Result<void> RuleVersionsStore::resume(OrgId orgId, std::span<const AlertRule> deleted)
 {
-    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Restored, u"id = ?"_s, {ruleId}));
-    TRY(m_database.execute(u"UPDATE alert_rule_version SET rule_id = ?, deleted_at = 0 WHERE rule_id = ?"_s, {ruleId, deleted.id}));
-    TRY(m_database.execute(u"UPDATE alert_rule SET version = ? WHERE id = ?"_s, {deleted.version + 1, ruleId}));
-    return {};
+    const SqlValues uids = keysOf(deleted, &AlertRule::uid);
+    TRY(noteAffected(m_database, "alert-rule", ObjectChange::Restored, u"org_id = ? AND uid IN %1"_s, {orgId}, uids));
+    TRY(writeByKeys(m_database,
+                    u"UPDATE alert_rule_version SET deleted_at = 0, rule_id = (SELECT r.id FROM alert_rule r"
+                    " WHERE r.org_id = alert_rule_version.org_id AND r.uid = alert_rule_version.uid) WHERE rule_id IN %1"_s,
+                    {}, keysOf(deleted, &AlertRule::id)));
+    return writeByKeys(m_database,
+                       u"UPDATE alert_rule SET version = (SELECT COALESCE(MAX(v.version), 0) + 1 FROM alert_rule_version v"
+                       " WHERE v.rule_id = alert_rule.id) WHERE org_id = ? AND uid IN %1"_s,
+                       {orgId}, uids);
 }
 
 Result<void> RuleVersionsStore::purge(const AlertRule &deleted)

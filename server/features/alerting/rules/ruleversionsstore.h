@@ -4,6 +4,7 @@
 #include "platform/storage/database.h"
 
 #include <map>
+#include <span>
 
 namespace mdash {
 
@@ -22,10 +23,10 @@ class RuleVersionsStore
 public:
     explicit RuleVersionsStore(Database &database) : m_database(database) {}
 
-    /// Call before the rule's row changes.
-    Result<void> keep(OrgId orgId, const QString &uid);
-    /// Call before deleting the rules whose @p column has @p value.
-    Result<void> moveToTrash(OrgId orgId, const QString &column, const QString &value, const QString &by);
+    /// Call before the rules' rows change.
+    Result<void> keep(OrgId orgId, const SqlValues &uids);
+    /// Call before deleting the rules whose @p column has one of @p values.
+    Result<void> moveToTrash(OrgId orgId, const QString &column, const SqlValues &values, const QString &by);
 
     /// Newest first, starting with the current version.
     [[nodiscard]] Result<std::vector<PastRule>> of(qint64 ruleId);
@@ -33,15 +34,15 @@ public:
     /// notification settings have their definition.
     [[nodiscard]] Result<std::vector<PastRule>> trash(OrgId orgId, const QString &uid);
     Result<void> redefineInTrash(const AlertRule &deleted);
-    /// Nullopt if the rule is no longer in the trash.
-    [[nodiscard]] Result<std::optional<PastRule>> inTrash(qint64 ruleId);
+    /// Those of the rules that are still in the trash.
+    [[nodiscard]] Result<std::vector<AlertRule>> inTrash(const SqlValues &ruleIds);
     /// Deleted rules, also permanently deleted ones, without their definitions; newest first.
     enum class Deleted { All, WithReusedUid };
     [[nodiscard]] Result<std::vector<PastRule>> deleted(OrgId orgId, Deleted which);
     /// For each deleted rule whose UID is in use again, by id: the label hashes of its alerts that no later rule has had.
     [[nodiscard]] Result<std::multimap<qint64, std::string>> alertsOfDeleted(OrgId orgId);
-    /// The new rule @p ruleId continues the version history of @p deleted, which is removed from the trash.
-    Result<void> resume(const AlertRule &deleted, qint64 ruleId);
+    /// The new rules with their UIDs continue the version histories of @p deleted, which are removed from the trash.
+    Result<void> resume(OrgId orgId, std::span<const AlertRule> deleted);
     /// Permanently deletes a rule in the trash. Its location is kept, because its history remains.
     Result<void> purge(const AlertRule &deleted);
     /// Deletes expired versions, roughly up to the given number, and returns how many. @p historyRetention is the longest time for which a

@@ -4,21 +4,33 @@
 #include "base/try.h"
 #include "features/dashboards/library/libraryreferences.h"
 #include "panels/queries/sourcereferences.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-bool isHiddenOrGone(const Error &error)
+/// Only an Admin of an object may read its permissions. Others learn no more than that every member can view it.
+ExportedAccess exportedAccessOf(const std::vector<ObjectGrant> &grants, Right callerPermission)
 {
-    return error.code == ErrorCode::Forbidden || error.code == ErrorCode::NotFound;
+    const bool hasRolesOnly = callerPermission < Right::Admin;
+    if (hasRolesOnly && std::ranges::none_of(grants, [](const ObjectGrant &each) { return each.grantee.role == OrgRole::Viewer; }))
+        return {};
+    std::vector<ExportedGrant> permissions;
+    for (const ObjectGrant &grant : grants) {
+        if (!hasRolesOnly || grant.grantee.role != OrgRole::None)
+            permissions.push_back(GranteeNamesStore::exported(grant));
+    }
+    return {std::move(permissions), hasRolesOnly};
 }
 
 class ContentExporter
 {
 public:
-    ContentExporter(const TransferDependencies &deps, const Principal &caller) : m_deps(deps), m_caller(caller) {}
+    ContentExporter(const TransferDependencies &deps, const Principal &caller, CallerRights rights)
+        : m_deps(deps), m_caller(caller), m_rights(std::move(rights))
+    {}
 
     Result<ContentExport> run(const ExportSelection &selection)
     {
@@ -27,7 +39,13 @@ public:
             TRY(addTree(selection));
         } else {
             const DashboardView view = TRY(m_deps.dashboards.get(m_caller, selection.dashboardUid));
-            TRY(addDashboard(view));
+            TRY(addDashboards({&view.record.entry, 1}));
+        }
+        const auto grants = TRY(m_deps.permissions.grantsOnEach(m_caller.orgId, m_securedFolders));
+        for (std::size_t i = 0; i < m_folders.size(); ++i) {
+            const FolderEntry &folder = m_folders[i];
+            TRY(append(m_export.folders, {exportedAccessOf(grants[i], m_rights.on(m_securedFolders[i])), folder.uid, folder.title,
+                                          folder.description, folder.parentUid}));
         }
         return std::move(m_export);
     }
@@ -39,69 +57,86 @@ private:
             TRY(m_deps.folders.get(m_caller, selection.folderUid));
         const auto below = TRY(m_deps.foldersStore.descendants(m_caller.orgId, selection.folderUid));
         QStringList folderUids{selection.folderUid};
-        for (const FolderEntry &folder : below)
+        for (const FolderEntry &folder : below) {
             folderUids.append(folder.uid);
-        for (const QString &uid : folderUids) {
-            TRY(addFolder(uid));
-            if (selection.hasDashboards)
-                TRY(addDashboardsIn(uid));
+            m_readFolders.emplace(folder.uid, folder);
         }
+        for (const QString &uid : folderUids)
+            TRY(addFolder(uid));
+        const auto entries =
+            TRY(m_deps.dashboardsStore.inFolders(m_caller.orgId, selection.hasDashboards ? keysOf(folderUids) : SqlValues()));
+        constexpr std::size_t batch = 32; // their JSON is in memory together
+        for (std::size_t first = 0; first < entries.size(); first += batch)
+            TRY(addDashboards(std::span(entries).subspan(first, std::min(batch, entries.size() - first))));
         return addLibraryPanels({.folderUids = selection.folderUid.isEmpty() ? QStringList() : folderUids});
     }
 
-    Result<void> addDashboardsIn(const QString &folderUid)
+    /// From the root down to that folder.
+    Result<std::vector<FolderId>> pathTo(QString uid)
     {
-        const auto entries = TRY(m_deps.dashboardsStore.inFolder(m_caller.orgId, folderUid));
-        for (const DashboardEntry &entry : entries) {
-            const auto view = m_deps.dashboards.get(m_caller, entry.uid);
-            if (view)
-                TRY(addDashboard(*view));
-            else if (!isHiddenOrGone(view.error()))
-                return tl::unexpected(view.error());
+        constexpr std::size_t deepest = 64; // against a cycle in damaged data
+        std::vector<FolderId> path;
+        while (!uid.isEmpty() && path.size() < deepest) {
+            if (!m_readFolders.contains(uid)) {
+                const auto folder = TRY(m_deps.foldersStore.find(m_caller.orgId, uid));
+                if (!folder)
+                    break;
+                m_readFolders.emplace(uid, *folder);
+            }
+            path.insert(path.begin(), m_readFolders.at(uid).id);
+            uid = m_readFolders.at(uid).parentUid;
         }
-        return {};
-    }
-
-    /// Only an Admin of @p object may read its permissions. Others learn no more than that every member can view it.
-    Result<ExportedAccess> accessTo(const SecuredObject &object, Right callerPermission)
-    {
-        const auto grants = TRY(m_deps.permissions.grantsOn(m_caller.orgId, object));
-        const bool hasRolesOnly = callerPermission < Right::Admin;
-        if (hasRolesOnly && std::ranges::none_of(grants, [](const ObjectGrant &each) { return each.grantee.role == OrgRole::Viewer; }))
-            return ExportedAccess();
-        std::vector<ExportedGrant> permissions;
-        for (const ObjectGrant &grant : grants) {
-            if (hasRolesOnly && grant.grantee.role == OrgRole::None)
-                continue;
-            auto named = TRY(m_deps.grantees.exported(grant));
-            permissions.push_back(std::move(named));
-        }
-        return ExportedAccess{std::move(permissions), hasRolesOnly};
+        return path;
     }
 
     /// Adds the folder after those above it. Returns @p uid, or an empty string if the caller cannot see the folder.
     Result<QString> addFolder(const QString &uid)
     {
-        if (uid.isEmpty() || m_folderUids.contains(uid))
+        if (m_folderUids.contains(uid))
             return uid;
-        const auto view = m_deps.folders.get(m_caller, uid);
-        if (!view)
-            return isHiddenOrGone(view.error()) ? Result<QString>() : tl::unexpected(view.error());
+        const std::vector<FolderId> path = TRY(pathTo(uid));
+        if (path.empty())
+            return QString();
+        SecuredObject secured = SecuredObject::folder(path.back(), {path.begin(), path.end() - 1});
+        if (!m_rights.allows(secured, Right::View))
+            return QString();
         m_folderUids.insert(uid);
-        const QString parentUid = TRY(addFolder(view->folder.parentUid));
-        auto access = TRY(accessTo(SecuredObject::folder(view->folder.id, idsOf(view->parents)), view->right));
-        TRY(append(m_export.folders, {std::move(access), uid, view->folder.title, view->folder.description, parentUid}));
+        FolderEntry folder = m_readFolders.at(uid);
+        folder.parentUid = TRY(addFolder(folder.parentUid));
+        m_folders.push_back(std::move(folder));
+        m_securedFolders.push_back(std::move(secured));
         return uid;
     }
 
-    Result<void> addDashboard(const DashboardView &view)
+    /// Leaves out those that the caller cannot see, or that are gone.
+    Result<void> addDashboards(std::span<const DashboardEntry> entries)
     {
-        const DashboardEntry &entry = view.record.entry;
-        const JsonDocument document = TRY(JsonDocument::parse(*view.body));
-        auto access = TRY(accessTo(DashboardsService::secured(view), view.right));
+        std::vector<const DashboardEntry *> visible;
+        std::vector<SecuredObject> secured;
+        for (const DashboardEntry &entry : entries) {
+            auto path = TRY(pathTo(entry.folderUid));
+            const bool isFolderGone = path.empty() && !entry.folderUid.isEmpty();
+            if (SecuredObject object = SecuredObject::dashboard(entry.id, std::move(path));
+                !isFolderGone && m_rights.allows(object, Right::View)) {
+                visible.push_back(&entry);
+                secured.push_back(std::move(object));
+            }
+        }
+        const auto grants = TRY(m_deps.permissions.grantsOnEach(m_caller.orgId, secured));
+        const auto bodies = TRY(m_deps.dashboardsStore.currentData(keysOf(secured, &SecuredObject::id)));
+        for (std::size_t i = 0; i < visible.size(); ++i) {
+            if (const auto body = bodies.find(visible[i]->id); body != bodies.end())
+                TRY(addDashboard(*visible[i], body->second, exportedAccessOf(grants[i], m_rights.on(secured[i]))));
+        }
+        return {};
+    }
+
+    Result<void> addDashboard(const DashboardEntry &entry, const std::string &body, ExportedAccess access)
+    {
+        const JsonDocument document = TRY(JsonDocument::parse(body));
         ExportedDashboard exported{std::move(access), entry.uid, entry.title};
         exported.folderUid = TRY(addFolder(entry.folderUid));
-        exported.dashboard.text = withPresentNames(document.root(), *view.body);
+        exported.dashboard.text = withPresentNames(document.root(), body);
         for (const QString &uid : libraryUidsIn(document.root())) {
             exported.libraryPanelUids.push_back(uid);
             if (!m_panelUids.contains(uid))
@@ -163,7 +198,11 @@ private:
 
     const TransferDependencies &m_deps;
     const Principal &m_caller;
+    const CallerRights m_rights;
     DataSourceList m_sources;
+    std::map<QString, FolderEntry> m_readFolders; // by uid
+    std::vector<FolderEntry> m_folders; // to export
+    std::vector<SecuredObject> m_securedFolders; // of those
     ContentExport m_export;
     std::set<QString> m_folderUids, m_panelUids;
     std::set<std::string> m_sourceUids;
@@ -174,7 +213,8 @@ private:
 
 Result<ContentExport> exportContent(const TransferDependencies &deps, const Principal &caller, const ExportSelection &selection)
 {
-    return ContentExporter(deps, caller).run(selection);
+    CallerRights rights = TRY(deps.permissions.rightsOf(caller));
+    return ContentExporter(deps, caller, std::move(rights)).run(selection);
 }
 
 } // namespace mdash

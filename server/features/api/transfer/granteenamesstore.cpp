@@ -6,7 +6,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<ExportedGrant> GranteeNamesStore::exported(const ObjectGrant &grant)
+ExportedGrant GranteeNamesStore::exported(const ObjectGrant &grant)
 {
     const auto named = [&](const QString &kind, const QString &name, const QString &email = {}) {
         return ExportedGrant{kind, name, email, rightName(grant.right), grant.isInherited || grant.id == 0};
@@ -17,10 +17,7 @@ Result<ExportedGrant> GranteeNamesStore::exported(const ObjectGrant &grant)
         return named(u"team"_s, grant.teamName);
     if (!grant.isServiceAccount)
         return named(u"user"_s, grant.userLogin, grant.userEmail);
-    // The login of a service account contains the id of its organisation.
-    const auto name = TRY(m_database.selectOne(u"SELECT name FROM user_account WHERE id = ?"_s, {grant.grantee.userId},
-                                               [](const Row &row) { return row.text(0); }));
-    return named(u"serviceAccount"_s, name.value_or(grant.userLogin));
+    return named(u"serviceAccount"_s, grant.userName); // its login contains the id of its organisation
 }
 
 Result<std::optional<Grantee>> GranteeNamesStore::find(OrgId orgId, const ExportedGrant &grant)

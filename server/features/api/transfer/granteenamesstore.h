@@ -12,7 +12,7 @@ class GranteeNamesStore
 public:
     explicit GranteeNamesStore(Database &database) : m_database(database) {}
 
-    [[nodiscard]] Result<ExportedGrant> exported(const ObjectGrant &grant);
+    [[nodiscard]] static ExportedGrant exported(const ObjectGrant &grant);
     /// Returns nothing unless exactly one grantee of the organisation has that name.
     [[nodiscard]] Result<std::optional<Grantee>> find(OrgId orgId, const ExportedGrant &grant);
 

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/dashboards/content/trashstore.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/pruning.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -9,14 +10,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// SQL that copies the state of the object whose id is the last parameter. @p change lists version, content number, time, author and
+/// SQL that copies the state of objects, up to the condition on their id. @p change lists version, content number, time, author and
 /// is_deletion.
 QString copyToChangeLog(ContentKind kind, const QString &from, const QString &change)
 {
     const ContentColumns &columns = ContentColumns::of(kind);
     return u"INSERT INTO content_change (org_id, kind, object_id, uid, folder_uid, title, note, data, created_at, created_by,"
            " is_restricted, version, seq, updated_at, updated_by, is_deletion)"
-           " SELECT o.org_id, %1, o.id, o.uid, %2, %3, %4, %5, o.created_at, o.created_by, 0, %6 FROM %7 WHERE o.id = ?"_s.arg(
+           " SELECT o.org_id, %1, o.id, o.uid, %2, %3, %4, %5, o.created_at, o.created_by, 0, %6 FROM %7 WHERE o.id "_s.arg(
                QString::number(static_cast<int>(kind)), columns.folder, columns.title, columns.note, columns.data, change, from);
 }
 
@@ -34,25 +35,28 @@ const ContentColumns &ContentColumns::of(ContentKind kind)
 Result<void> ChangeLogStore::recordWritten(ContentKind kind, qint64 id)
 {
     const QString sql = copyToChangeLog(kind, ContentColumns::of(kind).from, u"o.version, o.changed_seq, o.updated_at, o.updated_by, 0"_s);
-    TRY(m_database.execute(sql, {id}));
+    TRY(m_database.execute(sql + u"= ?"_s, {id}));
     return {};
 }
 
-Result<void> ChangeLogStore::recordDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by)
+Result<void> ChangeLogStore::recordDeleted(ContentKind kind, OrgId orgId, const SqlValues &ids, qint64 seq, UserId by)
 {
     const ContentColumns &columns = ContentColumns::of(kind);
-    auto done = m_database.execute(copyToChangeLog(kind, columns.from, u"o.version, ?, DBNOW, ?, 1"_s), {seq, by, id});
-    if (done && kind == ContentKind::Dashboard) { // watches may still need the last five minutes of saves
+    TRY(writeByKeys(m_database, copyToChangeLog(kind, columns.from, u"o.version, ?, DBNOW, ?, 1"_s) + u"IN %1 ORDER BY o.id"_s, {seq, by},
+                    ids));
+    if (kind == ContentKind::Playlist)
+        return {};
+    if (kind == ContentKind::Dashboard) { // watches may still need the last five minutes of saves
         const QString recent = u"dashboard o JOIN dashboard_version v ON v.dashboard_id = o.id AND v.changed_seq IS NOT NULL"
                                " AND v.created_at > SCANNOW - 300000"_s;
-        done = m_database.execute(copyToChangeLog(kind, recent, u"v.version, v.changed_seq, v.created_at, v.created_by, 0"_s), {id});
+        TRY(writeByKeys(m_database,
+                        copyToChangeLog(kind, recent, u"v.version, v.changed_seq, v.created_at, v.created_by, 0"_s) + u"IN %1"_s, {}, ids));
     }
-    if (done && kind != ContentKind::Playlist)
-        done = m_database.execute(
-            u"UPDATE content_change SET is_restricted = 1 WHERE kind = ? AND object_id = ? AND EXISTS (SELECT 1 FROM"
-            " object_grant g WHERE g.org_id = ? AND g.kind = ? AND g.object_id = ? AND g.user_id = 0 AND g.team_id = 0)"_s,
-            {static_cast<int>(kind), id, orgId, columns.table, id});
-    return done.map([](qint64) {});
+    return writeByKeys(m_database,
+                       u"UPDATE content_change SET is_restricted = 1 WHERE kind = ? AND EXISTS (SELECT 1 FROM object_grant g"
+                       " WHERE g.org_id = ? AND g.kind = ? AND g.object_id = content_change.object_id AND g.user_id = 0 AND g.team_id = 0)"
+                       " AND object_id IN %1"_s,
+                       {static_cast<int>(kind), orgId, columns.table}, ids);
 }
 
 Result<qint64> ChangeLogStore::prune(qint64 limit)

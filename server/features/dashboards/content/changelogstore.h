@@ -30,8 +30,8 @@ public:
 
     /// Call after writing a folder or a playlist. Dashboards use their versions instead.
     Result<void> recordWritten(ContentKind kind, qint64 id);
-    /// Call before deleting the object.
-    Result<void> recordDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by);
+    /// Call before deleting the objects.
+    Result<void> recordDeleted(ContentKind kind, OrgId orgId, const SqlValues &ids, qint64 seq, UserId by);
     /// Deletes at most @p limit rows that are older than 30 days, and returns their number.
     Result<qint64> prune(qint64 limit);
 

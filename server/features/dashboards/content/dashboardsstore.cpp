@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/pruning.h"
 #include "platform/storage/tabledeclaration.h"
@@ -123,10 +124,12 @@ Result<std::optional<DashboardEntry>> DashboardsStore::findByTitle(OrgId orgId, 
     return m_database.selectOne(sql, {orgId, folderUid, title}, readDashboard);
 }
 
-Result<std::vector<DashboardEntry>> DashboardsStore::inFolder(OrgId orgId, const QString &folderUid)
+Result<std::vector<DashboardEntry>> DashboardsStore::inFolders(OrgId orgId, const SqlValues &folderUids)
 {
-    static const QString sql = u"SELECT "_s + entryColumns + u" FROM dashboard d WHERE d.org_id = ? AND d.folder_uid = ?"_s;
-    return m_database.select(sql, {orgId, folderUid}, readDashboard);
+    static const QString sql = u"SELECT "_s + entryColumns + u" FROM dashboard d WHERE d.org_id = ? AND d.folder_uid IN %1"_s;
+    std::vector<DashboardEntry> found;
+    TRY(selectByKeys(m_database, sql, {orgId}, folderUids, [&](const Row &row) { found.push_back(readDashboard(row)); }));
+    return found;
 }
 
 Result<DashboardId> DashboardsStore::insert(OrgId orgId, const DashboardEntry &dashboard, qint64 seq)
@@ -162,12 +165,11 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
         .map([](qint64) {});
 }
 
-Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
+Result<void> DashboardsStore::remove(OrgId orgId, const SqlValues &ids)
 {
-    TRY(noteAffected(m_database, "dashboard", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
-    return m_database.execute(u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s, {orgId, id})
-        .and_then([&](qint64) { return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
-        .map([](qint64) {});
+    TRY(noteAffected(m_database, "dashboard", ObjectChange::Deleted, u"org_id = ? AND id IN %1"_s, {orgId}, ids));
+    TRY(writeByKeys(m_database, u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id IN %1"_s, {orgId}, ids));
+    return writeByKeys(m_database, u"DELETE FROM dashboard WHERE org_id = ? AND id IN %1"_s, {orgId}, ids);
 }
 
 Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, const std::string &data)
@@ -196,6 +198,16 @@ Result<std::optional<std::string>> DashboardsStore::data(DashboardId id, int ver
 {
     return m_database.selectOne(u"SELECT data FROM dashboard_version WHERE dashboard_id = ? AND version = ?"_s, {id, version},
                                 [](const Row &row) { return row.utf8(0); });
+}
+
+Result<std::map<DashboardId, std::string>> DashboardsStore::currentData(const SqlValues &ids)
+{
+    std::map<DashboardId, std::string> found;
+    TRY(selectByKeys(m_database,
+                     u"SELECT d.id, v.data FROM dashboard d JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version = d.version"
+                     " WHERE d.id IN %1"_s,
+                     {}, ids, [&](const Row &row) { found[row.id<DashboardId>(0)] = row.utf8(1); }));
+    return found;
 }
 
 Result<std::vector<DashboardVersion>> DashboardsStore::versions(DashboardId id, qint64 limit, qint64 start)
@@ -255,7 +267,7 @@ Result<std::vector<DashboardsStore::Provider>> DashboardsStore::providers()
 Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
                                              bool allowsChanges)
 {
-    return clearProvisioned(id)
+    return clearProvisioned({id})
         .and_then([&] {
             return m_database.execute(u"INSERT INTO dashboard_provisioning (dashboard_id, provider, external_id, checksum,"
                                       " allows_changes, updated_at) VALUES (?, ?, ?, ?, ?, DBNOW)"_s,
@@ -264,9 +276,9 @@ Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &prov
         .map([](qint64) {});
 }
 
-Result<void> DashboardsStore::clearProvisioned(DashboardId id)
+Result<void> DashboardsStore::clearProvisioned(const SqlValues &ids)
 {
-    return m_database.execute(u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s, {id}).map([](qint64) {});
+    return writeByKeys(m_database, u"DELETE FROM dashboard_provisioning WHERE dashboard_id IN %1"_s, {}, ids);
 }
 
 } // namespace mdash

@@ -3,6 +3,8 @@
 #include "features/dashboards/content/orgcontent.h"
 #include "platform/storage/database.h"
 
+#include <map>
+
 namespace mdash {
 
 /// A dashboard with what its API answer needs, read fresh in one statement.
@@ -44,7 +46,7 @@ public:
     [[nodiscard]] Result<std::optional<DashboardRecord>> findToSave(OrgId orgId, DashboardId id);
     /// The oldest one of that title.
     [[nodiscard]] Result<std::optional<DashboardEntry>> findByTitle(OrgId orgId, const QString &folderUid, const QString &title);
-    [[nodiscard]] Result<std::vector<DashboardEntry>> inFolder(OrgId orgId, const QString &folderUid);
+    [[nodiscard]] Result<std::vector<DashboardEntry>> inFolders(OrgId orgId, const SqlValues &folderUids);
 
     /// Fails with Conflict if the uid is taken. Times are the database's.
     [[nodiscard]] Result<DashboardId> insert(OrgId orgId, const DashboardEntry &dashboard, qint64 seq);
@@ -53,8 +55,8 @@ public:
     Result<void> markChanged(OrgId orgId, DashboardId id);
     /// What lies in the folder @p formerUid lies in @p uid from now on.
     Result<void> renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    /// With its public link. Call TrashStore::add() first: the trash deletes everything else when the item expires.
-    Result<void> remove(OrgId orgId, DashboardId id);
+    /// With their public links. Call TrashStore::add() first: the trash deletes everything else when an item expires.
+    Result<void> remove(OrgId orgId, const SqlValues &ids);
 
     Result<void> insertVersion(const DashboardVersion &version, const std::string &data);
     /// Deletes versions up to and with @p last.
@@ -63,6 +65,8 @@ public:
     Result<qint64> pruneAllVersions(int kept, qint64 most);
     /// JSON of one version.
     [[nodiscard]] Result<std::optional<std::string>> data(DashboardId id, int version);
+    /// JSON of the current versions of those that still exist.
+    [[nodiscard]] Result<std::map<DashboardId, std::string>> currentData(const SqlValues &ids);
     [[nodiscard]] Result<std::vector<DashboardVersion>> versions(DashboardId id, qint64 limit, qint64 start);
     [[nodiscard]] Result<std::optional<DashboardVersion>> version(DashboardId id, int number);
 
@@ -77,7 +81,7 @@ public:
     };
     [[nodiscard]] Result<std::vector<Provisioned>> provisionedBy(OrgId orgId, const QString &provider);
     Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum, bool allowsChanges);
-    Result<void> clearProvisioned(DashboardId id);
+    Result<void> clearProvisioned(const SqlValues &ids);
     /// Starts or ends the grace period of a dashboard's missing file.
     Result<void> setFileMissing(DashboardId id, bool isMissing);
     /// Whether any dashboard's file has been missing for at least @p milliseconds.

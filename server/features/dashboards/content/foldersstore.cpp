@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -42,6 +43,15 @@ Result<qint64> FoldersStore::titleNumber(OrgId orgId, const FolderEntry &folder)
     return number.value_or(0);
 }
 
+Result<std::map<std::pair<QString, QString>, qint64>> FoldersStore::titleNumbers(OrgId orgId, const SqlValues &parentUids)
+{
+    std::map<std::pair<QString, QString>, qint64> numbers;
+    TRY(selectByKeys(m_database,
+                     u"SELECT parent_uid, title, MAX(title_number) FROM folder WHERE org_id = ? AND parent_uid IN %1 GROUP BY 1, 2"_s,
+                     {orgId}, parentUids, [&](const Row &row) { numbers[{row.text(0), row.text(1)}] = row.integer(2); }));
+    return numbers;
+}
+
 Result<std::vector<FolderEntry>> FoldersStore::path(OrgId orgId, const QString &uid)
 {
     constexpr std::size_t deepest = 64; // against a cycle in damaged data
@@ -60,15 +70,13 @@ Result<std::vector<FolderEntry>> FoldersStore::path(OrgId orgId, const QString &
 Result<std::vector<FolderEntry>> FoldersStore::descendants(OrgId orgId, const QString &uid)
 {
     std::vector<FolderEntry> found;
-    std::size_t next = 0;
-    for (QString parent = uid;; parent = found[next++].uid) {
-        auto children = m_database.select(selectFolder + u"parent_uid = ?"_s, {orgId, parent}, readFolder);
-        if (!children)
-            return children;
-        std::move(children->begin(), children->end(), std::back_inserter(found));
-        if (next >= found.size())
-            return found;
+    for (SqlValues parents{uid}; !parents.empty();) {
+        const std::size_t known = found.size();
+        TRY(selectByKeys(m_database, selectFolder + u"parent_uid IN %1"_s, {orgId}, parents,
+                         [&](const Row &row) { found.push_back(readFolder(row)); }));
+        parents = keysOf(std::span(found).subspan(known), &FolderEntry::uid);
     }
+    return found;
 }
 
 Result<FolderId> FoldersStore::insert(OrgId orgId, const FolderEntry &folder, qint64 seq)
@@ -102,10 +110,10 @@ Result<void> FoldersStore::renameParent(OrgId orgId, const QString &formerUid, c
         .map([](qint64) {});
 }
 
-Result<void> FoldersStore::remove(OrgId orgId, FolderId id)
+Result<void> FoldersStore::remove(OrgId orgId, const SqlValues &ids)
 {
-    TRY(noteAffected(m_database, "folder", ObjectChange::Deleted, u"org_id = ? AND id = ?"_s, {orgId, id}));
-    return m_database.execute(u"DELETE FROM folder WHERE org_id = ? AND id = ?"_s, {orgId, id}).map([](qint64) {});
+    TRY(noteAffected(m_database, "folder", ObjectChange::Deleted, u"org_id = ? AND id IN %1"_s, {orgId}, ids));
+    return writeByKeys(m_database, u"DELETE FROM folder WHERE org_id = ? AND id IN %1"_s, {orgId}, ids);
 }
 
 Result<QHash<qint64, QString>> FoldersStore::logins(const std::vector<UserId> &users)

@@ -3,6 +3,8 @@
 #include "features/dashboards/content/orgcontent.h"
 #include "platform/storage/database.h"
 
+#include <map>
+
 namespace mdash {
 
 /// Rows of `folder`.
@@ -17,6 +19,8 @@ public:
     [[nodiscard]] Result<std::optional<FolderEntry>> findByTitle(OrgId orgId, const QString &parentUid, const QString &title);
     /// The column title_number for @p folder: 0 unless another folder in its parent has its title.
     [[nodiscard]] Result<qint64> titleNumber(OrgId orgId, const FolderEntry &folder);
+    /// The highest title_number of each parent and title in these parents.
+    [[nodiscard]] Result<std::map<std::pair<QString, QString>, qint64>> titleNumbers(OrgId orgId, const SqlValues &parentUids);
     /// The folders from the root down to @p uid, itself last; empty for the root or an unknown folder.
     [[nodiscard]] Result<std::vector<FolderEntry>> path(OrgId orgId, const QString &uid);
     /// All folders beneath @p uid, nearest first, without itself.
@@ -29,7 +33,7 @@ public:
     [[nodiscard]] Result<bool> update(OrgId orgId, const FolderEntry &folder, int expectedVersion, qint64 seq);
     /// What lies in the folder @p formerUid lies in @p uid from now on.
     Result<void> renameParent(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    Result<void> remove(OrgId orgId, FolderId id);
+    Result<void> remove(OrgId orgId, const SqlValues &ids);
     /// Login of each user that is one; for "created by".
     [[nodiscard]] Result<QHash<qint64, QString>> logins(const std::vector<UserId> &users);
 

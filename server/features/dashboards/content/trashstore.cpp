@@ -2,9 +2,9 @@
 
 #include "base/try.h"
 #include "features/dashboards/content/contentrows.h"
-#include "features/dashboards/content/contentstore.h"
 #include "features/dashboards/content/foldersstore.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/conditions.h"
 
@@ -33,7 +33,7 @@ struct MovedRows
     }
 };
 
-const QString deletionOfItem = u"c.kind = ? AND c.object_id = ? AND c.is_deletion = 1"_s;
+const QString deletionsOfItems = u"c.kind = ? AND c.is_deletion = 1 AND c.object_id IN %1"_s;
 
 constexpr Columns trashItemColumns({"c.kind", "c.object_id", "c.uid", "c.title", "c.folder_uid", "c.version", "c.seq", "c.created_at",
                                     "c.updated_at", "c.updated_by", "u.login", "c.is_restricted", "t.folder_id", "t.viewer_right",
@@ -64,6 +64,43 @@ TrashItem readTrashItem(const Row &row)
     return item;
 }
 
+const char *auditedKindOf(ContentKind kind)
+{
+    return kind == ContentKind::Folder ? "folder" : "dashboard";
+}
+
+/// The columns that folders and dashboards share. @p stored begins with object_id, created_by, updated_at and updated_by.
+ColumnValues restoredRowOf(OrgId orgId, const TrashItem &item, const Row &stored, qint64 seq)
+{
+    return {
+        {"id", item.id},
+        {"org_id", orgId},
+        {"uid", item.uid},
+        {"title", item.title},
+        {"version", item.version},
+        {"changed_seq", seq},
+        {"created_at", item.createdAt},
+        {"created_by", stored.integer(1)},
+        {"updated_at", stored.integer(2)},
+        {"updated_by", stored.integer(3)},
+    };
+}
+
+/// Inserts what @p rowOf makes of each item and of its row in @p select.
+Result<void> insertRestored(Database &database, std::span<const TrashItem> items, const QString &select,
+                            const std::function<ColumnValues(const TrashItem &, const Row &)> &rowOf)
+{
+    std::vector<ColumnValues> rows;
+    TRY(selectByKeys(database, select + u" WHERE "_s + deletionsOfItems, {static_cast<int>(items.front().kind)},
+                     keysOf(items, &TrashItem::id),
+                     [&](const Row &row) { rows.push_back(rowOf(*std::ranges::find(items, row.integer(0), &TrashItem::id), row)); }));
+    if (rows.size() < items.size())
+        return notInTrash();
+    return writeRows(database, valuesOfRows(rows), [&](const Dialect &, qsizetype count) {
+        return withOwnIds(rows.front().insertInto(ContentColumns::of(items.front().kind).table, count));
+    });
+}
+
 } // namespace
 
 tl::unexpected<Error> notInTrash()
@@ -72,33 +109,35 @@ tl::unexpected<Error> notInTrash()
                 u"trash.notFound"_s);
 }
 
-Result<void> TrashStore::executeEach(const QStringList &statements, const SqlValues &values)
-{
-    for (const QString &sql : statements)
-        TRY(m_database.execute(sql, values));
-    return {};
-}
-
-Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RolePermissions roles)
+Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, const std::map<qint64, RolePermissions> &rolesById)
 {
     const bool isFolder = kind == ContentKind::Folder;
     const ContentColumns &columns = ContentColumns::of(kind);
     const MovedRows &moved = MovedRows::of(kind);
     const QString number = QString::number(static_cast<int>(kind));
-    const QString item = u"INSERT INTO trash_item (kind, object_id, org_id, folder_id, viewer_right, editor_right, tags)"
-                         " SELECT %1, o.id, o.org_id, COALESCE(f.id, 0), ?, ?, %2 FROM %3 o"
-                         " LEFT JOIN folder f ON f.org_id = o.org_id AND f.uid = %4 WHERE o.id = ?"_s.arg(
-                             number, isFolder ? u"'[]'"_s : u"o.tags"_s, columns.table, columns.folder);
+    const SqlValues ids = keysOf(rolesById, [](const auto &each) { return each.first; });
+    TRY(ChangeLogStore(m_database).recordDeleted(kind, deletion.orgId, ids, deletion.seq, deletion.by));
+
+    std::map<std::pair<int, int>, SqlValues> idsByRoles;
+    for (const auto &[id, roles] : rolesById)
+        idsByRoles[{static_cast<int>(roles.viewer), static_cast<int>(roles.editor)}].emplace_back(id);
+    const QString items = u"INSERT INTO trash_item (kind, object_id, org_id, folder_id, viewer_right, editor_right, tags)"
+                          " SELECT %1, o.id, o.org_id, COALESCE(f.id, 0), ?, ?, %2 FROM %3 o"
+                          " LEFT JOIN folder f ON f.org_id = o.org_id AND f.uid = %4"_s.arg(number, isFolder ? u"'[]'"_s : u"o.tags"_s,
+                                                                                            columns.table, columns.folder);
+    for (const auto &[roles, some] : idsByRoles)
+        TRY(writeByKeys(m_database, items + u" WHERE o.id IN %1"_s, {roles.first, roles.second}, some));
+
     const QString ownsRule =
         isFolder ? u"r.folder_uid = o.uid AND r.provenance <> 'dashboard'"_s : u"r.dashboard_uid = o.uid AND r.provenance = 'dashboard'"_s;
     const QStringList attached{
         u"INSERT INTO trash_rule (kind, object_id, rule_id, org_id) SELECT %1, o.id, r.id, o.org_id FROM %2 o"
-        " JOIN alert_rule r ON r.org_id = o.org_id AND %3 WHERE o.org_id = ? AND o.id = ?"_s.arg(number, columns.table, ownsRule),
-        u"INSERT INTO trash_%1 (%2) SELECT %2 FROM %1 WHERE org_id = ? AND %3 = ?"_s.arg(moved.table, moved.columns, moved.owner)};
-    TRY(ChangeLogStore(m_database).recordDeleted(kind, deletion.orgId, id, deletion.seq, deletion.by));
-    TRY(executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id}));
-    TRY(executeEach(attached, {deletion.orgId, id}));
-    return ContentStore(m_database).noteDeleted(deletion.orgId, deletion.seq, {static_cast<ObjectRef::Kind>(kind), uid});
+        " JOIN alert_rule r ON r.org_id = o.org_id AND %3 WHERE o.org_id = ? AND o.id"_s.arg(number, columns.table, ownsRule),
+        u"INSERT INTO trash_%1 (%2) SELECT %2 FROM %1 WHERE org_id = ? AND %3"_s.arg(moved.table, moved.columns, moved.owner)};
+    for (const QString &sql : attached)
+        TRY(writeByKeys(m_database, sql + u" IN %1"_s, {deletion.orgId}, ids));
+    const QString notes = u"INSERT INTO content_deleted (org_id, seq, kind, uid, deleted_at) SELECT org_id, ?, %1, uid, DBNOW FROM %2"_s;
+    return writeByKeys(m_database, notes.arg(number, columns.table) + u" WHERE id IN %1"_s, {deletion.seq}, ids);
 }
 
 Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filter)
@@ -132,17 +171,20 @@ Result<void> TrashStore::checkUidChange(const Principal &caller, ContentKind kin
                 userText("content.uidInTrash", u"uid \"%1\" belongs to an item in the trash: choose another uid"_s, uid));
 }
 
-Result<std::string> TrashStore::data(const TrashItem &item)
+Result<std::map<qint64, std::string>> TrashStore::dataOfDashboards(const SqlValues &ids)
 {
-    auto json = TRY(m_database.selectOne(u"SELECT c.data FROM content_change c WHERE "_s + deletionOfItem,
-                                         {static_cast<int>(item.kind), item.id}, [](const Row &row) { return row.utf8(0); }));
-    return json ? Result<std::string>(*std::move(json)) : notInTrash();
+    std::map<qint64, std::string> found;
+    TRY(selectByKeys(m_database, u"SELECT c.object_id, c.data FROM content_change c WHERE "_s + deletionsOfItems,
+                     {static_cast<int>(ContentKind::Dashboard)}, ids, [&](const Row &row) { found[row.integer(0)] = row.utf8(1); }));
+    return found;
 }
 
-Result<std::vector<qint64>> TrashStore::ruleIds(const TrashItem &item)
+Result<std::map<qint64, std::vector<qint64>>> TrashStore::ruleIds(ContentKind kind, const SqlValues &ids)
 {
-    return m_database.select(u"SELECT rule_id FROM trash_rule WHERE kind = ? AND object_id = ? ORDER BY rule_id"_s,
-                             {static_cast<int>(item.kind), item.id}, [](const Row &row) { return row.integer(0); });
+    std::map<qint64, std::vector<qint64>> found;
+    TRY(selectByKeys(m_database, u"SELECT object_id, rule_id FROM trash_rule WHERE kind = ? AND object_id IN %1 ORDER BY rule_id"_s,
+                     {static_cast<int>(kind)}, ids, [&](const Row &row) { found[row.integer(0)].push_back(row.integer(1)); }));
+    return found;
 }
 
 Result<TrashStore::AttachmentsByItem> TrashStore::attachments(OrgId orgId)
@@ -160,104 +202,120 @@ Result<TrashStore::AttachmentsByItem> TrashStore::attachments(OrgId orgId)
     return found;
 }
 
-Result<void> TrashStore::insertRow(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq)
+Result<void> TrashStore::insertFolders(OrgId orgId, std::span<const TrashItem> items, qint64 seq)
 {
-    const int kind = static_cast<int>(item.kind);
-    const auto requireRow = [](qint64 rows) { return rows > 0 ? Result<void>() : notInTrash(); };
-    if (item.isFolder()) {
-        const qint64 number = TRY(FoldersStore(m_database).titleNumber(orgId, {.parentUid = folderUid, .title = item.title}));
-        return m_database
-            .execute(u"INSERT INTO folder (id, org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
-                     " updated_at, updated_by, title_number) {ownid} SELECT c.object_id, c.org_id, ?, ?, ?, c.data, c.version, ?,"
-                     " c.created_at, c.created_by, c.updated_at, c.updated_by, ? FROM content_change c WHERE "_s +
-                         deletionOfItem,
-                     {item.uid, folderUid, item.title, seq, number, kind, item.id})
-            .and_then(requireRow);
+    auto numbers = TRY(FoldersStore(m_database).titleNumbers(orgId, keysOf(items, &TrashItem::folderUid)));
+    return insertRestored(m_database, items,
+                          u"SELECT c.object_id, c.created_by, c.updated_at, c.updated_by, c.data FROM content_change c"_s,
+                          [&](const TrashItem &item, const Row &stored) {
+                              const qint64 number = ++numbers.try_emplace({item.folderUid, item.title}, -1).first->second;
+                              return restoredRowOf(orgId, item, stored, seq)
+                                  .with({{"parent_uid", item.folderUid}, {"description", stored.text(4)}, {"title_number", number}});
+                          });
+}
+
+Result<void> TrashStore::insertDashboards(OrgId orgId, std::span<const TrashItem> items, qint64 seq)
+{
+    SqlValues withoutVersions;
+    for (const TrashItem &item : items) {
+        if (!item.folderId)
+            withoutVersions.emplace_back(item.id);
     }
-    const QString onlyVersion =
-        u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message, data)"
-        " SELECT c.object_id, c.version, 0, 0, c.updated_at, c.updated_by, c.note, c.data FROM content_change c WHERE "_s +
-        deletionOfItem;
-    return (item.folderId ? Result<void>() : executeEach({onlyVersion}, {kind, item.id}))
-        .and_then([&] {
-            return m_database.execute(
-                u"INSERT INTO dashboard (id, org_id, uid, folder_uid, title, tags, version, changed_seq, created_at, created_by,"
-                " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, ?, ?, ?, ?, c.version, ?, c.created_at,"
-                " c.created_by, v.created_at, v.created_by FROM content_change c"
-                " JOIN dashboard_version v ON v.dashboard_id = c.object_id AND v.version = c.version WHERE "_s +
-                    deletionOfItem,
-                {item.uid, folderUid, item.title, dashboardTagsJson(item.tags), seq, kind, item.id});
-        })
-        .and_then(requireRow);
+    TRY(writeByKeys(
+        m_database,
+        u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message,"
+        " data) SELECT c.object_id, c.version, 0, 0, c.updated_at, c.updated_by, c.note, c.data FROM content_change c WHERE "_s +
+            deletionsOfItems,
+        {static_cast<int>(ContentKind::Dashboard)}, withoutVersions));
+    return insertRestored(
+        m_database, items,
+        u"SELECT c.object_id, c.created_by, v.created_at, v.created_by FROM content_change c"
+        " JOIN dashboard_version v ON v.dashboard_id = c.object_id AND v.version = c.version"_s,
+        [&](const TrashItem &item, const Row &stored) {
+            return restoredRowOf(orgId, item, stored, seq).with({{"folder_uid", item.folderUid}, {"tags", dashboardTagsJson(item.tags)}});
+        });
 }
 
-Result<bool> TrashStore::restore(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq)
+Result<std::set<qint64>> TrashStore::restore(OrgId orgId, std::span<const TrashItem> items, qint64 seq)
 {
-    TRY(insertRow(orgId, item, folderUid, seq));
-    const MovedRows &moved = MovedRows::of(item.kind);
-    const auto kept = TRY(SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table));
-    const auto back = TRY(
-        m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
-                           " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner, moved.conflict),
-                           {item.id}));
-    TRY(noteAffectedObject(m_database, item.isFolder() ? "folder" : "dashboard", ObjectChange::Restored, item.uid, item.title));
-    if (item.isFolder())
-        TRY(noteAffected(m_database, "library-element", ObjectChange::Restored, u"folder_id = ?"_s, {item.id}));
+    const ContentKind kind = items.front().kind;
+    const SqlValues ids = keysOf(items, &TrashItem::id);
+    TRY(kind == ContentKind::Folder ? insertFolders(orgId, items, seq) : insertDashboards(orgId, items, seq));
+    const MovedRows &moved = MovedRows::of(kind);
+    const QString isTaken = u"EXISTS (SELECT 1 FROM %1 l WHERE %2)"_s.arg(moved.table, moved.conflict);
+    const QString ofItems = u" AND t."_s + moved.owner + u" IN %1"_s;
+    std::set<qint64> incomplete;
+    TRY(selectByKeys(m_database, u"SELECT t.%1 FROM trash_%2 t WHERE %3"_s.arg(moved.owner, moved.table, isTaken) + ofItems, {}, ids,
+                     [&](const Row &row) { incomplete.insert(row.integer(0)); }));
+    const QString moveBack =
+        u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE NOT %3"_s.arg(moved.table, moved.columns, isTaken);
+    TRY(writeByKeys(m_database, moveBack + ofItems, {}, ids));
+    TRY(noteAffected(m_database, auditedKindOf(kind), ObjectChange::Restored, u"id IN %1"_s, {}, ids));
+    if (kind == ContentKind::Folder)
+        TRY(noteAffected(m_database, "library-element", ObjectChange::Restored, u"folder_id IN %1"_s, {}, ids));
     // Lagging watches still find the deletion in content_deleted.
-    TRY(executeEach({u"DELETE FROM content_change WHERE kind = ? AND object_id = ? AND (is_deletion = 1 OR kind = 2)"_s},
-                    {static_cast<int>(item.kind), item.id}));
-    return forget(item.kind, item.id).map([&] { return back == kept; });
+    TRY(writeByKeys(m_database, u"DELETE FROM content_change WHERE kind = ? AND (is_deletion = 1 OR kind = 2) AND object_id IN %1"_s,
+                    {static_cast<int>(kind)}, ids));
+    TRY(forget(kind, ids));
+    return incomplete;
 }
 
-Result<void> TrashStore::forget(ContentKind kind, qint64 id)
+Result<void> TrashStore::forget(ContentKind kind, const SqlValues &ids)
 {
     const MovedRows &moved = MovedRows::of(kind);
-    TRY(executeEach(
-        {u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s, u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
-        {static_cast<int>(kind), id}));
-    return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id});
+    for (const QString &table : {u"trash_item"_s, u"trash_rule"_s})
+        TRY(writeByKeys(m_database, u"DELETE FROM "_s + table + u" WHERE kind = ? AND object_id IN %1"_s, {static_cast<int>(kind)}, ids));
+    return writeByKeys(m_database, u"DELETE FROM trash_%1 WHERE %2"_s.arg(moved.table, moved.owner) + u" IN %1"_s, {}, ids);
 }
 
-Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, qint64 id)
+Result<void> TrashStore::deleteRetained(OrgId orgId, ContentKind kind, const SqlValues &ids)
 {
-    TRY(forget(kind, id));
-    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind IN (?, ?) AND object_id = ?"_s,
-                           {orgId, ContentColumns::of(kind).table, kind == ContentKind::Folder ? u"ex-folder"_s : u"ex-board"_s, id}));
-    if (kind != ContentKind::Dashboard)
+    TRY(forget(kind, ids));
+    TRY(writeByKeys(m_database, u"DELETE FROM object_grant WHERE org_id = ? AND kind IN (?, ?) AND object_id IN %1"_s,
+                    {orgId, ContentColumns::of(kind).table, kind == ContentKind::Folder ? u"ex-folder"_s : u"ex-board"_s}, ids));
+    if (kind != ContentKind::Dashboard || ids.empty())
         return {};
-    for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})
-        TRY(m_database.execute(u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table)), {id}));
-    for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
-        TRY(m_database.execute(u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table)), {orgId, id}));
+    for (const QString &table : {u"dashboard_version"_s, u"dashboard_provisioning"_s, u"library_connection"_s})
+        TRY(writeByKeys(m_database, u"DELETE FROM "_s + table + u" WHERE dashboard_id IN %1"_s, {}, ids));
+    for (const QString &table : {u"annotation"_s, u"annotation_tag"_s, u"star"_s, u"source_choice"_s})
+        TRY(writeByKeys(m_database, u"DELETE FROM "_s + table + u" WHERE org_id = ? AND dashboard_id IN %1"_s, {orgId}, ids));
     // See LibraryStore::keepForTrash().
-    return executeEach(
-        {u"DELETE FROM trash_library_element WHERE folder_id < 0 AND org_id = ? AND uid NOT IN (SELECT c.element_uid"
-         " FROM library_connection c JOIN trash_item t ON t.kind = 2 AND t.object_id = c.dashboard_id WHERE c.org_id = ?)"_s},
+    return m_database.defer(
+        u"DELETE FROM trash_library_element WHERE folder_id < 0 AND org_id = ? AND uid NOT IN (SELECT c.element_uid"
+        " FROM library_connection c JOIN trash_item t ON t.kind = 2 AND t.object_id = c.dashboard_id WHERE c.org_id = ?)"_s,
         {orgId, orgId});
 }
 
-Result<void> TrashStore::remove(OrgId orgId, const TrashItem &item)
+Result<void> TrashStore::remove(OrgId orgId, ContentKind kind, const SqlValues &ids)
 {
-    TRY(noteAffectedObject(m_database, item.isFolder() ? "folder" : "dashboard", ObjectChange::Deleted, item.uid, item.title));
-    const SqlValues object{static_cast<int>(item.kind), item.id};
-    const qint64 deletions = TRY(m_database.execute(
-        u"UPDATE content_change SET kind = -kind, title = '', note = '', data = '' WHERE kind = ? AND object_id = ? AND is_deletion = 1"_s,
-        object));
-    if (deletions == 0)
+    const SqlValues ofKind{static_cast<int>(kind)};
+    std::vector<NamedObject> objects;
+    TRY(selectByKeys(m_database, u"SELECT c.uid, c.title FROM content_change c WHERE "_s + deletionsOfItems, ofKind, ids,
+                     [&](const Row &row) { objects.push_back({row.text(0), row.text(1)}); }));
+    if (objects.size() < ids.size())
         return notInTrash();
-    TRY(m_database.execute(u"DELETE FROM content_change WHERE kind = ? AND object_id = ?"_s, object));
-    return deleteRetained(orgId, item.kind, item.id);
+    TRY(noteAffectedObjects(m_database, auditedKindOf(kind), ObjectChange::Deleted, objects));
+    TRY(writeByKeys(
+        m_database,
+        u"UPDATE content_change SET kind = -kind, title = '', note = '', data = '' WHERE kind = ? AND is_deletion = 1 AND object_id IN %1"_s,
+        ofKind, ids));
+    TRY(writeByKeys(m_database, u"DELETE FROM content_change WHERE kind = ? AND object_id IN %1"_s, ofKind, ids));
+    return deleteRetained(orgId, kind, ids);
 }
 
 Result<qint64> TrashStore::purge(qint64 maxItems)
 {
-    const auto expired = TRY(m_database.select(
-        u"SELECT t.kind, t.object_id, t.org_id FROM trash_item t WHERE NOT EXISTS (SELECT 1 FROM content_change c"
-        " WHERE c.kind = t.kind AND c.object_id = t.object_id AND c.is_deletion = 1) LIMIT ?"_s,
-        {maxItems}, [](const Row &row) { return std::tuple(static_cast<ContentKind>(row.integer(0)), row.integer(1), row.id<OrgId>(2)); }));
-    for (const auto &[kind, id, orgId] : expired)
-        TRY(deleteRetained(orgId, kind, id));
-    return static_cast<qint64>(expired.size());
+    std::map<std::pair<OrgId, ContentKind>, SqlValues> expired;
+    qint64 count = 0;
+    TRY(m_database.forEach(u"SELECT t.org_id, t.kind, t.object_id FROM trash_item t WHERE NOT EXISTS (SELECT 1 FROM content_change c"
+                           " WHERE c.kind = t.kind AND c.object_id = t.object_id AND c.is_deletion = 1) LIMIT ?"_s,
+                           {maxItems}, [&](const Row &row) {
+                               expired[{row.id<OrgId>(0), static_cast<ContentKind>(row.integer(1))}].emplace_back(row.integer(2));
+                               ++count;
+                           }));
+    for (const auto &[owner, ids] : expired)
+        TRY(deleteRetained(owner.first, owner.second, ids));
+    return count;
 }
 
 } // namespace mdash

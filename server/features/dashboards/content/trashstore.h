@@ -6,6 +6,8 @@
 #include "model/rolepermissions.h"
 
 #include <map>
+#include <set>
+#include <span>
 
 namespace mdash {
 
@@ -49,8 +51,8 @@ public:
         qint64 seq = 0;
         UserId by;
     };
-    /// Call before the object's row, its folder, its alert rules and its library elements are deleted.
-    Result<void> add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RolePermissions roles);
+    /// Call before the objects' rows, their folders, their alert rules and their library elements are deleted.
+    Result<void> add(const Deletion &deletion, ContentKind kind, const std::map<qint64, RolePermissions> &rolesById);
 
     /// Fields that are 0 or empty do not filter.
     struct Filter
@@ -64,9 +66,10 @@ public:
     /// Fails with InvalidInput if a deleted object had @p uid, unless the caller is an administrator. Deleted content is visible through
     /// any sufficiently old live object with its former owner's uid, so an old object must not take that uid.
     [[nodiscard]] Result<void> checkUidChange(const Principal &caller, ContentKind kind, const QString &uid);
-    /// A dashboard's JSON. Fails with NotFound if the item is no longer in the trash.
-    [[nodiscard]] Result<std::string> data(const TrashItem &item);
-    [[nodiscard]] Result<std::vector<qint64>> ruleIds(const TrashItem &item);
+    /// The JSON of those dashboards that are still in the trash, by id.
+    [[nodiscard]] Result<std::map<qint64, std::string>> dataOfDashboards(const SqlValues &ids);
+    /// By the id of the item, for those that have any.
+    [[nodiscard]] Result<std::map<qint64, std::vector<qint64>>> ruleIds(ContentKind kind, const SqlValues &ids);
 
     /// What becomes active again when an item is restored.
     struct Attachments
@@ -77,20 +80,21 @@ public:
     using AttachmentsByItem = std::map<std::pair<ContentKind, qint64>, Attachments>;
     [[nodiscard]] Result<AttachmentsByItem> attachments(OrgId orgId);
 
-    /// Reinserts the row with the id, uid and title of @p item, and moves its public link or library elements back. Returns false if some
-    /// are lost because their uid or token is in use. Fails with NotFound like data().
-    Result<bool> restore(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq);
-    /// Deletes the item permanently. Its deletion stays in content_change for checkUidChange(), empty and with a negated kind. Fails with
-    /// NotFound like data().
-    Result<void> remove(OrgId orgId, const TrashItem &item);
+    /// Reinserts the rows of @p items, which are of one kind, with the id, uid, title, folder and tags that they have there. Moves their
+    /// public links or library elements back. Returns the ids of the items that lose some, because their uid or token is in use. Fails with
+    /// NotFound if an item is no longer in the trash.
+    Result<std::set<qint64>> restore(OrgId orgId, std::span<const TrashItem> items, qint64 seq);
+    /// Deletes the items permanently. Their deletions stay in content_change for checkUidChange(), empty and with a negated kind. Fails
+    /// with NotFound like restore().
+    Result<void> remove(OrgId orgId, ContentKind kind, const SqlValues &ids);
     /// Deletes the retained data of at most @p maxItems expired items. Returns their number.
     Result<qint64> purge(qint64 maxItems);
 
 private:
-    Result<void> insertRow(OrgId orgId, const TrashItem &item, const QString &folderUid, qint64 seq);
-    Result<void> forget(ContentKind kind, qint64 id);
-    Result<void> deleteRetained(OrgId orgId, ContentKind kind, qint64 id);
-    Result<void> executeEach(const QStringList &statements, const SqlValues &values);
+    Result<void> insertFolders(OrgId orgId, std::span<const TrashItem> items, qint64 seq);
+    Result<void> insertDashboards(OrgId orgId, std::span<const TrashItem> items, qint64 seq);
+    Result<void> forget(ContentKind kind, const SqlValues &ids);
+    Result<void> deleteRetained(OrgId orgId, ContentKind kind, const SqlValues &ids);
 
     Database &m_database;
 };

@@ -152,15 +152,12 @@ Result<void> DashboardsService::moveToTrash(Transaction &transaction, const Prin
     if (!record || !*record)
         return record.map([](const auto &) {});
     const DashboardId id = (*record)->entry.id;
-    return m_folders.path(by.orgId, (*record)->entry.folderUid)
-        .and_then([&](std::vector<FolderEntry> path) {
-            return m_permissions.suspend(by.orgId, secured({.record = **record, .folders = std::move(path)}));
-        })
-        .and_then([&](RolePermissions roles) {
-            return TrashStore(m_database).add({by.orgId, *seq, by.userId}, ContentKind::Dashboard, id.value, uid, roles);
-        })
-        .and_then([&] { return m_dashboards.remove(by.orgId, id); })
-        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, by.orgId, id, by.login) : Result<void>(); });
+    auto path = TRY(m_folders.path(by.orgId, (*record)->entry.folderUid));
+    const SecuredObject object = secured({.record = **record, .folders = std::move(path)});
+    const auto roles = TRY(m_permissions.suspend(by.orgId, {&object, 1}));
+    TRY(TrashStore(m_database).add({by.orgId, *seq, by.userId}, ContentKind::Dashboard, roles));
+    TRY(m_dashboards.remove(by.orgId, {id}));
+    return m_alerts ? m_alerts->remove(transaction, by.orgId, id, by.login) : Result<void>();
 }
 
 Result<UserTextList> DashboardsService::followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry,
@@ -203,7 +200,7 @@ Result<void> DashboardsService::releaseProvisioned(DashboardId id, const QString
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"dashboard"_s, uid);
-        return m_dashboards.clearProvisioned(id);
+        return m_dashboards.clearProvisioned({id});
     });
 }
 

@@ -11,8 +11,8 @@ class FolderContents
 public:
     virtual ~FolderContents() = default;
     /// Excludes objects that are part of a dashboard, although remove() deletes those too.
-    [[nodiscard]] virtual Result<qint64> count(OrgId orgId, const QString &folderUid) = 0;
-    virtual Result<void> remove(Transaction &transaction, OrgId orgId, const QString &folderUid, const QString &by) = 0;
+    [[nodiscard]] virtual Result<qint64> count(OrgId orgId, const SqlValues &folderUids) = 0;
+    virtual Result<void> remove(Transaction &transaction, OrgId orgId, const SqlValues &folderUids, const QString &by) = 0;
     /// Called when the folder's uid, title or parent changes.
     virtual Result<void> rename(Transaction &transaction, OrgId orgId, const QString &previousUid, const QString &uid) = 0;
 };

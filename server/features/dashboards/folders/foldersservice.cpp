@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/dashboards/folders/folderrules.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -299,74 +300,61 @@ Result<FolderView> FoldersService::move(const Principal &caller, const QString &
     return folder.parentUid == found->folder.parentUid ? get(caller, uid) : write(caller, *found, folder, {});
 }
 
-Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
-                                              bool isWanted)
+Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Principal &caller, const SqlValues &folderUids, bool isWanted)
 {
-    for (const FolderEntry &each : m_alertRules ? folders : std::vector<FolderEntry>()) {
-        const auto rules = m_alertRules->count(caller.orgId, each.uid);
-        if (!rules)
-            return tl::unexpected(rules.error());
-        if (*rules > 0 && !isWanted)
-            return fail(ErrorCode::InvalidInput,
-                        userText("folders.containsAlertRules", u"folder cannot be deleted: folder contains alert rules"_s),
-                        u"folders.containsAlertRules"_s);
-        if (auto done = m_alertRules->remove(transaction, caller.orgId, each.uid, caller.login); !done)
-            return done;
-    }
-    return {};
+    if (!m_alertRules)
+        return {};
+    const qint64 rules = TRY(m_alertRules->count(caller.orgId, folderUids));
+    if (rules > 0 && !isWanted)
+        return fail(ErrorCode::InvalidInput,
+                    userText("folders.containsAlertRules", u"folder cannot be deleted: folder contains alert rules"_s),
+                    u"folders.containsAlertRules"_s);
+    return m_alertRules->remove(transaction, caller.orgId, folderUids, caller.login);
 }
 
-Result<std::vector<DashboardEntry>> FoldersService::addToTrash(const TrashStore::Deletion &deletion, const FolderEntry &folder)
+Result<void> FoldersService::addToTrash(const TrashStore::Deletion &deletion, const std::vector<FolderEntry> &folders,
+                                        const std::vector<DashboardEntry> &dashboards)
 {
-    auto path = m_folders.path(deletion.orgId, folder.uid).map(idsOf);
-    auto dashboards = path.and_then([&](const auto &) { return m_dashboards.inFolder(deletion.orgId, folder.uid); });
-    if (!dashboards)
-        return dashboards;
-    if (path->empty() || path->back() != folder.id)
+    const FolderEntry &top = folders.front();
+    const std::vector<FolderId> toTop = TRY(m_folders.path(deletion.orgId, top.uid).map(idsOf));
+    if (toTop.empty() || toTop.back() != top.id)
         return folderNotFound(); // deleted meanwhile
-    const auto add = [&](ContentKind kind, const SecuredObject &object, const QString &uid) {
-        return m_permissions.suspend(deletion.orgId, object).and_then([&](RolePermissions roles) {
-            return TrashStore(m_database).add(deletion, kind, object.id, uid, roles);
-        });
-    };
-    for (const DashboardEntry &dashboard : *dashboards) {
-        if (const auto done = add(ContentKind::Dashboard, SecuredObject::dashboard(dashboard.id, *path), dashboard.uid); !done)
-            return tl::unexpected(done.error());
+    QHash<QString, std::vector<FolderId>> paths{{top.uid, toTop}};
+    std::vector<SecuredObject> subfolders, inside;
+    for (const FolderEntry &folder : std::span(folders).subspan(1)) {
+        std::vector<FolderId> path = paths.value(folder.parentUid);
+        subfolders.push_back(SecuredObject::folder(folder.id, path));
+        path.push_back(folder.id);
+        paths.insert(folder.uid, std::move(path));
     }
-    path->pop_back();
-    return add(ContentKind::Folder, SecuredObject::folder(folder.id, *path), folder.uid).map([&] { return *std::move(dashboards); });
+    inside.reserve(dashboards.size());
+    for (const DashboardEntry &dashboard : dashboards)
+        inside.push_back(SecuredObject::dashboard(dashboard.id, paths.value(dashboard.folderUid)));
+    const auto add = [&](ContentKind kind, const std::vector<SecuredObject> &objects) -> Result<void> {
+        const auto roles = TRY(m_permissions.suspend(deletion.orgId, objects));
+        return TrashStore(m_database).add(deletion, kind, roles);
+    };
+    TRY(add(ContentKind::Dashboard, inside)); // contents first: the trash notes the permissions that they inherit
+    TRY(add(ContentKind::Folder, subfolders));
+    return add(ContentKind::Folder, {SecuredObject::folder(top.id, {toTop.begin(), toTop.end() - 1})});
 }
 
 Result<void> FoldersService::removeTree(Transaction &transaction, const Principal &caller, const FolderEntry &folder, bool withAlertRules)
 {
-    const auto seq = m_content.nextSequence(caller.orgId);
-    auto folders = seq.and_then([&](qint64) { return m_folders.descendants(caller.orgId, folder.uid); });
-    if (!folders)
-        return tl::unexpected(folders.error());
-    std::ranges::reverse(*folders); // children first: the trash notes the permissions that they inherit
-    folders->push_back(folder);
-    std::vector<DashboardEntry> dashboards;
-    for (const FolderEntry &each : *folders) {
-        const auto inside = addToTrash({caller.orgId, *seq, caller.userId}, each);
-        if (!inside)
-            return tl::unexpected(inside.error());
-        dashboards.insert(dashboards.end(), inside->begin(), inside->end());
-    }
-    auto done = removeAlertRules(transaction, caller, *folders, withAlertRules);
-    const auto removeDashboards = [&] {
-        for (const DashboardEntry &dashboard : std::exchange(dashboards, {}))
-            done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
+    const qint64 seq = TRY(m_content.nextSequence(caller.orgId));
+    std::vector<FolderEntry> folders = TRY(m_folders.descendants(caller.orgId, folder.uid));
+    folders.insert(folders.begin(), folder);
+    const SqlValues uids = keysOf(folders, &FolderEntry::uid);
+    const std::vector<DashboardEntry> dashboards = TRY(m_dashboards.inFolders(caller.orgId, uids));
+    TRY(addToTrash({caller.orgId, seq, caller.userId}, folders, dashboards));
+    TRY(removeAlertRules(transaction, caller, uids, withAlertRules));
+    const auto removeLibrary = [&] {
+        return m_library ? m_library->remove(transaction, caller.orgId, uids, caller.login) : Result<void>();
     };
-    if (withAlertRules) // a forced deletion is not blocked by the library panels of its own dashboards
-        removeDashboards();
-    for (const FolderEntry &each : *folders) {
-        if (done && m_library)
-            done = m_library->remove(transaction, caller.orgId, each.uid, caller.login);
-    }
-    removeDashboards();
-    for (const FolderEntry &each : *folders)
-        done = done.and_then([&] { return m_folders.remove(caller.orgId, each.id); });
-    return done;
+    const auto removeDashboards = [&] { return m_dashboards.remove(caller.orgId, keysOf(dashboards, &DashboardEntry::id)); };
+    // A forced deletion is not blocked by the library panels of its own dashboards.
+    TRY(withAlertRules ? removeDashboards().and_then(removeLibrary) : removeLibrary().and_then(removeDashboards));
+    return m_folders.remove(caller.orgId, keysOf(folders, &FolderEntry::id));
 }
 
 Result<FolderEntry> FoldersService::remove(const Principal &caller, const QString &uid, bool withAlertRules, const BeforeCommit &last)
@@ -404,14 +392,10 @@ Result<FolderCounts> FoldersService::counts(const Principal &caller, const QStri
             all.dashboards += isInside(folderUid) ? std::ssize(shelf.dashboards) : 0;
         return all;
     });
-    for (const QString &folder : counts ? inside : QStringList()) {
-        const auto rules = m_alertRules ? m_alertRules->count(caller.orgId, folder) : Result<qint64>(0);
-        const auto panels = m_library ? m_library->count(caller.orgId, folder) : Result<qint64>(0);
-        if (!rules || !panels)
-            return tl::unexpected(rules ? panels.error() : rules.error());
-        counts->alertRules += *rules;
-        counts->libraryPanels += *panels;
-    }
+    if (counts && m_alertRules)
+        counts->alertRules = TRY(m_alertRules->count(caller.orgId, keysOf(inside)));
+    if (counts && m_library)
+        counts->libraryPanels = TRY(m_library->count(caller.orgId, keysOf(inside)));
     return counts;
 }
 

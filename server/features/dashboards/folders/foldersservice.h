@@ -88,10 +88,10 @@ private:
     Result<Found> find(const Principal &caller, const QString &uid, Right least, const QString &action);
     Result<FolderView> view(const Principal &caller, Found found);
     Result<void> removeTree(Transaction &transaction, const Principal &caller, const FolderEntry &folder, bool withAlertRules);
-    Result<void> removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
-                                  bool isWanted);
-    /// Adds @p folder and its dashboards to the trash. Returns the dashboards.
-    Result<std::vector<DashboardEntry>> addToTrash(const TrashStore::Deletion &deletion, const FolderEntry &folder);
+    Result<void> removeAlertRules(Transaction &transaction, const Principal &caller, const SqlValues &folderUids, bool isWanted);
+    /// @p folders is a tree, parents first.
+    Result<void> addToTrash(const TrashStore::Deletion &deletion, const std::vector<FolderEntry> &folders,
+                            const std::vector<DashboardEntry> &dashboards);
     /// Call in the transaction that gives the folder its new uid: takes along what refers to it by the former one.
     Result<void> changeUid(const Principal &caller, const QString &formerUid, const QString &uid, qint64 seq);
     Result<void> checkNoFolderHasTitle(OrgId orgId, const FolderEntry &folder);

@@ -86,14 +86,14 @@ Result<void> LibraryMaintenance::imported(const Principal &caller, const Dashboa
     return {};
 }
 
-Result<void> LibraryMaintenance::remove(Transaction &, OrgId orgId, const QString &folderUid, const QString &)
+Result<void> LibraryMaintenance::remove(Transaction &, OrgId orgId, const SqlValues &folderUids, const QString &)
 {
-    const std::vector<QString> used = TRY(m_store.usedInFolder(orgId, folderUid));
+    const std::vector<QString> used = TRY(m_store.usedInFolders(orgId, folderUids));
     if (!used.empty())
         return libraryElementInUse(
             userText("library.folderInUse", u"Folder could not be deleted because it contains library elements in use"_s),
             userText("library.elementsInUse", u"dashboards use \"%1\""_s, QStringList(used.begin(), used.end()).join(u"\", \"")));
-    return m_store.removeInFolder(orgId, folderUid);
+    return m_store.removeInFolders(orgId, folderUids);
 }
 
 } // namespace mdash

@@ -22,8 +22,8 @@ public:
     /// Imports the panels in an export's `__elements` into the folder of @p dashboard. Skips uids that already exist.
     Result<void> imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements);
 
-    Result<qint64> count(OrgId orgId, const QString &folderUid) override { return m_store.countInFolder(orgId, folderUid); }
-    Result<void> remove(Transaction &, OrgId orgId, const QString &folderUid, const QString &by) override;
+    Result<qint64> count(OrgId orgId, const SqlValues &folderUids) override { return m_store.countInFolders(orgId, folderUids); }
+    Result<void> remove(Transaction &, OrgId orgId, const SqlValues &folderUids, const QString &by) override;
     /// Elements refer to their folder by id.
     Result<void> rename(Transaction &, OrgId, const QString &, const QString &) override { return {}; }
 

@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/tabledeclaration.h"
@@ -79,10 +80,7 @@ ColumnValues libraryRowValues(const LibraryElement &element, UserId by)
     };
 }
 
-SqlConditions elementsInFolder(OrgId orgId, const QString &folderUid)
-{
-    return {u"org_id = ? AND folder_id = (SELECT f.id FROM folder f WHERE f.org_id = ? AND f.uid = ?)"_s, {orgId, orgId, folderUid}};
-}
+const QString elementsInFolders = u"org_id = ? AND folder_id IN (SELECT f.id FROM folder f WHERE f.org_id = ? AND f.uid IN %1)"_s;
 
 } // namespace
 
@@ -219,26 +217,26 @@ Result<std::optional<LibraryElement>> LibraryStore::takeKept(OrgId orgId, const 
     return kept;
 }
 
-Result<qint64> LibraryStore::countInFolder(OrgId orgId, const QString &folderUid)
+Result<qint64> LibraryStore::countInFolders(OrgId orgId, const SqlValues &folderUids)
 {
-    return elementsInFolder(orgId, folderUid).count(m_database, u"library_element"_s);
+    return countByKeys(m_database, u"SELECT COUNT(*) FROM library_element WHERE "_s + elementsInFolders, {orgId, orgId}, folderUids);
 }
 
-Result<std::vector<QString>> LibraryStore::usedInFolder(OrgId orgId, const QString &folderUid)
+Result<std::vector<QString>> LibraryStore::usedInFolders(OrgId orgId, const SqlValues &folderUids)
 {
-    SqlConditions where = elementsInFolder(orgId, folderUid);
-    where.add(connectionsOfElement + u" > 0"_s, {});
-    return m_database.select(u"SELECT name FROM library_element e"_s + where.sql + u" ORDER BY name LIMIT 10"_s, where.values,
-                             [](const Row &row) { return row.text(0); });
+    constexpr std::size_t maxNames = 10;
+    std::vector<QString> names;
+    const QString used = u"SELECT name FROM library_element e WHERE %1 > 0 AND "_s.arg(connectionsOfElement);
+    TRY(selectByKeys(m_database, used + elementsInFolders + u" ORDER BY name"_s, {orgId, orgId}, folderUids,
+                     [&](const Row &row) { names.push_back(row.text(0)); }));
+    names.resize(std::min(names.size(), maxNames));
+    return names;
 }
 
-Result<void> LibraryStore::removeInFolder(OrgId orgId, const QString &folderUid)
+Result<void> LibraryStore::removeInFolders(OrgId orgId, const SqlValues &folderUids)
 {
-    TRY(noteAffected(m_database, "library-element", ObjectChange::Deleted,
-                     u"folder_id IN (SELECT id FROM folder WHERE org_id = ? AND uid = ?)"_s, {orgId, folderUid}));
-    const SqlConditions where = elementsInFolder(orgId, folderUid);
-    TRY(m_database.execute(u"DELETE FROM library_element"_s + where.sql, where.values));
-    return {};
+    TRY(noteAffected(m_database, "library-element", ObjectChange::Deleted, elementsInFolders, {orgId, orgId}, folderUids));
+    return writeByKeys(m_database, u"DELETE FROM library_element WHERE "_s + elementsInFolders, {orgId, orgId}, folderUids);
 }
 
 Result<std::vector<LibraryConnection>> LibraryStore::connections(OrgId orgId, const QString &uid)

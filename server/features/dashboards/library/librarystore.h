@@ -31,10 +31,10 @@ public:
     /// Removes and returns that copy, unless its folder is gone. Call in a transaction.
     [[nodiscard]] Result<std::optional<LibraryElement>> takeKept(OrgId orgId, const QString &uid);
 
-    [[nodiscard]] Result<qint64> countInFolder(OrgId orgId, const QString &folderUid);
+    [[nodiscard]] Result<qint64> countInFolders(OrgId orgId, const SqlValues &folderUids);
     /// The names of the first ten elements that dashboards use.
-    [[nodiscard]] Result<std::vector<QString>> usedInFolder(OrgId orgId, const QString &folderUid);
-    Result<void> removeInFolder(OrgId orgId, const QString &folderUid);
+    [[nodiscard]] Result<std::vector<QString>> usedInFolders(OrgId orgId, const SqlValues &folderUids);
+    Result<void> removeInFolders(OrgId orgId, const SqlValues &folderUids);
 
     [[nodiscard]] Result<std::vector<LibraryConnection>> connections(OrgId orgId, const QString &uid);
     /// The uid and folder id of each element in @p uids that is in a folder and has no connection to @p dashboard at @p version or later.

@@ -108,7 +108,7 @@ Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, UserI
     const auto write = [&](qint64 seq) {
         return get(orgId, uid).and_then([&](const Playlist &stored) {
             return ChangeLogStore(m_database)
-                .recordDeleted(ContentKind::Playlist, orgId, stored.id, seq, by)
+                .recordDeleted(ContentKind::Playlist, orgId, {stored.id}, seq, by)
                 .and_then([&] { return m_store.remove(stored.id); })
                 .map([&] { return stored; });
         });

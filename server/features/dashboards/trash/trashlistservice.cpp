@@ -117,12 +117,15 @@ Result<std::vector<TrashItem>> TrashListService::restoredWith(const Principal &c
     const auto others = item.isFolder() ? m_store.list(caller.orgId, {.seq = item.seq}) : Result<std::vector<TrashItem>>();
     if (!items || !others)
         return items ? others : items;
+    std::multimap<QString, const TrashItem *> byFolder;
+    for (const TrashItem &each : *others)
+        byFolder.emplace(each.folderUid, &each);
     items->push_back(item);
     for (std::size_t next = items->size() - 1; next < items->size(); ++next) {
         if (!items->at(next).isFolder())
             continue;
-        const QString uid = items->at(next).uid;
-        std::ranges::copy_if(*others, std::back_inserter(*items), [&](const TrashItem &each) { return each.folderUid == uid; });
+        for (auto [inside, end] = byFolder.equal_range(items->at(next).uid); inside != end; ++inside)
+            items->push_back(*inside->second);
     }
     std::ranges::stable_partition(*items, &TrashItem::isFolder); // a dashboard may use the library panels of any of them
     return items;

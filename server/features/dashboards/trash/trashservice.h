@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/json.h"
 #include "features/dashboards/content/foldersstore.h"
 #include "features/dashboards/trash/trashedrules.h"
 #include "features/dashboards/trash/trashlistservice.h"
@@ -57,12 +58,19 @@ private:
     };
     struct Run;
     Result<Place> placeOf(OrgId orgId, const TrashItem &item, const std::optional<QString> &folderUid);
-    Result<void> restoreOne(Run &run, const TrashItem &item, const std::optional<QString> &folderUid);
+    /// For an item whose folder this run has not restored.
+    Result<void> restoreOuter(Run &run, TrashItem item, const std::optional<QString> &folderUid);
+    /// For items of one kind in folders that this run has restored. Nothing can be in their way there.
+    Result<void> restoreInner(Run &run, std::vector<TrashItem> items);
     Result<void> restorePermissions(const Principal &caller, const TrashItem &item, const Place &place);
-    Result<void> restoreFolder(Run &run, const TrashItem &item, const QString &parentUid);
-    Result<void> restoreDashboard(Run &run, TrashItem item, const QString &folderUid);
-    Result<void> restoreRules(Run &run, const TrashItem &item, const QString &folderUid);
-    Result<void> restoreRow(Run &run, const TrashItem &item, const QString &folderUid);
+    Result<void> checkTitle(OrgId orgId, const TrashItem &item);
+    // For items of one kind, each with the folderUid of its new place:
+    Result<void> restoreFolders(Run &run, const std::vector<TrashItem> &items);
+    Result<void> restoreDashboards(Run &run, std::vector<TrashItem> items);
+    Result<void> restoreRules(Run &run, const std::vector<TrashItem> &items);
+    Result<void> restoreRows(Run &run, const std::vector<TrashItem> &items);
+    /// Gives a restored dashboard a new version if @p json has another uid or title, and lets other features follow.
+    Result<void> completeDashboard(Run &run, const TrashItem &item, std::string json, const JsonValue &model);
 
     Database &m_database;
     Services m_services;

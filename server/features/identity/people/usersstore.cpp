@@ -4,6 +4,7 @@
 #include "features/identity/people/openlinksstore.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,11 +13,11 @@ namespace mdash {
 
 const DeclaredTables userTables{
     {.name = u"user_account"_s,
-     .copied = Copied::ReadOnly,
+     .copied = Copied::AfterEvents,
      .audited = {{"service-account"_L1, "id"_L1, "name"_L1}, {"user"_L1, "id"_L1, "login"_L1}},
      .unhashed = {u"last_seen_at"_s},
      .omittedColumns = {u"password_hash"_s}},
-    {u"user_identifier"_s, Copied::ReadOnly},
+    {u"user_identifier"_s, Copied::AfterEvents},
 };
 
 namespace {
@@ -76,6 +77,21 @@ Result<std::optional<User>> UsersStore::findByConfirmedName(const QString &login
     return m_database.selectOne(selectUsers() + u" JOIN user_identifier i ON i.user_id = u.id"
                                                 " WHERE i.name = ? AND i.replaced_name IS NULL AND u.is_service_account = 0"_s,
                                 {loginOrEmail.trimmed().toLower()}, [this](const Row &row) { return userOf(row); });
+}
+
+Result<std::vector<UserId>> UsersStore::idsOfConfirmedNames(QStringList names)
+{
+    for (QString &name : names)
+        name = name.trimmed().toLower();
+    QHash<QString, UserId> known;
+    TRY(selectByKeys(m_database,
+                     u"SELECT i.name, u.id FROM user_account u JOIN user_identifier i ON i.user_id = u.id"
+                     " WHERE i.replaced_name IS NULL AND u.is_service_account = 0 AND i.name IN %1"_s,
+                     {}, keysOf(names), [&](const Row &row) { known.insert(row.text(0), row.id<UserId>(1)); }));
+    std::vector<UserId> ids;
+    for (const QString &name : names)
+        ids.push_back(known.value(name));
+    return ids;
 }
 
 Result<ListPage<User>> UsersStore::list(const ListFilter &filter)

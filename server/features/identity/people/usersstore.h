@@ -24,6 +24,8 @@ public:
     [[nodiscard]] Result<std::optional<User>> findByIdentifier(const QString &loginOrEmail);
     /// The same, but without unconfirmed names. Use it wherever a name gives access.
     [[nodiscard]] Result<std::optional<User>> findByConfirmedName(const QString &loginOrEmail);
+    /// The same for many names, in their order. An unknown name gives an unset id.
+    [[nodiscard]] Result<std::vector<UserId>> idsOfConfirmedNames(QStringList names);
     /// In lower case.
     [[nodiscard]] Result<QStringList> unconfirmedNamesOf(UserId id) { return IdentifiersStore(m_database).unconfirmedOf(id); }
 

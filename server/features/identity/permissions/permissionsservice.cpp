@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "model/accessdenied.h"
+#include "platform/storage/batchwrite.h"
 
 #include <set>
 
@@ -50,6 +51,35 @@ Right rightIn(const ObjectAccess &access, const Grantee &grantee)
 RolePermissions rolesIn(const ObjectAccess &access)
 {
     return {rightIn(access, granteeOf(OrgRole::Viewer)), rightIn(access, granteeOf(OrgRole::Editor))};
+}
+
+void raiseTo(ObjectAccess &access, const ObjectGrant &grant)
+{
+    access[grant.grantee] = std::max(rightIn(access, grant.grantee), grant.right);
+}
+
+/// Those of @p stored that give something, and the defaults of the roles that none of them overrides.
+std::vector<ObjectGrant> effectiveGrants(const SecuredObject &object, std::vector<ObjectGrant> stored)
+{
+    const bool isRoot = object.folders.empty();
+    const auto rootKind = isRoot ? object.kind : SecuredObject::Kind::Folder;
+    const qint64 rootId = isRoot ? object.id : object.folders.front().value;
+
+    std::vector<ObjectGrant> all;
+    std::set<OrgRole> overridden;
+    for (ObjectGrant &grant : stored) {
+        if (grant.grantee.role != OrgRole::None && grant.holderKind == rootKind && grant.holderId == rootId)
+            overridden.insert(grant.grantee.role);
+        if (grant.right != Right::None)
+            all.push_back(std::move(grant));
+    }
+    if (object.kind == SecuredObject::Kind::ServiceAccount)
+        return all;
+    for (const OrgRole role : rolesWithDefaults) {
+        if (!overridden.contains(role))
+            all.push_back({0, granteeOf(role), defaultRight(role), !isRoot, rootKind, rootId});
+    }
+    return all;
 }
 
 } // namespace
@@ -137,28 +167,15 @@ Result<std::vector<const Action *>> PermissionsService::actionsOf(const Principa
 
 Result<std::vector<ObjectGrant>> PermissionsService::grantsOn(OrgId orgId, const SecuredObject &object)
 {
-    auto stored = m_store.grantsOn(orgId, object);
-    if (!stored)
-        return stored;
-    const bool isRoot = object.folders.empty();
-    const auto rootKind = isRoot ? object.kind : SecuredObject::Kind::Folder;
-    const qint64 rootId = isRoot ? object.id : object.folders.front().value;
+    return m_store.grantsOn(orgId, object).map([&](std::vector<ObjectGrant> stored) { return effectiveGrants(object, std::move(stored)); });
+}
 
-    std::vector<ObjectGrant> all;
-    std::set<OrgRole> overridden;
-    for (ObjectGrant &grant : *stored) {
-        if (grant.grantee.role != OrgRole::None && grant.holderKind == rootKind && grant.holderId == rootId)
-            overridden.insert(grant.grantee.role);
-        if (grant.right != Right::None)
-            all.push_back(std::move(grant));
-    }
-    if (object.kind == SecuredObject::Kind::ServiceAccount)
-        return all;
-    for (const OrgRole role : rolesWithDefaults) {
-        if (!overridden.contains(role))
-            all.push_back({0, granteeOf(role), defaultRight(role), !isRoot, rootKind, rootId});
-    }
-    return all;
+Result<std::vector<std::vector<ObjectGrant>>> PermissionsService::grantsOnEach(OrgId orgId, std::span<const SecuredObject> objects)
+{
+    auto grants = TRY(m_store.grantsOnEach(orgId, objects));
+    for (std::size_t i = 0; i < objects.size(); ++i)
+        grants[i] = effectiveGrants(objects[i], std::move(grants[i]));
+    return grants;
 }
 
 Result<bool> PermissionsService::hasOwnGrants(OrgId orgId, const SecuredObject &object)
@@ -237,7 +254,7 @@ Result<ObjectAccess> PermissionsService::accessTo(OrgId orgId, const SecuredObje
     const std::vector<ObjectGrant> grants = TRY(grantsOn(orgId, object));
     ObjectAccess access;
     for (const ObjectGrant &grant : grants)
-        access[grant.grantee] = std::max(rightIn(access, grant.grantee), grant.right);
+        raiseTo(access, grant);
     return access;
 }
 
@@ -269,20 +286,29 @@ Result<void> PermissionsService::keepAccess(OrgId orgId, const SecuredObject &ob
     return giveAccess(orgId, {object.kind, object.id, {}}, access);
 }
 
-Result<RolePermissions> PermissionsService::suspend(OrgId orgId, const SecuredObject &object)
+Result<std::map<qint64, RolePermissions>> PermissionsService::suspend(OrgId orgId, std::span<const SecuredObject> objects)
 {
-    RolePermissions roles = TRY(accessTo(orgId, object).map(rolesIn));
-    roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
-    TRY(m_store.noteInherited(orgId, object));
-    TRY(m_store.setSuspended(orgId, object.kind, object.id, true));
-    return roles;
+    const auto grants = TRY(grantsOnEach(orgId, objects));
+    std::map<qint64, RolePermissions> rolesById;
+    PermissionsStore::Inherited inherited;
+    for (std::size_t i = 0; i < objects.size(); ++i) {
+        ObjectAccess access;
+        for (const ObjectGrant &grant : grants[i]) {
+            raiseTo(access, grant);
+            if (grant.isInherited && grant.grantee.role == OrgRole::None)
+                raiseTo(inherited[objects[i].id], grant);
+        }
+        RolePermissions &roles = rolesById[objects[i].id] = rolesIn(access);
+        roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
+    }
+    if (!objects.empty())
+        TRY(m_store.suspend(orgId, objects.front().kind, keysOf(objects, &SecuredObject::id), inherited));
+    return rolesById;
 }
 
-Result<ObjectAccess> PermissionsService::resume(OrgId orgId, const SecuredObject &object)
+Result<std::map<qint64, ObjectAccess>> PermissionsService::resume(OrgId orgId, std::span<const SecuredObject> objects)
 {
-    TRY(m_store.setSuspended(orgId, object.kind, object.id, false));
-    const auto inherited = TRY(m_store.takeInherited(orgId, object));
-    return ObjectAccess(inherited.begin(), inherited.end());
+    return m_store.resume(orgId, objects.front().kind, keysOf(objects, &SecuredObject::id));
 }
 
 Result<void> PermissionsService::restoreAccess(const Principal &caller, const SecuredObject &object, RolePermissions roles,

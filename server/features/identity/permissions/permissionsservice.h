@@ -40,6 +40,8 @@ public:
     /// Everybody's rights on @p object: own and inherited grants, and the defaults of roles that nothing overrides.
     /// An administrator's is not listed.
     [[nodiscard]] Result<std::vector<ObjectGrant>> grantsOn(OrgId orgId, const SecuredObject &object);
+    /// The same for each of @p objects, in their order.
+    [[nodiscard]] Result<std::vector<std::vector<ObjectGrant>>> grantsOnEach(OrgId orgId, std::span<const SecuredObject> objects);
     /// Whether the object has grants of its own.
     [[nodiscard]] Result<bool> hasOwnGrants(OrgId orgId, const SecuredObject &object);
 
@@ -58,11 +60,11 @@ public:
     Result<void> giveAccess(OrgId orgId, const SecuredObject &object, const ObjectAccess &access);
     /// Call in the transaction that moves @p object to the root: everyone may do there what they could before, and no more.
     Result<void> keepAccess(OrgId orgId, const SecuredObject &object);
-    /// Call in the transaction that deletes @p object, before the folders that hold it: its grants give nothing until resume().
-    /// Returns what the roles could do with it.
-    Result<RolePermissions> suspend(OrgId orgId, const SecuredObject &object);
-    /// Returns what users and teams inherited at the time of suspend().
-    Result<ObjectAccess> resume(OrgId orgId, const SecuredObject &object);
+    /// Call in the transaction that deletes @p objects, which are of one kind, before other folders that hold them: their grants give
+    /// nothing until resume(). Returns what the roles could do with each, by its id.
+    Result<std::map<qint64, RolePermissions>> suspend(OrgId orgId, std::span<const SecuredObject> objects);
+    /// Returns what users and teams inherited at the time of suspend(), for the objects on which they did.
+    Result<std::map<qint64, ObjectAccess>> resume(OrgId orgId, std::span<const SecuredObject> objects);
     /// Call in the transaction that restores @p object to the root without the folder that held it, with the results of suspend() and
     /// resume(): everyone may do what they could before, and the caller may edit it.
     Result<void> restoreAccess(const Principal &caller, const SecuredObject &object, RolePermissions roles, ObjectAccess inherited);

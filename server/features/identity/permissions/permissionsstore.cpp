@@ -1,9 +1,11 @@
 #include "features/identity/permissions/permissionsstore.h"
 
 #include "base/try.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/tabledeclaration.h"
 
+#include <set>
 #include <tuple>
 
 using namespace Qt::Literals::StringLiterals;
@@ -24,9 +26,9 @@ QString kindText(SecuredObject::Kind kind)
     return {};
 }
 
-QString inheritedKindText(const SecuredObject &object)
+QString inheritedKindText(SecuredObject::Kind kind)
 {
-    return object.kind == SecuredObject::Kind::Folder ? u"ex-folder"_s : u"ex-board"_s;
+    return kind == SecuredObject::Kind::Folder ? u"ex-folder"_s : u"ex-board"_s;
 }
 
 SecuredObject::Kind kindOf(const QString &text)
@@ -76,10 +78,36 @@ AppliedGrant readApplied(const Row &row)
             rightOfNumber(row.integer(3)).value_or(Right::None)};
 }
 
+const QString namedGrants = u"SELECT g.id, g.kind, g.object_id, g.user_id, g.team_id, g.role, g.granted, g.created_at, g.updated_at,"
+                            " u.login, u.email, t.name, t.email, u.is_service_account, u.uid, t.uid, u.name FROM object_grant g"
+                            " LEFT JOIN user_account u ON u.id = g.user_id LEFT JOIN team t ON t.id = g.team_id"
+                            " WHERE g.org_id = ? AND g.kind = ? AND g.object_id IN %1"_s;
+
+ObjectGrant readNamedGrant(const Row &row)
+{
+    return {.id = row.integer(0),
+            .grantee = {row.id<UserId>(3), row.id<TeamId>(4), parseRole(row.text(5)).value_or(OrgRole::None)},
+            .right = rightOfNumber(row.integer(6)).value_or(Right::None),
+            .holderKind = kindOf(row.text(1)),
+            .holderId = row.integer(2),
+            .userLogin = row.text(9),
+            .userEmail = row.text(10),
+            .isServiceAccount = row.truth(13),
+            .teamName = row.text(11),
+            .teamEmail = row.text(12),
+            .createdAt = row.integer(7),
+            .updatedAt = row.integer(8),
+            .userUid = row.text(14),
+            .teamUid = row.text(15),
+            .userName = row.text(16)};
+}
+
 QString roleText(OrgRole role)
 {
     return role == OrgRole::None ? u""_s : roleName(role);
 }
+
+const QString negateGrants = u"UPDATE object_grant SET granted = -granted WHERE org_id = ? AND kind = ? AND "_s;
 
 /// Tells the nodes which object's grants have changed.
 const QString topic = u"permission"_s;
@@ -134,33 +162,34 @@ Result<Reach> PermissionsStore::reachOf(OrgId orgId, UserId userId, OrgRole role
 
 Result<std::vector<ObjectGrant>> PermissionsStore::grantsOn(OrgId orgId, const SecuredObject &object)
 {
-    SqlValues values{orgId};
-    const QString condition = onTheWayTo(object, values);
-    auto grants = m_database.select(
-        u"SELECT g.id, g.kind, g.object_id, g.user_id, g.team_id, g.role, g.granted, g.created_at, g.updated_at,"
-        " u.login, u.email, t.name, t.email, u.is_service_account, u.uid, t.uid FROM object_grant g"
-        " LEFT JOIN user_account u ON u.id = g.user_id LEFT JOIN team t ON t.id = g.team_id"
-        " WHERE g.org_id = ? AND %1 ORDER BY g.id + 0"_s.arg(condition), // for the bare id MariaDB walks the primary key
-        values, [&](const Row &row) {
-            ObjectGrant grant{row.integer(0), {row.id<UserId>(3), row.id<TeamId>(4), parseRole(row.text(5)).value_or(OrgRole::None)},
-                              rightOfNumber(row.integer(6)).value_or(Right::None)};
-            grant.holderKind = kindOf(row.text(1));
-            grant.holderId = row.integer(2);
-            grant.isInherited = grant.holderKind != object.kind || grant.holderId != object.id;
-            grant.createdAt = row.integer(7);
-            grant.updatedAt = row.integer(8);
-            grant.userLogin = row.text(9);
-            grant.userEmail = row.text(10);
-            grant.teamName = row.text(11);
-            grant.teamEmail = row.text(12);
-            grant.isServiceAccount = row.truth(13);
-            grant.userUid = row.text(14);
-            grant.teamUid = row.text(15);
-            return grant;
-        });
-    if (grants)
-        std::ranges::stable_partition(*grants, [](const ObjectGrant &grant) { return !grant.isInherited; });
-    return grants;
+    return grantsOnEach(orgId, {&object, 1}).map([](std::vector<std::vector<ObjectGrant>> each) { return std::move(each.front()); });
+}
+
+Result<std::vector<std::vector<ObjectGrant>>> PermissionsStore::grantsOnEach(OrgId orgId, std::span<const SecuredObject> objects)
+{
+    std::map<SecuredObject::Kind, std::set<qint64>> holders;
+    for (const SecuredObject &object : objects) {
+        holders[object.kind].insert(object.id);
+        for (const FolderId folder : object.folders)
+            holders[SecuredObject::Kind::Folder].insert(folder.value);
+    }
+    std::map<std::pair<SecuredObject::Kind, qint64>, std::vector<ObjectGrant>> held;
+    for (const auto &[kind, ids] : holders) {
+        TRY(selectByKeys(m_database, namedGrants, {orgId, kindText(kind)}, keysOf(ids), [&](const Row &row) {
+            ObjectGrant grant = readNamedGrant(row);
+            held[{grant.holderKind, grant.holderId}].push_back(std::move(grant));
+        }));
+    }
+    std::vector<std::vector<ObjectGrant>> all;
+    for (const SecuredObject &object : objects) {
+        std::vector<ObjectGrant> &grants = all.emplace_back(held[{object.kind, object.id}]);
+        for (const FolderId folder : object.folders) {
+            for (const ObjectGrant &grant : held[{SecuredObject::Kind::Folder, folder.value}])
+                grants.emplace_back(grant).isInherited = true;
+        }
+        std::ranges::sort(grants, {}, [](const ObjectGrant &grant) { return std::pair(grant.isInherited, grant.id); });
+    }
+    return all;
 }
 
 Result<std::vector<ObjectGrant>> PermissionsStore::ownGrants(OrgId orgId, SecuredObject::Kind kind, qint64 id)
@@ -217,46 +246,46 @@ Result<void> PermissionsStore::removeAll(OrgId orgId, SecuredObject::Kind kind, 
         .map([](qint64) {});
 }
 
-Result<void> PermissionsStore::setSuspended(OrgId orgId, SecuredObject::Kind kind, qint64 id, bool isSuspended)
+Result<void> PermissionsStore::forgetInherited(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids)
 {
-    return m_database
-        .execute(u"UPDATE object_grant SET granted = -granted WHERE org_id = ? AND kind = ? AND object_id = ? AND granted %1 0"_s.arg(
-                     isSuspended ? u">"_s : u"<"_s),
-                 {orgId, kindText(kind), id})
-        .map([](qint64) {});
+    return writeByKeys(m_database, u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id IN %1"_s,
+                       {orgId, inheritedKindText(kind)}, ids);
 }
 
-Result<void> PermissionsStore::forgetInherited(OrgId orgId, const SecuredObject &object)
+Result<void> PermissionsStore::suspend(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids, const Inherited &inherited)
 {
-    TRY(m_database.execute(u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
-                           {orgId, inheritedKindText(object), object.id}));
-    return {};
+    TRY(forgetInherited(orgId, kind, ids)); // some may be left from an earlier deletion
+    std::vector<ColumnValues> rows;
+    for (const auto &[id, rights] : inherited) {
+        for (const auto &[grantee, right] : rights) {
+            rows.push_back({
+                {"org_id", orgId},
+                {"kind", inheritedKindText(kind)},
+                {"object_id", id},
+                {"user_id", grantee.userId},
+                {"team_id", grantee.teamId},
+                {"role", SqlExpression("''")},
+                {"granted", -static_cast<int>(right)},
+                {"created_at", SqlExpression("DBNOW")},
+                {"updated_at", SqlExpression("DBNOW")},
+            });
+        }
+    }
+    TRY(insertRows(m_database, u"object_grant"_s, rows));
+    return writeByKeys(m_database, negateGrants + u"granted > 0 AND object_id IN %1"_s, {orgId, kindText(kind)}, ids);
 }
 
-Result<void> PermissionsStore::noteInherited(OrgId orgId, const SecuredObject &object)
+Result<PermissionsStore::Inherited> PermissionsStore::resume(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids)
 {
-    TRY(forgetInherited(orgId, object)); // some may be left from an earlier deletion
-    if (object.folders.empty())
-        return {};
-    SqlValues values{inheritedKindText(object), object.id, orgId};
-    values.insert(values.end(), object.folders.begin(), object.folders.end());
-    TRY(m_database.execute(u"INSERT INTO object_grant (kind, object_id, org_id, user_id, team_id, role, granted, created_at, updated_at)"
-                           " SELECT ?, ?, org_id, user_id, team_id, '', -MAX(granted), DBNOW, DBNOW FROM object_grant"
-                           " WHERE org_id = ? AND kind = 'folder' AND object_id IN (%1) AND role = '' AND granted > 0"
-                           " GROUP BY org_id, user_id, team_id"_s.arg(QStringList(std::ssize(object.folders), u"?"_s).join(u',')),
-                           values));
-    return {};
-}
-
-Result<std::vector<std::pair<Grantee, Right>>> PermissionsStore::takeInherited(OrgId orgId, const SecuredObject &object)
-{
-    const auto read = [](const Row &row) {
-        return std::pair(Grantee{row.id<UserId>(0), row.id<TeamId>(1)}, rightOfNumber(-row.integer(2)).value_or(Right::None));
+    TRY(writeByKeys(m_database, negateGrants + u"granted < 0 AND object_id IN %1"_s, {orgId, kindText(kind)}, ids));
+    Inherited noted;
+    const auto read = [&](const Row &row) {
+        noted[row.integer(0)][{row.id<UserId>(1), row.id<TeamId>(2)}] = rightOfNumber(-row.integer(3)).value_or(Right::None);
     };
-    auto noted =
-        TRY(m_database.select(u"SELECT user_id, team_id, granted FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s,
-                              {orgId, inheritedKindText(object), object.id}, read));
-    TRY(forgetInherited(orgId, object));
+    TRY(selectByKeys(m_database,
+                     u"SELECT object_id, user_id, team_id, granted FROM object_grant WHERE org_id = ? AND kind = ? AND object_id IN %1"_s,
+                     {orgId, inheritedKindText(kind)}, ids, read));
+    TRY(forgetInherited(orgId, kind, ids));
     return noted;
 }
 

@@ -3,7 +3,9 @@
 #include "features/identity/permissions/securedobject.h"
 #include "platform/storage/database.h"
 
+#include <map>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace mdash {
@@ -47,6 +49,8 @@ public:
 
     /// Everybody's grants on @p object and on the folders that hold it, with names, own ones first.
     [[nodiscard]] Result<std::vector<ObjectGrant>> grantsOn(OrgId orgId, const SecuredObject &object);
+    /// The same for each of @p objects, in their order.
+    [[nodiscard]] Result<std::vector<std::vector<ObjectGrant>>> grantsOnEach(OrgId orgId, std::span<const SecuredObject> objects);
     /// The grants of one object alone, without names.
     [[nodiscard]] Result<std::vector<ObjectGrant>> ownGrants(OrgId orgId, SecuredObject::Kind kind, qint64 id);
 
@@ -57,12 +61,13 @@ public:
     /// As change() for one grantee, but within the caller's transaction.
     Result<void> changeOne(OrgId orgId, SecuredObject::Kind kind, qint64 id, const Grantee &grantee, std::optional<Right> right);
     Result<void> removeAll(OrgId orgId, SecuredObject::Kind kind, qint64 id);
-    /// A suspended grant is stored negated and gives nothing, but is still deleted with its user or team.
-    Result<void> setSuspended(OrgId orgId, SecuredObject::Kind kind, qint64 id, bool isSuspended);
-    /// Notes what users and teams inherit on an object that is being deleted, in suspended rows of the kind `ex-folder` or `ex-board`.
-    Result<void> noteInherited(OrgId orgId, const SecuredObject &object);
-    /// Returns those notes and deletes them.
-    Result<std::vector<std::pair<Grantee, Right>>> takeInherited(OrgId orgId, const SecuredObject &object);
+    /// The rights of users and teams, by the id of the object.
+    using Inherited = std::map<qint64, std::map<Grantee, Right>>;
+    /// For @p ids that are being deleted. A suspended grant is stored negated and gives nothing, but is still deleted with its user or
+    /// team. @p inherited is noted in suspended rows of the kind `ex-folder` or `ex-board`.
+    Result<void> suspend(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids, const Inherited &inherited);
+    /// Undoes that, and returns what was noted.
+    Result<Inherited> resume(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids);
     /// The object's grants become exactly @p grants, in one transaction.
     Result<void> replace(OrgId orgId, SecuredObject::Kind kind, qint64 id, const std::vector<std::pair<Grantee, Right>> &grants);
 
@@ -73,7 +78,7 @@ public:
     Result<void> setViewerQueries(OrgId orgId, ViewerQueries allowed);
 
 private:
-    Result<void> forgetInherited(OrgId orgId, const SecuredObject &object);
+    Result<void> forgetInherited(OrgId orgId, SecuredObject::Kind kind, const SqlValues &ids);
 
     Database &m_database;
 };

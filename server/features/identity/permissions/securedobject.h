@@ -50,7 +50,7 @@ struct ObjectGrant
     bool isServiceAccount = false;    // the user is one
     QString teamName{}, teamEmail{};  // of a team
     qint64 createdAt = 0, updatedAt = 0; // ms, 0 for a default
-    QString userUid{}, teamUid{};
+    QString userUid{}, teamUid{}, userName{};
 };
 
 } // namespace mdash

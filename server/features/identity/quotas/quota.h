@@ -21,7 +21,7 @@ struct Quota
     qint64 limit = -1;  // -1: as many as he likes
     qint64 used = 0;
 
-    [[nodiscard]] bool isReached() const { return limit >= 0 && used >= limit; }
+    [[nodiscard]] bool hasRoomFor(qint64 count) const { return limit < 0 || used + count <= limit; }
 };
 
 /// `[quota]`: limits by target, for owners who have none of their own.

@@ -57,9 +57,9 @@ Result<void> QuotasService::setLimit(const QuotaOwner &owner, const QString &tar
     return m_store.setLimit(owner, target, limit);
 }
 
-Result<void> QuotasService::requireRoom(const Principal &caller, const QString &target)
+Result<void> QuotasService::requireRoom(const Principal &caller, const QString &target, qint64 count)
 {
-    if (!m_settings.isEnabled)
+    if (!m_settings.isEnabled || count == 0)
         return {};
     // Who makes an organisation is in one more.
     const std::pair<QuotaOwner, QString> counts[] = {
@@ -69,7 +69,7 @@ Result<void> QuotasService::requireRoom(const Principal &caller, const QString &
         const auto quota = isLimited ? find(owner, counted) : Result<Quota>(Quota{});
         if (!quota)
             return tl::unexpected(quota.error());
-        if (quota->isReached())
+        if (!quota->hasRoomFor(count))
             return fail(ErrorCode::Forbidden, userText("quotas.reached", u"%1 Quota reached"_s, target), u"quota.reached"_s);
     }
     return {};

@@ -17,8 +17,8 @@ public:
     /// Fails with NotFound for an unknown owner or target.
     Result<void> setLimit(const QuotaOwner &owner, const QString &target, qint64 limit);
 
-    /// Fails with Forbidden "<target> Quota reached" if the caller's organisation, the caller or the server has no room for one more.
-    [[nodiscard]] Result<void> requireRoom(const Principal &caller, const QString &target);
+    /// Fails with Forbidden "<target> Quota reached" if the caller's organisation, the caller or the server has no room for @p count more.
+    [[nodiscard]] Result<void> requireRoom(const Principal &caller, const QString &target, qint64 count = 1);
 
 private:
     [[nodiscard]] Result<void> requireOwner(const QuotaOwner &owner);

@@ -1,7 +1,9 @@
 #include "features/identity/teams/teamsservice.h"
 
+#include "base/try.h"
 #include "features/identity/people/usersstore.h"
 #include "model/accessdenied.h"
+#include "platform/storage/batchwrite.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -143,10 +145,8 @@ Result<void> TeamsService::addMember(const Principal &caller, TeamId id, UserId 
 {
     if (auto allowed = requireAdministrator(caller, id, u"teams.permissions:write"_s); !allowed)
         return allowed;
-    const auto isKnown = m_teams.isInOrganisation(caller.orgId, userId);
-    if (!isKnown)
-        return tl::unexpected(isKnown.error());
-    if (!*isKnown)
+    const auto known = TRY(m_teams.inOrganisation(caller.orgId, {userId}));
+    if (known.empty())
         return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
     const auto added = m_teams.addMember(caller.orgId, id, userId, TeamPermission::Member);
     if (!added && added.error().code == ErrorCode::Conflict)
@@ -172,11 +172,9 @@ Result<void> TeamsService::changeMembers(const Principal &caller, TeamId id, con
 {
     if (auto allowed = requireAdministrator(caller, id, u"teams.permissions:write"_s); !allowed)
         return allowed;
+    const auto known = TRY(m_teams.inOrganisation(caller.orgId, keysOf(changes, [](const auto &change) { return change.first; })));
     for (const auto &[userId, permission] : changes) {
-        const auto isKnown = permission ? m_teams.isInOrganisation(caller.orgId, userId) : Result<bool>(true);
-        if (!isKnown)
-            return tl::unexpected(isKnown.error());
-        if (!*isKnown)
+        if (permission && !known.contains(userId))
             return fail(ErrorCode::InvalidInput,
                         userText("teams.permissionUserNotInOrg",
                                  u"failed to set user permission: user %1 is not a member of this organization"_s, userId.value));
@@ -188,31 +186,17 @@ Result<void> TeamsService::replaceMembers(const Principal &caller, TeamId id, co
 {
     if (auto allowed = requireAdministrator(caller, id, u"teams.permissions:write"_s); !allowed)
         return allowed;
-    std::map<qint64, TeamPermission> wanted;
-    const auto add = [&](const QString &name, TeamPermission permission) -> Result<void> {
-        const auto user = m_users.findByConfirmedName(name);
-        if (!user)
-            return tl::unexpected(user.error());
-        const auto isKnown = *user ? m_teams.isInOrganisation(caller.orgId, (*user)->id) : Result<bool>(false);
-        if (!isKnown)
-            return tl::unexpected(isKnown.error());
-        if (!*isKnown)
-            return fail(ErrorCode::InvalidInput, userText("teams.userNotInOrg", u"%1 is not a member of this organization"_s, name));
-        wanted[(*user)->id.value] = permission;
-        return {};
-    };
-    for (const QString &name : members) {
-        if (auto added = add(name, TeamPermission::Member); !added)
-            return added;
+    const QStringList names = members + administrators;
+    const std::vector<UserId> users = TRY(m_users.idsOfConfirmedNames(names));
+    const auto known = TRY(m_teams.inOrganisation(caller.orgId, keysOf(users)));
+    std::map<UserId, TeamPermission> wanted;
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const UserId user = users[static_cast<std::size_t>(i)];
+        if (!known.contains(user))
+            return fail(ErrorCode::InvalidInput, userText("teams.userNotInOrg", u"%1 is not a member of this organization"_s, names[i]));
+        wanted[user] = i < members.size() ? TeamPermission::Member : TeamPermission::Administrator;
     }
-    for (const QString &name : administrators) {
-        if (auto added = add(name, TeamPermission::Administrator); !added)
-            return added;
-    }
-    std::vector<std::pair<UserId, TeamPermission>> rows;
-    for (const auto &[userId, permission] : wanted)
-        rows.emplace_back(UserId{userId}, permission);
-    return m_teams.replaceMembers(caller.orgId, id, rows);
+    return m_teams.replaceMembers(caller.orgId, id, {wanted.begin(), wanted.end()});
 }
 
 } // namespace mdash

@@ -4,6 +4,7 @@
 #include "features/identity/people/externalaccount.h"
 #include "platform/crypto/random.h"
 #include "platform/storage/affectedobjects.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include <set>
@@ -14,7 +15,7 @@ namespace mdash {
 
 const DeclaredTables teamTables{
     {.name = u"team"_s, .copied = Copied::ReadOnly, .audited = {{"team"_L1, "id"_L1, "name"_L1}}},
-    {u"team_member"_s, Copied::ReadOnly},
+    {u"team_member"_s, Copied::AfterEvents},
 };
 
 namespace {
@@ -54,18 +55,6 @@ NamedList namedTeams(OrgId orgId, const TeamsStore::Filter &filter)
 
 /// Tells the nodes in which team something has changed.
 const QString teamTopic = u"team"_s;
-
-Result<void> noteReplacedMembers(Database &database, TeamId id, const std::vector<std::pair<UserId, TeamPermission>> &members)
-{
-    std::set<std::pair<UserId, TeamPermission>> different(members.begin(), members.end());
-    TRY(database.forEach(u"SELECT user_id, permission FROM team_member WHERE team_id = ?"_s, {id}, [&](const Row &row) {
-        if (const auto [member, isNew] = different.emplace(row.id<UserId>(0), permissionAt(row, 1)); !isNew)
-            different.erase(member);
-    }));
-    for (const auto &[userId, permission] : different)
-        TRY(noteAffected(database, "user", ObjectChange::Changed, u"id = ?"_s, {userId}));
-    return {};
-}
 
 } // namespace
 
@@ -152,10 +141,12 @@ Result<std::optional<TeamPermission>> TeamsStore::permissionOf(OrgId orgId, Team
                                 {orgId, id, userId}, [](const Row &row) { return permissionAt(row, 0); });
 }
 
-Result<bool> TeamsStore::isInOrganisation(OrgId orgId, UserId userId)
+Result<std::set<UserId>> TeamsStore::inOrganisation(OrgId orgId, const SqlValues &userIds)
 {
-    return m_database.selectOne(u"SELECT 1 FROM org_user WHERE user_id = ? AND org_id = ?"_s, {userId, orgId}, [](const Row &) { return true; })
-        .map([](const auto &found) { return found.has_value(); });
+    std::set<UserId> members;
+    TRY(selectByKeys(m_database, u"SELECT user_id FROM org_user WHERE org_id = ? AND user_id IN %1"_s, {orgId}, userIds,
+                     [&](const Row &row) { members.insert(row.id<UserId>(0)); }));
+    return members;
 }
 
 Result<void> TeamsStore::addMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission)
@@ -174,24 +165,14 @@ Result<void> TeamsStore::insertMember(OrgId orgId, TeamId id, UserId userId, Tea
         .map([](qint64) {});
 }
 
-Result<bool> TeamsStore::updateMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission)
-{
-    return m_database
-        .execute(u"UPDATE team_member SET permission = ? WHERE org_id = ? AND team_id = ? AND user_id = ?"_s,
-                 {static_cast<int>(permission), orgId, id, userId})
-        .map(anyRow);
-}
-
-Result<bool> TeamsStore::deleteMember(OrgId orgId, TeamId id, UserId userId)
-{
-    return m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ? AND user_id = ?"_s, {orgId, id, userId}).map(anyRow);
-}
-
 Result<bool> TeamsStore::setPermission(OrgId orgId, TeamId id, UserId userId, TeamPermission permission)
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return updateMember(orgId, id, userId, permission);
+        return m_database
+            .execute(u"UPDATE team_member SET permission = ? WHERE org_id = ? AND team_id = ? AND user_id = ?"_s,
+                     {static_cast<int>(permission), orgId, id, userId})
+            .map(anyRow);
     });
 }
 
@@ -199,27 +180,37 @@ Result<bool> TeamsStore::removeMember(OrgId orgId, TeamId id, UserId userId)
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return deleteMember(orgId, id, userId).and_then([this](bool found) {
-            return m_names.recordChange().map([found] { return found; });
-        });
+        return m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ? AND user_id = ?"_s, {orgId, id, userId})
+            .and_then([this](qint64 rows) { return m_names.recordChange().map([rows] { return rows > 0; }); });
     });
+}
+
+Result<void> TeamsStore::writeMembers(OrgId orgId, TeamId id, const std::map<UserId, std::optional<TeamPermission>> &changes)
+{
+    std::vector<SqlValues> rows;
+    SqlValues all, removed;
+    for (const auto &[userId, permission] : changes) {
+        all.emplace_back(userId);
+        if (permission)
+            rows.push_back({id, userId, orgId, static_cast<int>(*permission)});
+        else
+            removed.emplace_back(userId);
+    }
+    TRY(noteAffected(m_database, "user", ObjectChange::Changed, u"id IN %1"_s, {}, all));
+    TRY(writeByKeys(m_database, u"DELETE FROM team_member WHERE org_id = ? AND team_id = ? AND user_id IN %1"_s, {orgId, id}, removed));
+    TRY(writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
+        return u"INSERT INTO team_member (team_id, user_id, org_id, permission, created_at) VALUES "_s +
+               QStringList(count, u"(?, ?, ?, ?, DBNOW)"_s).join(u',') +
+               dialect.onConflict({u"team_id"_s, u"user_id"_s}, {u"permission"_s});
+    }));
+    return m_names.recordChange();
 }
 
 Result<void> TeamsStore::changeMembers(OrgId orgId, TeamId id, const MemberChanges &changes)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<void> {
+    return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        for (const auto &[userId, permission] : changes) {
-            TRY(noteAffected(m_database, "user", ObjectChange::Changed, u"id = ?"_s, {userId}));
-            const auto changed = permission ? updateMember(orgId, id, userId, *permission) : deleteMember(orgId, id, userId);
-            if (!changed)
-                return tl::unexpected(changed.error());
-            if (*changed || !permission)
-                continue;
-            if (auto added = insertMember(orgId, id, userId, *permission); !added)
-                return added;
-        }
-        return m_names.recordChange();
+        return writeMembers(orgId, id, {changes.rbegin(), changes.rend()}); // the last change of a user counts
     });
 }
 
@@ -227,28 +218,21 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         transaction.publish(teamTopic, QString::number(id.value));
-        const auto synced = TRY(m_database.select(u"SELECT user_id, sync_method FROM team_member WHERE team_id = ? AND is_external = 1"_s,
-                                                  {id}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.text(1)); }));
-        TRY(noteReplacedMembers(m_database, id, members));
-        const auto gone = m_database.execute(u"DELETE FROM team_member WHERE org_id = ? AND team_id = ?"_s, {orgId, id});
-        if (!gone)
-            return tl::unexpected(gone.error());
-        for (const auto &[userId, permission] : members) {
-            if (auto added = insertMember(orgId, id, userId, permission); !added)
-                return added;
-        }
-        for (const auto &[userId, method] : synced)
-            TRY(markSynced(id, {userId}, method));
-        return m_names.recordChange();
+        TRY(m_database.forEach(u"SELECT id FROM team WHERE id = ? {forupdate}"_s, {id}, [](const Row &) {}));
+        std::map<UserId, std::optional<TeamPermission>> changes(members.begin(), members.end());
+        TRY(m_database.forEach(
+            u"SELECT user_id, permission FROM team_member WHERE org_id = ? AND team_id = ?"_s, {orgId, id}, [&](const Row &row) {
+                if (const auto change = changes.try_emplace(row.id<UserId>(0)).first; change->second == permissionAt(row, 1))
+                    changes.erase(change);
+            }));
+        return writeMembers(orgId, id, changes);
     });
 }
 
 Result<void> TeamsStore::markSynced(TeamId id, const std::vector<UserId> &users, const QString &method)
 {
-    for (const UserId userId : users)
-        TRY(m_database.execute(u"UPDATE team_member SET is_external = 1, sync_method = ? WHERE team_id = ? AND user_id = ?"_s,
-                               {method, id, userId}));
-    return {};
+    return writeByKeys(m_database, u"UPDATE team_member SET is_external = 1, sync_method = ? WHERE team_id = ? AND user_id IN %1"_s,
+                       {method, id}, keysOf(users));
 }
 
 } // namespace mdash

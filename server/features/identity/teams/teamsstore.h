@@ -4,6 +4,9 @@
 #include "features/identity/teams/team.h"
 #include "platform/storage/database.h"
 
+#include <map>
+#include <set>
+
 namespace mdash {
 
 /// Rows of team and team_member.
@@ -34,7 +37,8 @@ public:
 
     [[nodiscard]] Result<ListPage<TeamMember>> members(OrgId orgId, TeamId id, const ListFilter &filter);
     [[nodiscard]] Result<std::optional<TeamPermission>> permissionOf(OrgId orgId, TeamId id, UserId userId);
-    [[nodiscard]] Result<bool> isInOrganisation(OrgId orgId, UserId userId);
+    /// Those of @p userIds who are members of the organisation.
+    [[nodiscard]] Result<std::set<UserId>> inOrganisation(OrgId orgId, const SqlValues &userIds);
     /// Fails with Conflict if the user is a member already.
     Result<void> addMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);
     Result<bool> setPermission(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);
@@ -49,8 +53,7 @@ public:
 
 private:
     Result<void> insertMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);
-    Result<bool> updateMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);
-    Result<bool> deleteMember(OrgId orgId, TeamId id, UserId userId);
+    Result<void> writeMembers(OrgId orgId, TeamId id, const std::map<UserId, std::optional<TeamPermission>> &changes);
     Database &m_database;
     NamesStore m_names;
 };

@@ -171,6 +171,8 @@ Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const
         describeSave(m_current->event, dashboard);
         return {};
     }
+    if (m_current && m_current->object.recording == AuditRecording::TrashItem)
+        return {}; // it is among the affected objects of its folder's event
     const bool isCommand = !caller.login.isEmpty(); // a command passes its name as the login
     AuditEvent event = m_current   ? m_current->event
                        : isCommand ? localAuditEvent(m_node, u"command-line"_s, caller.login, {})

@@ -40,12 +40,12 @@ private Q_SLOTS:
         refuse(query);
         QVERIFY(rules.insert(other, 2, u"admin"_s));
         QCOMPARE(left(), 2);
-        QVERIFY(rules.remove(named.orgId, named.uid, u"admin"_s));
+        QVERIFY(rules.remove(named.orgId, {named.uid}, u"admin"_s));
         QCOMPARE(left(), 1);
         QVERIFY(rules.update(sharing, 3, u"admin"_s));
         QCOMPARE(left(), 0);
         refuse(query);
-        QVERIFY(rules.remove(sharing.orgId, sharing.uid, u"admin"_s));
+        QVERIFY(rules.remove(sharing.orgId, {sharing.uid}, u"admin"_s));
         QCOMPARE(left(), 0);
     }
 };

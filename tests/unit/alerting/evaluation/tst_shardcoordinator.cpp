@@ -33,11 +33,11 @@ class tst_ShardCoordinator : public QObject
     }
     void update(Database &database) const
     {
-        write(database, [&](AlertRulesStore &store, qint64 change) { return store.update(m_rule, change, u"me"_s).map([](bool) {}); });
+        write(database, [&](AlertRulesStore &store, qint64 change) { return store.update(m_rule, change, u"me"_s); });
     }
     void remove(Database &database) const
     {
-        write(database, [&](AlertRulesStore &store, qint64) { return store.remove(m_rule.orgId, m_rule.uid).map([](bool) {}); });
+        write(database, [&](AlertRulesStore &store, qint64) { return store.remove(m_rule.orgId, {m_rule.uid}); });
     }
     /// The state history, such as "Alerting" or "Normal RuleDeleted".
     static std::vector<QString> history(Database &database)

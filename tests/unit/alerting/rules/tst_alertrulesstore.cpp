@@ -114,9 +114,9 @@ private Q_SLOTS:
         insert(database, store, {rule});
         QCOMPARE(*store.lastChange(), 1);
         rule.title = u"two"_s;
-        QVERIFY(*changing(database, store, [&](qint64 change) { return store.update(rule, change, u"bob"_s); }));
+        QVERIFY(changing(database, store, [&](qint64 change) { return store.update(rule, change, u"bob"_s); }));
         QCOMPARE(store.find(org, rule.uid)->value().version, 2);
-        QVERIFY(*changing(database, store, [&](qint64) { return store.remove(org, rule.uid); }));
+        QVERIFY(changing(database, store, [&](qint64) { return store.remove(org, {rule.uid}); }));
         QCOMPARE(*store.lastChange(), 3);
         QVERIFY(!*store.find(org, rule.uid));
         QCOMPARE(*database->select(u"SELECT payload FROM cluster_event WHERE topic = 'alert_rule'"_s, {},
@@ -143,7 +143,7 @@ private Q_SLOTS:
         insert(database, store, {busy, old, recent});
         for (const AlertRule &rule : {busy, busy, old, recent})
             QVERIFY(store.update(rule, 1, {}));
-        QVERIFY(store.remove(org, old.uid) && store.remove(org, recent.uid));
+        QVERIFY(store.remove(org, {old.uid, recent.uid}));
         QCOMPARE(past.removeOld(10).value(), 0);
         QVERIFY(database->execute(u"UPDATE alert_rule SET version = 101"_s));
         QVERIFY(database->execute(u"UPDATE alert_rule_version SET deleted_at = DBNOW - ? WHERE title = 'old' AND version = 2"_s,
@@ -170,7 +170,7 @@ private Q_SLOTS:
         const qint64 change = AlertRulesStore(database).lastChange().value();
         QVERIFY(rules.catchUp());
         QCOMPARE(AlertRulesStore(database).lastChange().value(), change);
-        QVERIFY(dashboards.remove(org, id) && rules.catchUp());
+        QVERIFY(dashboards.remove(org, {id}) && rules.catchUp());
         QVERIFY(AlertRulesStore(database).all().value().empty());
     }
 
