@@ -41,6 +41,16 @@ def test_an_issue_follows_its_alert_although_the_search_never_finds_it(make_node
     assert jira.issues["OPS-1"]["fields"]["labels"] == ["ALERT{" + hashlib.sha256(b"{}:{}").hexdigest() + "}"]  # of the group key
 
 
+@pytest.mark.parametrize("written", [str, lambda text: {"template": text}], ids=["as text", "as in Alertmanager"])
+def test_an_issue_gets_the_summary_and_description_of_its_contact_point(node, written):
+    jira = Jira()
+    with HttpMock(jira) as mock:
+        settings = {"api_url": f"{mock.url}/rest/api/2", "api_token": "t", "project": "OPS", "issue_type": "Bug",
+                    "summary": written("Now {{ .Status }}"), "description": written("Look")}
+        assert send_test(node, {"type": "jira", "settings": settings})["status"] == "ok"
+    assert [jira.issues["OPS-1"]["fields"][name] for name in ("summary", "description")] == ["Now firing", "Look"]
+
+
 def regroup(node, *policies, **root):
     """Changes the policies, and waits until the alert has a new group."""
     def groups():

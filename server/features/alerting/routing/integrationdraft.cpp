@@ -203,7 +203,7 @@ Result<void> checkValuesOfDraft(const StoredIntegration &integration, const Inte
 {
     const IntegrationType &type = settings.type();
     for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
-        if (type.isGroup(name) && json != "null" && json != R"("")")
+        if (type.isGroup(name) && !type.option(name) && json != "null" && json != R"("")")
             return fail(ErrorCode::InvalidInput,
                         withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
