@@ -1,7 +1,6 @@
 """Counts database round trips, and checks that saves which take their lock last still exclude each other."""
 import concurrent.futures
 import itertools
-import statistics
 
 import pytest
 from cluster import Cluster
@@ -35,14 +34,14 @@ def save(person, uid, folder="f", overwrite=False, **members):
 
 
 def round_trips(proxy, request):
-    """The median number of round trips on the busiest connection. The node's background threads also query the database, and statements
-    are prepared on first use."""
+    """The fewest round trips on the busiest connection. A statement's first use adds some, and so do the node's background threads: on
+    a busy machine, during most requests."""
     counts = []
     for _ in range(21):
         before = list(proxy.exchanges)
         assert request() == 200
         counts.append(max(now - then for now, then in zip(proxy.exchanges, before, strict=False)))
-    return statistics.median(counts)
+    return min(counts)
 
 
 def concurrently(proxy, *calls):
