@@ -27,7 +27,7 @@ Result<void> editTeamRule(Services &services, const QString &uid, const std::fun
     const qint64 change = TRY(incrementAlertChange(services.database, AlertChange::Rules));
     auto rule = TRY(services.rules.find(mainOrg, uid));
     edit(rule.value());
-    return services.rules.update(rule.value(), change, u"team"_s).map([](bool) {});
+    return services.rules.update(rule.value(), change, u"team"_s);
 }
 
 } // namespace
