@@ -201,11 +201,11 @@ static Result<void> withdrawQueued(Database &database, const std::string &groupI
 /// An instance that has an incident in its group stays there with a Departure.
 Result<void> AlertGrouping::leave()
 {
-    const auto write = [this](const QString &change, SqlValues values, const Member &member) {
-        values.insert(values.end(), {SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)});
-        return m_database.execute(change + u" WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s, values);
+    // Label hashes by group, rule, and the new value of missed_stored_at. Without one, they are deleted.
+    std::map<std::tuple<std::string, OrgId, QString, std::optional<qint64>>, SqlValues> alike;
+    const auto add = [&](const Member &member, std::optional<qint64> value) {
+        alike[{member.groupId, member.orgId, member.ruleUid, value}].push_back(SqlValue::text(member.labelsHash));
     };
-    const QString setDeparture = u"UPDATE alert_group_member SET missed_stored_at = ?"_s;
     std::map<std::string, std::vector<NotificationLogEntry>> logs; // by group
     for (const auto &[member, integrations] : m_leaving) {
         if (!logs.contains(member.groupId))
@@ -217,11 +217,19 @@ Result<void> AlertGrouping::leave()
             if (hasIncidents(entry.integrationUid) && entry.mayHold(hash) && departure != Departure::KeepsIncident)
                 departure = integrations.contains(entry.integrationUid) ? Departure::KeepsIncident : Departure::ClosesIncident;
         }
-        TRY(departure ? write(setDeparture, {static_cast<qint64>(*departure)}, member)
-                      : write(u"DELETE FROM alert_group_member"_s, {}, member));
+        add(member, departure.transform([](Departure kind) { return static_cast<qint64>(kind); }));
     }
     for (const Member &member : m_returning)
-        TRY(write(setDeparture, {0}, member));
+        add(member, 0);
+    for (const auto &[change, hashes] : alike) {
+        const auto &[groupId, orgId, ruleUid, value] = change;
+        SqlValues values{SqlValue::text(groupId), orgId, ruleUid};
+        if (value)
+            values.insert(values.begin(), *value);
+        const QString write = value ? u"UPDATE alert_group_member SET missed_stored_at = ?"_s : u"DELETE FROM alert_group_member"_s;
+        TRY(writeByKeys(m_database, write + u" WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash IN %1"_s, values,
+                        hashes));
+    }
     return {};
 }
 

@@ -160,9 +160,9 @@ AlertExplainer::AlertExplainer(OrgId orgId, const PastAlerting &past, std::funct
 
 std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &which, TimePoint timestamp) const
 {
-    for (const Silence &each : m_past.silences) {
-        if (each.isActiveAt(timestamp) && each.covers(which.instance))
-            return suppressionBy(each);
+    for (const Silence *each : m_silences.candidatesFor({&which.instance, 1})) {
+        if (each->isActiveAt(timestamp) && each->covers(which.instance))
+            return suppressionBy(*each);
     }
     for (const std::size_t position : m_inhibitors->of(which.instance)) {
         if (const AlertInstance &source = *m_firing[position]; source.since <= timestamp)
@@ -201,13 +201,14 @@ ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
                                               deliveryStatus.message, quiet->message);
         } else if (deliveryStatus.isNotified) {
             deliveryStatus.message = userText("history.unchangedSince", u"%1, and unchanged since"_s, deliveryStatus.message);
-            const auto ended = std::ranges::find_if(m_past.silences, [&](const Silence &each) {
-                return std::max(each.startsAt, which.instance.since) < each.endsAt && each.endsAt <= notified->decidedAt &&
-                       each.covers(which.instance);
+            const auto silences = m_silences.candidatesFor({&which.instance, 1});
+            const auto ended = std::ranges::find_if(silences, [&](const Silence *each) {
+                return std::max(each->startsAt, which.instance.since) < each->endsAt && each->endsAt <= notified->decidedAt &&
+                       each->covers(which.instance);
             });
-            if (ended != m_past.silences.end())
+            if (ended != silences.end())
                 deliveryStatus.message = userText("history.suppressedBefore", u"%1. Before that, it was %2"_s, deliveryStatus.message,
-                                                  suppressionBy(*ended).message);
+                                                  suppressionBy(**ended).message);
         }
         return deliveryStatus;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/alerting/alerthistory.h"
+#include "features/alerting/alerts/silenceindex.h"
 #include "features/alerting/history/alerthistorystore.h"
 #include "features/alerting/routing/policyroutes.h"
 
@@ -34,6 +35,7 @@ private:
     const PastAlerting &m_past;
     const std::function<bool(const QString &)> m_mayName;
     const NotificationConfig m_config;
+    mutable SilenceIndex m_silences{m_past.silences};
     std::vector<const AlertInstance *> m_firing;
     std::vector<Labels> m_firingLabels;
     std::optional<Inhibitors> m_inhibitors;
