@@ -12,6 +12,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from node import PASSWORD, ROOT, Node  # noqa: E402
 
+PROGRAM = ROOT / "build/release/tests/performance/bench_console"
+
 
 def fill(node, count):
     api = node.api()
@@ -27,24 +29,27 @@ def fill(node, count):
         api("POST", "/api/dashboards/db", json={"dashboard": {"title": f"Dashboard {number}"}}, auth=sign).raise_for_status()
 
 
+def run_benchmark(node, idle, walk, program=PROGRAM, **options):
+    with tempfile.TemporaryDirectory() as home:
+        environment = {"QT_QPA_PLATFORM": "offscreen", **os.environ, "XDG_CONFIG_HOME": home,
+                       "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
+        return subprocess.run([program, node.url, PASSWORD, str(idle), str(walk)], env=environment, check=True, **options)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--idle", default="60", help="seconds")
     parser.add_argument("--walk", default="600", help="seconds; at least one round over all pages")
     parser.add_argument("--count", default=300, type=int, help="of teams, and of dashboards")
-    parser.add_argument("--program", default=ROOT / "build/release/tests/performance/bench_console")
+    parser.add_argument("--program", default=PROGRAM)
     options = parser.parse_args()
     node = Node().start()
     try:
         fill(node, options.count)
-        with tempfile.TemporaryDirectory() as home:
-            environment = {"QT_QPA_PLATFORM": "offscreen", **os.environ, "XDG_CONFIG_HOME": home,
-                           "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
-            return subprocess.run([options.program, node.url, PASSWORD, options.idle, options.walk], env=environment,
-                                  check=False).returncode
+        run_benchmark(node, options.idle, options.walk, options.program)
     finally:
         node.remove()
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

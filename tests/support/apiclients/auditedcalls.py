@@ -47,6 +47,7 @@ class AuditedCalls:
         self.admin, self.read_only = self.sign_in("admin"), self.sign_in("admin")
         assert self.send("DELETE", "/api/user/write-window", by=self.read_only).ok
         self.routes = self.get("/api/routes")
+        self.patterns = [re.compile(re.sub(r"\*\w+", ".*", re.sub(r":\w+", "[^/]+", each["path"]))) for each in self.routes]
 
     def sign_in(self, login):
         return self.send("POST", "/api/login/console", {"user": login, "password": PASSWORD}, by="").json()["token"]
@@ -71,8 +72,8 @@ class AuditedCalls:
 
     def route_of(self, method, path):
         """As in the router, fixed segments win over parameters."""
-        found = [each for each in self.routes if each["method"] == method
-                 and re.fullmatch(re.sub(r"\*\w+", ".*", re.sub(r":\w+", "[^/]+", each["path"])), urllib.parse.urlsplit(path).path)]
+        path = urllib.parse.urlsplit(path).path
+        found = [each for each, pattern in zip(self.routes, self.patterns) if each["method"] == method and pattern.fullmatch(path)]
         return min(found, key=lambda each: [{":": 1, "*": 2}.get(part[:1], 0) for part in each["path"].split("/")])
 
     def observe(self, *request, **options):
