@@ -2,8 +2,8 @@
 
 #include "base/computation.h"
 #include "base/try.h"
-#include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/routing/originbranches.h"
+#include "features/alerting/rules/alertname.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
 
@@ -45,7 +45,7 @@ Result<RuleCatalogue::Snapshot> snapshotAfter(const RuleCatalogue::Snapshot &kno
 } // namespace
 
 CataloguedRule::CataloguedRule(AlertRule whole, const CataloguedRule *previous)
-    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), alertName(importedAlertName(rule)), isRecording(isRecordingRule(rule)),
+    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), alertName(alertNameOfRule(rule)), isRecording(isRecordingRule(rule)),
       problem(problemOfPanelAlert(rule))
 {
     for (const AlertQuery &query : std::exchange(rule.data, {})) {

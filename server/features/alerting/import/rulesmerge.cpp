@@ -6,6 +6,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/alertoriginstore.h"
+#include "features/alerting/rules/alertname.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/prometheusrule.h"
@@ -113,12 +114,6 @@ Result<void> checkRunsRuleFiles(const DataSource &source)
                 withLabel(u"datasourceUid"_s, userText("import.sourceCannotRunRules",
                                                        u"expected a data source that runs PromQL or LogQL, got \"%1\" of type %2"_s,
                                                        source.name, source.type)));
-}
-
-std::string importedAlertName(const AlertRule &rule)
-{
-    const auto settings = settingsOf(rule);
-    return settings && !settings->alertName.empty() ? settings->alertName : rule.title.toStdString();
 }
 
 Result<void> RulesMerge::chooseSource()
@@ -315,11 +310,11 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
     const bool isFree = !m_present.contains(rule.uid) && !m_present.contains(generated);
     if (before > 0 || rule.uid.isEmpty() || !m_origin.keepUid(ImportOrigin::Kind::Rule, rule.uid, isFree))
         rule.uid = generated;
-    const std::string alertName = importedAlertName(rule);
+    const std::string alertName = alertNameOfRule(rule);
     // A stored rule keeps its title, also a numbered one, because that appears in the label `rulename`.
     if (const auto present = m_present.find(rule.uid);
         present != m_present.end() &&
-        (from.isOfPrometheus || (present->second.title.startsWith(name + " ("_L1) && importedAlertName(present->second) == alertName)))
+        (from.isOfPrometheus || (present->second.title.startsWith(name + " ("_L1) && alertNameOfRule(present->second) == alertName)))
         rule.title = present->second.title;
     if (rule.title != name && !importedRuleRecords(rule))
         rule.otherSettings = withMembersOfObject(rule.otherSettings, {{"alert_name", jsonOf(alertName)}});

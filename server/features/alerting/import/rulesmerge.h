@@ -60,9 +60,6 @@ private:
     QMap<QString, QString> m_newFolders; // uid by name
 };
 
-/// The label alertname of the rule's alerts.
-[[nodiscard]] std::string importedAlertName(const AlertRule &rule);
-
 /// Fails with InvalidInput unless @p source runs PromQL or LogQL.
 [[nodiscard]] Result<void> checkRunsRuleFiles(const DataSource &source);
 
