@@ -1,4 +1,5 @@
 """A case for each command of the server, or the reason why it has none."""
+import functools
 import re
 import resource
 
@@ -27,7 +28,7 @@ def run_each_command(meter, empty_database):
     for name, words in cases.items():
         on, text = restored if name == "restore" else node, rules if name == "import-alerts" else PASSWORD
         before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-        done, cost = meter.measure(lambda on=on, words=[*name.split(), *words], text=text: on.run(*words, stdin=text))  # noqa: B006
+        done, cost = meter.measure(functools.partial(on.run, *name.split(), *words, stdin=text))
         assert done.returncode == 0 or name == "check-cluster", (name, done.stderr)
         cost.milliseconds += 1000 * (sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
         cost.is_whole = name in ("backup", "restore")
