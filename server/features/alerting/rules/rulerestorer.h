@@ -19,7 +19,7 @@ public:
                                  const QString &folderUid) override;
 
 private:
-    /// Why the rules that cannot be restored cannot, by UID.
+    /// The reason for each rule that cannot be restored, by UID.
     Result<QHash<QString, UserText>> blockersOf(OrgId orgId, const std::vector<AlertRule> &rules);
 
     AlertRulesStore m_rules;

@@ -207,7 +207,7 @@ Result<void> TrashService::restoreDashboards(Run &run, std::vector<TrashItem> it
     if (texts.size() < items.size())
         return notInTrash();
     std::vector<JsonDocument> models;
-    std::vector<TrashItem> withSameUid; // the others' panel alerts are created anew, because their uids derive from it
+    std::vector<TrashItem> withSameUid; // a dashboard with a new uid gets new panel alerts, as their uids derive from it
     for (TrashItem &item : items) {
         JsonDocument model = TRY(JsonDocument::parse(texts[item.id]));
         item.tags = dashboardTagsOf(model.root());
