@@ -1,6 +1,7 @@
 """Counts database round trips, and checks that saves which take their lock last still exclude each other."""
 import concurrent.futures
 import itertools
+import statistics
 
 import pytest
 from cluster import Cluster
@@ -34,14 +35,18 @@ def save(person, uid, folder="f", overwrite=False, **members):
 
 
 def round_trips(proxy, request):
-    """The fewest round trips on the busiest connection. A statement's first use adds some, and so do the node's background threads: on
-    a busy machine, during most requests."""
+    """The median of 21 requests, because statements are prepared on first use. A request counts only if one connection was used
+    meanwhile: the node's background threads also query the database."""
     counts = []
-    for _ in range(21):
+    for _ in range(1000):
         before = list(proxy.exchanges)
         assert request() == 200
-        counts.append(max(now - then for now, then in zip(proxy.exchanges, before, strict=False)))
-    return min(counts)
+        used = [now - then for now, then in itertools.zip_longest(proxy.exchanges, before, fillvalue=0) if now != then]
+        if len(used) == 1:
+            counts += used
+        if len(counts) == 21:
+            return statistics.median(counts)
+    pytest.fail(f"only {len(counts)} of 1000 requests used a single connection")
 
 
 def concurrently(proxy, *calls):
