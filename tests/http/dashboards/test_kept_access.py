@@ -46,7 +46,7 @@ class Site:
             place = self.node.folder / "provisioning" / path
             place.parent.mkdir(parents=True, exist_ok=True)
             place.write_text(json.dumps(content))
-        wait_until(lambda: self.api("POST", "/api/admin/provisioning/dashboards/reload").status_code != 409, 30, "the files are applied")
+        assert self.api("POST", "/api/admin/provisioning/dashboards/reload").status_code != 409
 
     def restart_after_release_4(self, *statements):
         """Removes what release 4 does not record."""

@@ -9,7 +9,6 @@ import pytest
 import requests
 from apiclients.alertscenario import threshold_rule
 from node import PASSWORD
-from ports import wait_until
 
 pytestmark = pytest.mark.once_on("sqlite")
 
@@ -90,7 +89,7 @@ class World:
         place.write_text(json.dumps(content))
 
     def reload(self):
-        wait_until(lambda: self.send("POST", "/api/admin/provisioning/dashboards/reload").status_code != 409, 30, "the files are applied")
+        assert self.send("POST", "/api/admin/provisioning/dashboards/reload").status_code != 409
 
     def edit_file(self, path):
         uid = self.files[path] = path.rsplit("/", 1)[1].removesuffix(".json")

@@ -87,6 +87,17 @@ def test_a_node_without_files_deletes_nothing(nodes):
 
 
 @pytest.mark.once_on("postgres")
+def test_a_reload_waits_for_the_turn_that_is_applying_the_files(make_cluster):
+    cluster = make_cluster(1, balancer=None)
+    [node] = cluster.nodes
+    cluster.sql("UPDATE cluster_lease SET epoch = epoch + 1, owner = '', lease_until = EXTRACT(EPOCH FROM now()) * 1000 + 2000"
+                " WHERE name = 'provisioning'")
+    write(node, ["alpha"])
+    assert node.api()("POST", "/api/admin/provisioning/dashboards/reload").status_code == 200
+    assert titles(node) == {"alpha"}
+
+
+@pytest.mark.once_on("postgres")
 def test_a_node_releases_no_rule_that_another_node_has_applied_from_a_file(make_cluster):
     def give(node, **groups):
         files = {f"alerting/{name}.yaml": {"groups": [{"name": name, "folder": "Rules", "rules": [rule(uid) for uid in uids]}]}

@@ -22,13 +22,8 @@ AT_ONCE = {"dashboards.missing_file_grace_period": "0s"}
 
 def reload(node):
     """The faults of the files."""
-    def is_done():
-        responses.append(node.api()("POST", "/api/admin/provisioning/dashboards/reload"))
-        return responses[-1].status_code != 409
-
-    responses = []
-    wait_until(is_done, 10, "the files are applied")
-    return responses[-1].json().get("warnings", []) if responses[-1].ok else [responses[-1].json()["message"]]
+    response = node.api()("POST", "/api/admin/provisioning/dashboards/reload")
+    return response.json().get("warnings", []) if response.ok else [response.json()["message"]]
 
 
 def provisioned_objects(node):

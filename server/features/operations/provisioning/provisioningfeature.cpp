@@ -15,9 +15,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::chrono::seconds MaxProvisioningTime{15}; // wait for another node's provisioning before becoming ready
-constexpr std::chrono::milliseconds ProvisioningPause{100};
-
 QMap<QString, QString> environmentOfProcess()
 {
     QMap<QString, QString> variables;
@@ -53,7 +50,7 @@ Result<void> ProvisioningNode::start()
 {
     using Outcome = ProvisioningTurn::Outcome;
     m_ticks = 1;
-    const auto givesUpAt = std::chrono::steady_clock::now() + MaxProvisioningTime;
+    const auto givesUpAt = std::chrono::steady_clock::now() + ProvisioningTurn::patience;
     for (;;) {
         std::promise<Result<Outcome>> applied;
         const bool isPosted =
@@ -63,7 +60,7 @@ Result<void> ProvisioningNode::start()
             outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
         if (!shouldRetry)
             return outcome.map([](Outcome) {});
-        std::this_thread::sleep_for(ProvisioningPause);
+        std::this_thread::sleep_for(ProvisioningTurn::pause);
     }
 }
 

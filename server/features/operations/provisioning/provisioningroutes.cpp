@@ -55,7 +55,7 @@ Reply ProvisioningRoutes::plan(const Request &request, const Principal &)
 /// All kinds at once: their files are one set. Fails for a file that cannot be read, though the others are applied.
 Result<void> ProvisioningRoutes::reload()
 {
-    const auto outcome = m_provisioning.run(true);
+    const auto outcome = m_provisioning.reload();
     if (!outcome)
         return tl::unexpected(outcome.error());
     switch (*outcome) {

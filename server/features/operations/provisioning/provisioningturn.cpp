@@ -7,7 +7,10 @@
 #include "platform/crypto/digest.h"
 #include "platform/storage/affectedobjects.h"
 
+#include <QDeadlineTimer>
 #include <QLoggingCategory>
+
+#include <thread>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -63,6 +66,14 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
     const std::function former = [&] { return m_provisioning.formerHashOf(files); };
     m_hash.set(files, m_hash.previousReleaseMayRun ? former : nullptr);
     return resume(again);
+}
+
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::reload()
+{
+    auto outcome = run(true);
+    for (const QDeadlineTimer deadline(patience); outcome == Outcome::Busy && !deadline.hasExpired(); outcome = resume(true))
+        std::this_thread::sleep_for(pause);
+    return outcome;
 }
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)

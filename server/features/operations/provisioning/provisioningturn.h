@@ -24,6 +24,9 @@ public:
     /// While this is true, files may still arrive, so nothing is removed for a missing one.
     std::function<bool()> isFilling = [] { return false; };
 
+    /// For how long, and how often, a start or a reload tries again while the outcome is Busy.
+    static constexpr std::chrono::milliseconds patience{15'000}, pause{100};
+
     enum class Outcome {
         Applied,  // by this node, now or before, or by another one
         Outvoted, // most nodes have other files, or no set has most
@@ -33,6 +36,8 @@ public:
     [[nodiscard]] Result<Outcome> run(bool again = false);
     /// As run(), for the files as they were when it last read them: others may have got them since.
     [[nodiscard]] Result<Outcome> resume(bool again = false);
+    /// As run(true), but waits while another turn is applying the files. That may be this node's own.
+    [[nodiscard]] Result<Outcome> reload();
     [[nodiscard]] ProvisioningHash::Faults faults() const { return m_hash.faults(); }
 
 private:
