@@ -61,6 +61,19 @@ def test_an_alert_is_inhibited_by_one_that_the_filter_leaves_out(listing):
 
 
 @pytest.mark.on_each_database
+def test_a_changed_inhibit_rule_finds_the_alerts_that_were_stored_under_other_rules(make_node, tmp_path):
+    with Receiver(tmp_path) as receiver:
+        scenario, posted = AlertScenario(make_node().start(), receiver), set()
+        for source, new in (("A", "AB"), ("B", "C"), ("C", "D"), ("A", "E"), ("E", ""), ("F", "")):
+            scenario.configure({"hook": [{}]}, [{"group_wait": "1h"}], inhibit_rules=[
+                {"source_matchers": [f"alertname={source}"], "target_matchers": ["alertname=Target"]}])
+            scenario.call("POST", f"{V2}/alerts", [{"labels": {"alertname": name}} for name in (*new, "Target")])
+            posted.update(new)
+            [target] = scenario.call("GET", f"{V2}/alerts", filter="alertname=Target")
+            assert len(target["status"]["inhibitedBy"]) == (source in posted), source
+
+
+@pytest.mark.on_each_database
 def test_the_next_list_shows_each_new_and_each_expired_silence(listing):
     silences = {}
 

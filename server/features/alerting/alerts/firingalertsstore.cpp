@@ -1,20 +1,22 @@
 #include "features/alerting/alerts/firingalertsstore.h"
 
+#include "api/alerting/policytreelabel.h"
 #include "base/try.h"
 #include "features/alerting/routing/suppression.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "features/alerting/states/storabletext.h"
 #include "frames/alertvalues.h"
+#include "platform/crypto/digest.h"
 
 #include <QRegularExpression>
+#include <QtEndian>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-const QString fromFiringAlerts =
-    u" FROM alert_instance i WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')%1 ORDER BY rule_uid, labels_hash"_s;
+const QString fromFiringAlerts = u" FROM alert_instance i WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s;
 
 /// LIKE patterns, one of which every accepted value matches in its JSON form. Empty if there are none, as when an absent label is accepted.
 QStringList likePatternsOf(const LabelMatcher &matcher)
@@ -74,6 +76,25 @@ QString narrowToInhibitors(const std::vector<InhibitRule> &rules, SqlValues &val
 
 } // namespace
 
+InhibitionMarks::InhibitionMarks(const NotificationConfig &config) : m_rules(config.inhibitRules)
+{
+    std::string sources;
+    for (const InhibitRule &rule : m_rules)
+        sources += matchersJson(rule.source);
+    m_ruledOut = qFromBigEndian<qint64>(sha256(sources).constData()) | 1;
+}
+
+qint64 InhibitionMarks::of(const AlertInstance &instance) const
+{
+    if (m_rules.empty())
+        return 0;
+    const Labels labels = withRuleUid(instance.labels, instance.ruleUid);
+    // The tree is the only label that can change in an existing row.
+    const auto rulesOut = [&](const LabelMatcher &matcher) { return matcher.label != namedTreeLabel && !matches(matcher, labels); };
+    return std::ranges::all_of(m_rules, [&](const InhibitRule &rule) { return std::ranges::any_of(rule.source, rulesOut); }) ? m_ruledOut
+                                                                                                                             : 0;
+}
+
 Result<std::vector<AlertInstance>> FiringAlertsStore::candidates(OrgId orgId, const std::vector<LabelMatcher> &matchers,
                                                                  const std::string &fingerprint)
 {
@@ -84,25 +105,31 @@ Result<std::vector<AlertInstance>> FiringAlertsStore::candidates(OrgId orgId, co
         values.push_back(SqlValue::text(storableText(fingerprint)));
         values.push_back(SqlValue::text(std::string("%") + prometheusMathRefId + '%'));
     }
-    return m_database.select(u"SELECT "_s + instanceColumns(u"i"_s) + fromFiringAlerts.arg(conditions), values,
-                             [](const Row &row) { return readInstance(row); });
+    return m_database.select(u"SELECT "_s + instanceColumns(u"i"_s) + fromFiringAlerts + conditions + u" ORDER BY rule_uid, labels_hash"_s,
+                             values, [](const Row &row) { return readInstance(row); });
 }
 
 Result<std::vector<AlertInstance>> FiringAlertsStore::inhibiting(OrgId orgId, const NotificationConfig &config)
 {
-    SqlValues values{orgId};
-    const QString conditions = narrowToInhibitors(config.inhibitRules, values);
+    SqlValues values;
+    QStringList sides;
+    for (const QString &comparison : {u"<"_s, u">"_s}) { // `<>` would not use the index
+        values.insert(values.end(), {orgId, InhibitionMarks(config).ruledOut()});
+        sides.append(u"SELECT labels, rule_uid, labels_hash, value%1 AND ruled_out_by %2 ?%3"_s.arg(
+            fromFiringAlerts, comparison, narrowToInhibitors(config.inhibitRules, values)));
+    }
     std::vector<AlertInstance> sources;
-    TRY(m_database.forEach(u"SELECT labels, rule_uid, labels_hash, value"_s + fromFiringAlerts.arg(conditions), values,
-                           [&](const Row &row) {
-                               Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1));
-                               if (!mayInhibit(config, labels))
-                                   return;
-                               AlertInstance &source = sources.emplace_back();
-                               source.labels = std::move(labels);
-                               source.labelsHash = row.utf8(2);
-                               source.value = row.utf8(3);
-                           }));
+    TRY(m_database.forEach(sides.join(" UNION ALL "_L1), values, [&](const Row &row) {
+        Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1));
+        if (!mayInhibit(config, labels))
+            return;
+        AlertInstance &source = sources.emplace_back();
+        source.labels = std::move(labels);
+        source.ruleUid = row.text(1);
+        source.labelsHash = row.utf8(2);
+        source.value = row.utf8(3);
+    }));
+    std::ranges::sort(sources, {}, [](const AlertInstance &each) { return std::tie(each.ruleUid, each.labelsHash); });
     return sources;
 }
 

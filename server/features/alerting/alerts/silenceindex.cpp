@@ -35,6 +35,13 @@ SilenceIndex::SilenceIndex(std::vector<Silence> silences) : m_silences(std::move
     }
 }
 
+const std::set<std::size_t> &SilenceIndex::OfLabel::candidatesIfAbsent()
+{
+    if (!ifAbsent)
+        addCandidates({}, ifAbsent.emplace());
+    return *ifAbsent;
+}
+
 void SilenceIndex::OfLabel::addCandidates(std::string_view value, std::set<std::size_t> &found)
 {
     constexpr int lookupsWorthCompiling = 32;
@@ -62,8 +69,10 @@ std::vector<const Silence *> SilenceIndex::candidatesFor(std::span<const AlertIn
         for (auto &[name, silences] : m_byLabel) {
             if (const auto label = instance.labels.find(name); label != instance.labels.end())
                 silences.addCandidates(label->second, found);
+            else if (name == ruleUidLabel)
+                silences.addCandidates(instance.ruleUid.toStdString(), found);
             else
-                silences.addCandidates(name == ruleUidLabel ? instance.ruleUid.toStdString() : std::string(), found);
+                std::ranges::copy(silences.candidatesIfAbsent(), std::inserter(found, found.end()));
         }
     }
     std::vector<const Silence *> candidates;

@@ -27,7 +27,9 @@ private:
         Positions byPattern; // parallel to `patterns`
         GoRegex::Set patternSet;
         int lookups = 0;
+        std::optional<std::set<std::size_t>> ifAbsent; // the most frequent lookup
 
+        [[nodiscard]] const std::set<std::size_t> &candidatesIfAbsent();
         void addCandidates(std::string_view value, std::set<std::size_t> &found);
     };
 

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 
 #include "base/try.h"
+#include "features/alerting/alerts/firingalertsstore.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
 #include "features/alerting/outbox/missedalertsstore.h"
@@ -124,8 +125,9 @@ Result<void> AlertRecorder::writeRuleRows(const Writes &writes)
     return writeRows(m_database, u"alert_rule_state"_s, {.keyColumns = 2, .updatesExisting = true}, changed);
 }
 
-Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
+Result<void> AlertRecorder::writeInstances(const AlertRecord &record, const NotificationConfig &config)
 {
+    const InhibitionMarks marks(config);
     std::vector<ColumnValues> rows;
     for (const AlertInstance *one : record.instances) {
         rows.push_back({
@@ -142,6 +144,7 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
             {"resolved_at", one->resolvedAt ? SqlValue(epochMillisOf(*one->resolvedAt)) : SqlValue(std::nullopt)},
             {"last_tick", one->lastTick},
             {"witnesses", SqlValue::text(witnessesText(*one).toStdString())},
+            {"ruled_out_by", marks.of(*one)},
         });
     }
     return writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, rows);
@@ -183,7 +186,7 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
     if (record.isRegrouped)
         TRY(grouping.regroup(record.orgId, record.ruleUid, record.instances));
     TRY(grouping.touch(std::max(record.tick, record.regroupedAt)));
-    TRY(writeInstances(record));
+    TRY(writeInstances(record, config));
     TRY(grouping.join());
     TRY(markMissed(m_database, record, changes));
     TRY(writeTransitions(record));

@@ -78,7 +78,7 @@ public:
 
 private:
     Result<std::vector<StateClaim>> claim(const Writes &writes);
-    Result<void> writeInstances(const AlertRecord &record);
+    Result<void> writeInstances(const AlertRecord &record, const NotificationConfig &config);
     Result<void> writeTransitions(const AlertRecord &record);
 
     Database &m_database;
