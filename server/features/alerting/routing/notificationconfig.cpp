@@ -91,7 +91,15 @@ void addRoutes(std::vector<const NotificationRoute *> &found, const Notification
                std::string_view ruleUid)
 {
     bool isTaken = false;
+    auto label = labels.end(); // siblings mostly compare the same one, which is then looked up once
     for (const NotificationRoute &child : route.routes) {
+        if (!child.matchers.empty() && child.matchers.front().op == LabelMatcher::Operator::Equal) {
+            const LabelMatcher &first = child.matchers.front();
+            if (label == labels.end() || label->first != first.label)
+                label = labels.find(first.label);
+            if (label != labels.end() && label->second != first.value)
+                continue;
+        }
         const MatchOutcome outcome = matchOutcome(child.matchers, labels, ruleUid);
         if (outcome == MatchOutcome::No)
             continue;
