@@ -127,6 +127,15 @@ def test_pages_and_selectors(dashboards):
 
 
 @pytest.mark.on_each_database
+@pytest.mark.on_each_database
+def test_a_list_has_the_newest_version_of_small_and_large_dashboards(dashboards):
+    names = [dashboards.create(labels={"sized": ""}) for _ in range(3)]
+    for name, size in zip(names, (1, 90_000, 200_000), strict=True):
+        dashboards.merge(name, {"spec": {"description": "ü" * size}})
+    listed = {each["metadata"]["name"]: each for each in dashboards("GET", labelSelector="sized")["items"]}
+    assert listed == {name: dashboards("GET", name) for name in names}
+
+
 def test_labels_create_no_version_and_survive_a_classic_save(api, dashboards):
     name = dashboards.create(annotations={"grafana.app/message": "Born"})
     before = dashboards("GET", name)["metadata"]

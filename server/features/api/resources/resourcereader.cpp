@@ -123,17 +123,21 @@ ResourcesStore::Resources ResourceReader::batch(const Principal &caller, const R
 }
 
 Result<void> ResourceReader::forEach(const Principal &caller, const ResourceQuery &query, QString cursor,
-                                     const std::function<Result<bool>(Resource &)> &take)
+                                     const std::function<Result<bool>(Resource &)> &take, std::size_t preloaded)
 {
     const Right minPermission = query.of == ResourceQuery::Of::Trash ? Right::Edit : Right::View;
     for (;;) {
         auto resources = TRY(batch(caller, query, cursor));
         const auto permissions = TRY(permissionsOn(caller, query.kind, resources));
+        std::vector<Resource> wanted;
         for (std::size_t i = 0; i < resources.size(); ++i) {
-            Resource resource = std::move(resources.at(i));
-            cursor = query.cursorOf(resource);
-            if (permissions.at(i) < minPermission || !query.matches(caller.orgId, resource))
-                continue;
+            cursor = query.cursorOf(resources.at(i));
+            if (permissions.at(i) >= minPermission && query.matches(caller.orgId, resources.at(i)))
+                wanted.push_back(std::move(resources.at(i)));
+        }
+        TRY(store(caller, query.kind).preload(std::span(wanted).first(std::min(preloaded, wanted.size()))));
+        for (Resource &each : wanted) {
+            Resource resource = std::move(each);
             if (const auto shouldContinue = take(resource); !shouldContinue || !*shouldContinue)
                 return shouldContinue.map([](bool) {});
         }

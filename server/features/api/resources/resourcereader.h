@@ -36,9 +36,9 @@ public:
 
     /// Loads the data too. A non-zero @p seq selects an old version, which requires the Edit permission.
     [[nodiscard]] Result<Resource> get(const Principal &caller, ContentKind kind, const QString &name, qint64 seq = 0);
-    /// Calls @p take for each resource after @p cursor until it returns false. The data is not loaded.
+    /// Calls @p take for each resource after @p cursor until it returns false. Only the first @p preloaded of a batch may have data.
     Result<void> forEach(const Principal &caller, const ResourceQuery &query, QString cursor,
-                         const std::function<Result<bool>(Resource &)> &take);
+                         const std::function<Result<bool>(Resource &)> &take, std::size_t preloaded = 0);
     /// Returns one permission for each of @p resources.
     [[nodiscard]] Result<std::vector<Right>> permissionsOn(const Principal &caller, ContentKind kind,
                                                            const std::vector<Resource> &resources);

@@ -208,7 +208,7 @@ Result<Response> ResourcesRoutes::list(const ResourceCall &call, const ResourceQ
     qint64 count = 0;
     QString cursor;
     bool hasMore = false;
-    const auto done = m_reader.forEach(call.caller, query, place.second, [&](Resource &resource) -> Result<bool> {
+    const auto append = [&](Resource &resource) -> Result<bool> {
         hasMore = (limit > 0 && count == limit) || text.size() > 32_MiB;
         if (hasMore)
             return false;
@@ -219,7 +219,8 @@ Result<Response> ResourcesRoutes::list(const ResourceCall &call, const ResourceQ
                 json.raw(resourceJson(call.type, call.caller.orgId, resource));
             return true;
         });
-    });
+    };
+    const auto done = m_reader.forEach(call.caller, query, place.second, append, limit > 0 ? static_cast<std::size_t>(limit) : SIZE_MAX);
     json.endArray().key("metadata").beginObject().member("resourceVersion", std::to_string(place.first));
     if (hasMore)
         json.member("continue", base64Url(u"%1 %2"_s.arg(place.first).arg(cursor).toUtf8()));

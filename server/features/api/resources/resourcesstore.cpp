@@ -1,6 +1,7 @@
 #include "features/api/resources/resourcesstore.h"
 
 #include "base/try.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/pruning.h"
@@ -187,6 +188,22 @@ Result<bool> ResourcesStore::load(Resource &resource)
                                              {resource.id, resource.generation, resource.id, resource.generation},
                                              [](const Row &row) { return row.utf8(0); }));
     return resource.data.has_value();
+}
+
+Result<void> ResourcesStore::preload(std::span<Resource> resources)
+{
+    constexpr qint64 maxLength = 100'000;
+    std::map<qint64, Resource *> missing;
+    for (Resource &each : resources) {
+        if (m_kind == ContentKind::Dashboard && each.source == Resource::Source::Present)
+            missing[each.id] = &each;
+    }
+    const QString sql = u"SELECT o.id, o.version, v.data FROM %1 WHERE LENGTH(v.data) <= ? AND o.id IN %2"_s;
+    return selectByKeys(m_database, sql.arg(ContentColumns::of(ContentKind::Dashboard).from), {maxLength},
+                        keysOf(missing, [](const auto &each) { return each.first; }), [&](const Row &row) {
+                            if (Resource &resource = *missing.at(row.integer(0)); resource.generation == row.integer(1))
+                                resource.data = row.utf8(2);
+                        });
 }
 
 Result<void> ResourcesStore::putMetadata(const Resource &resource)

@@ -2,6 +2,8 @@
 
 #include "features/api/resources/resource.h"
 
+#include <span>
+
 namespace mdash {
 
 /// Reads the rows of one kind in one organisation as resources, and accesses the table resource_metadata.
@@ -26,6 +28,8 @@ public:
     [[nodiscard]] Resources changes(qint64 since, qint64 until);
     /// Loads the data of @p resource. Returns false if that version no longer exists.
     Result<bool> load(Resource &resource);
+    /// Loads the data of those @p resources that are small and unchanged, so that load() needs no statement for them.
+    Result<void> preload(std::span<Resource> resources);
 
     /// Stores labels, annotations and revision.
     Result<void> putMetadata(const Resource &resource);
