@@ -32179,11 +32179,6 @@ Browser: %3</translation>
         <translation>Die neuesten Änderungen können verloren gehen.</translation>
     </message>
     <message>
-        <source>Nothing is undelivered.</source>
-        <comment>chain.delivered</comment>
-        <translation>Nichts ist unzugestellt.</translation>
-    </message>
-    <message>
         <source>Outage mode works despite this: %1</source>
         <comment>chain.despiteCheck</comment>
         <translation>Der Notbetrieb funktioniert trotzdem: %1</translation>
@@ -33272,6 +33267,21 @@ Browser: %3</translation>
         <source>%1; between brackets or braces, a value with a question mark must be in quotes</source>
         <comment>yaml.questionMark</comment>
         <translation>%1; in eckigen oder geschweiften Klammern muss ein Wert mit einem Fragezeichen in Anführungszeichen stehen</translation>
+    </message>
+    <message>
+        <source>Accepted a notification in the past day.</source>
+        <comment>chain.confirmed</comment>
+        <translation>Hat in den letzten 24 Stunden eine Benachrichtigung angenommen.</translation>
+    </message>
+    <message>
+        <source>Contact points that already have undelivered notifications: %1.</source>
+        <comment>chain.receiversFail</comment>
+        <translation>Kontaktpunkte, die bereits nicht zugestellte Benachrichtigungen haben: %1.</translation>
+    </message>
+    <message>
+        <source>Not confirmed lately with the current settings.</source>
+        <comment>chain.unconfirmed</comment>
+        <translation>Mit den aktuellen Einstellungen in letzter Zeit nicht bestätigt.</translation>
     </message>
 </context>
 <context>

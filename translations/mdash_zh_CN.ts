@@ -32111,11 +32111,6 @@ IP 地址：%2
         <translation>最新的更改可能丢失。</translation>
     </message>
     <message>
-        <source>Nothing is undelivered.</source>
-        <comment>chain.delivered</comment>
-        <translation>没有未送达的通知。</translation>
-    </message>
-    <message>
         <source>Outage mode works despite this: %1</source>
         <comment>chain.despiteCheck</comment>
         <translation>尽管如此，应急模式仍可工作：%1</translation>
@@ -33204,6 +33199,21 @@ IP 地址：%2
         <source>%1; between brackets or braces, a value with a question mark must be in quotes</source>
         <comment>yaml.questionMark</comment>
         <translation>%1；在方括号或花括号中，含问号的值必须放在引号中</translation>
+    </message>
+    <message>
+        <source>Accepted a notification in the past day.</source>
+        <comment>chain.confirmed</comment>
+        <translation>过去一天内接受过通知。</translation>
+    </message>
+    <message>
+        <source>Contact points that already have undelivered notifications: %1.</source>
+        <comment>chain.receiversFail</comment>
+        <translation>已有未送达通知的联络点：%1。</translation>
+    </message>
+    <message>
+        <source>Not confirmed lately with the current settings.</source>
+        <comment>chain.unconfirmed</comment>
+        <translation>近期未在当前设置下得到确认。</translation>
     </message>
 </context>
 <context>

@@ -5,7 +5,7 @@ from sampledata.certificates import make_certificates
 from cluster import Cluster, own_database_server
 from proxies.faultproxy import FaultProxy
 from apiclients.maintenance import chain_of, wait_for_check, warnings_of
-from ports import wait_until
+from ports import free_port, wait_until
 from receiver import Receiver
 from mockservices.scriptedprometheus import ScriptedPrometheus
 from standbys import standby_of
@@ -34,7 +34,7 @@ def test_data_sources_and_contact_points_are_parts_whose_loss_is_predicted(make_
         wait_until(lambda: chain_of(node)["data-source:one"]["state"] == "up", 30, "the rules are counted")
         parts = chain_of(node)
         assert {name for name, part in parts.items() if part["singlePoint"] and part["kind"] != "node"} == {
-            "database:", "data-source:one", "data-source:unused", "contact-point:phone"}
+            "database:", "data-source:one", "contact-point:phone"}
         assert {name: levels(parts[name]["ifLost"]) for name in parts if not name.startswith("node:")} == {
             "database:": ("none", "none", "none"),
             "data-source:one": ("limited", "limited", "full"), "data-source:unused": ("limited", "full", "full"),
@@ -51,6 +51,36 @@ def test_data_sources_and_contact_points_are_parts_whose_loss_is_predicted(make_
         wait_until(lambda: chain_of(node)["data-source:pair/2"]["state"] == "down", 60, "the replica is down", 0.3)
         parts = chain_of(node)
         assert (parts["data-source:pair"]["state"], parts["data-source:pair/1"]["singlePoint"]) == ("degraded", True)
+
+
+def test_a_contact_point_is_up_only_once_it_has_accepted_a_notification_with_its_settings(make_node, tmp_path):
+    def contact_points(field):
+        return {part["name"]: part[field] for part in chain_of(node).values() if part["kind"] == "contact-point"}
+
+    node = make_node().start()
+    with Receiver(tmp_path) as receiver:
+        scenario = AlertScenario(node, receiver)
+        scenario.configure({"ops": [{}], "unused": [{}]})
+        assert contact_points("state") == {"ops": "unknown", "unused": "unknown"}
+        assert contact_points("singlePoint") == {"ops": True, "unused": False}
+        scenario.call("POST", "/api/alertmanager/grafana/api/v2/alerts", [{"labels": {"alertname": "First"}}])
+        wait_until(lambda: contact_points("state") == {"ops": "up", "unused": "unknown"}, 30, "the delivery is recorded", 0.2)
+        scenario.configure({"ops": [{"url": "http://127.0.0.1:1/"}], "unused": [{}]})
+        assert contact_points("state")["ops"] != "up"
+        scenario.call("POST", "/api/alertmanager/grafana/api/v2/alerts", [{"labels": {"alertname": "Second"}}])
+        wait_until(lambda: contact_points("state")["ops"] == "down", 30, "the notification is overdue", 0.2)
+        assert levels(contact_points("ifLost")["ops"]) == levels(scenario.call("GET", "/api/cluster/chain")["outcome"]) == (
+            "full", "full", "limited")
+
+
+@pytest.mark.only_on("postgres")
+def test_no_prediction_serves_users_while_the_load_balancer_is_down(make_cluster):
+    settings = {"server.root_url": f"http://127.0.0.1:{free_port()}/", "server.probe_root_url": "true"}
+    [node] = make_cluster(1, balancer=None, settings=settings).nodes
+    wait_until(lambda: chain_of(node).get("load-balancer", {}).get("state") == "down", 60, "the nodes have tried it", 0.3)
+    assert {part["ifLost"]["users"] for part in chain_of(node).values()} == {"none"}
+    assert node.api()("PUT", "/api/cluster/checks/public-url/handled", json={"note": "only the nodes cannot reach it"}).ok
+    assert node.api()("GET", "/api/cluster/chain").json()["outcome"]["users"] == "full"
 
 
 @pytest.mark.only_on("sqlite")

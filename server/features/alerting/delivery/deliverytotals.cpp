@@ -4,6 +4,7 @@
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/delivery/overduework.h"
 #include "features/alerting/integrations/refusedalerts.h"
+#include "features/alerting/outbox/queuesql.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "platform/storage/columns.h"
 
@@ -48,6 +49,17 @@ Result<std::vector<UndeliveredNotifications>> DeliveryTotals::problemsByOrganisa
                            " GROUP BY org.id, org.name ORDER BY org.name"_s.arg(isUnsent, isOverdue, isFailed, isFlushOverdueSql());
     return m_database.select(select, {},
                              [](const Row &row) { return UndeliveredNotifications{row.integer(0), row.text(1), row.integer(2)}; });
+}
+
+Result<QSet<QString>> DeliveryTotals::confirmedIntegrations(OrgId orgId, qint64 configVersion)
+{
+    QSet<QString> uids;
+    const QString select =
+        u"SELECT DISTINCT o.integration_uid FROM alert_outbox o WHERE o.org_id = ? AND o.decided_at > SCANNOW - ? AND %1"_s.arg(
+            queuesql::withoutIndex(u"o.state = 'sent' AND o.config_version = ? AND "_s + outboxsql::isAboutAlerts));
+    TRY(m_database.forEach(select, {orgId, static_cast<qint64>(Millis(std::chrono::days(1)).count()), configVersion},
+                           [&](const Row &row) { uids.insert(row.text(0)); }));
+    return uids;
 }
 
 Result<void> DeliveryTotals::countUndelivered(std::optional<OrgId> orgId, DeliveryStatus &status, ByIntegration &integrations)

@@ -4,6 +4,8 @@
 #include "api/survival.h"
 #include "features/alerting/delivery/currentintegrations.h"
 
+#include <QSet>
+
 namespace mdash {
 
 /// Counts all rows of alert_outbox. A contact point that was renamed is counted under its current name.
@@ -18,6 +20,9 @@ public:
     [[nodiscard]] Result<DeliveryStatus> ofAllOrganisations();
     /// DeliveryStatus::problems() of each organisation that has any, by name.
     [[nodiscard]] Result<std::vector<UndeliveredNotifications>> problemsByOrganisation();
+    /// The uids of the integrations that have accepted a notification of the past day that was created under @p configVersion. Tests do not
+    /// count, because they can use settings that were never saved.
+    [[nodiscard]] Result<QSet<QString>> confirmedIntegrations(OrgId orgId, qint64 configVersion);
 
 private:
     // key: integration UID and the contact point name in the rows

@@ -3,7 +3,9 @@
 #include "base/try.h"
 #include "features/alerting/delivery/deliverytotals.h"
 #include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "features/datasources/datasources/datasourcesstore.h"
 #include "features/datasources/datasources/replicaurls.h"
 #include "features/identity/permissions/actions.h"
@@ -22,14 +24,13 @@ QString hostAndPortOf(const QString &url)
     return QUrl(url.contains("://"_L1) ? url : "//"_L1 + url).adjusted(QUrl::RemoveUserInfo).authority();
 }
 
-Result<std::vector<ChainSource>> readChainSources(Database &database, SourceRuleCounts &counts, OrgId orgId)
+Result<std::vector<ChainSource>> readChainSources(Database &database, const SourceRuleCounts::Uses &uses, OrgId orgId)
 {
-    const SourceRuleCounts::ByUid rules = TRY(counts.of(database, orgId));
     AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(database));
     const std::vector<DataSource> stored = TRY(DataSourcesStore(database).list(orgId));
     std::vector<ChainSource> sources;
     for (const DataSource &each : stored) {
-        ChainSource source{each.id, each.uid, each.name, {hostAndPortOf(each.url)}, rules.value(each.uid)};
+        ChainSource source{each.id, each.uid, each.name, {hostAndPortOf(each.url)}, uses.sources.value(each.uid)};
         for (const QString &url : replicaUrlsOf(each))
             source.addresses.append(hostAndPortOf(url));
         for (const auto &[owner, since] : snapshot.sources[{orgId, each.uid.toStdString()}].failing)
@@ -39,10 +40,20 @@ Result<std::vector<ChainSource>> readChainSources(Database &database, SourceRule
     return sources;
 }
 
-Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, OrgId orgId)
+void markAsUsed(std::vector<ChainReceiver> &receivers, const QString &name)
+{
+    const auto found = std::ranges::find(receivers, name, &ChainReceiver::name);
+    if (found == receivers.end() || std::exchange(found->isUsed, true))
+        return;
+    for (const QString &fallback : std::as_const(found->fallbacks))
+        markAsUsed(receivers, fallback);
+}
+
+Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, const SourceRuleCounts::Uses &uses, OrgId orgId)
 {
     const NotificationDocument document = TRY(readCurrentNotifications(database, orgId));
     const DeliveryStatus status = TRY(DeliveryTotals(database).of(orgId, false));
+    const QSet<QString> confirmed = TRY(DeliveryTotals(database).confirmedIntegrations(orgId, document.version));
     std::vector<ChainReceiver> receivers;
     for (const StoredContactPoint &point : document.contactPoints) {
         const auto counts = std::ranges::find(status.receivers, point.name, &ReceiverDeliveryStatus::name);
@@ -51,14 +62,19 @@ Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, OrgId 
         for (const StoredIntegration &each : point.integrations) {
             if (const auto settings = JsonDocument::parse(each.settings))
                 receivers.back().fallbacks.append(settings->root()["fallbackTo"].text());
+            receivers.back().confirmed += confirmed.contains(each.uid) ? 1 : 0;
         }
+    }
+    for (const StoredContactPoint &point : document.contactPoints) {
+        if (uses.receivers.contains(point.name) || usesContactPoint(document.policies, point.name))
+            markAsUsed(receivers, point.name);
     }
     return receivers;
 }
 
 } // namespace
 
-Result<SourceRuleCounts::ByUid> SourceRuleCounts::of(Database &database, OrgId orgId)
+Result<SourceRuleCounts::Uses> SourceRuleCounts::of(Database &database, OrgId orgId)
 {
     AlertRulesStore store(database);
     Counted counted;
@@ -67,21 +83,25 @@ Result<SourceRuleCounts::ByUid> SourceRuleCounts::of(Database &database, OrgId o
     std::unique_lock lock(m_mutex);
     if (const auto known = m_counted.find(orgId);
         known != m_counted.end() && (known->second.change == counted.change || begin < known->second.keptUntil))
-        return known->second.rules;
+        return known->second.uses;
     lock.unlock();
     TRY(store.forEachPage(orgId, {}, [&](const std::vector<AlertRule> &rules) {
         for (const AlertRule &rule : rules) {
+            if (rule.isPaused)
+                continue;
             std::set<std::string> uids;
             for (const auto &step : rule.data) {
-                if (!rule.isPaused && uids.insert(step.datasourceUid).second)
-                    ++counted.rules[QString::fromStdString(step.datasourceUid)];
+                if (uids.insert(step.datasourceUid).second)
+                    ++counted.uses.sources[QString::fromStdString(step.datasourceUid)];
             }
+            for (const QString &name : ownReceiversOf(rule))
+                counted.uses.receivers.insert(name);
         }
         return Result<void>();
     }));
     counted.keptUntil = begin + 20 * (std::chrono::steady_clock::now() - begin); // so that counting takes at most 5 % of a thread
     lock.lock();
-    return (m_counted[orgId] = std::move(counted)).rules;
+    return (m_counted[orgId] = std::move(counted)).uses;
 }
 
 Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString &selfId)
@@ -105,8 +125,9 @@ Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, 
     facts.isPartial = !mayRead("datasources:read") || !mayRead("alert.notifications:read");
     if (facts.isPartial)
         return facts;
-    facts.sources = TRY(readChainSources(database, counts, caller.orgId));
-    facts.receivers = TRY(readChainReceivers(database, caller.orgId));
+    const SourceRuleCounts::Uses uses = TRY(counts.of(database, caller.orgId));
+    facts.sources = TRY(readChainSources(database, uses, caller.orgId));
+    facts.receivers = TRY(readChainReceivers(database, uses, caller.orgId));
     return facts;
 }
 

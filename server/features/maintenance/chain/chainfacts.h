@@ -3,6 +3,8 @@
 #include "features/maintenance/checks/survivalstore.h"
 #include "model/principal.h"
 
+#include <QSet>
+
 #include <mutex>
 
 namespace mdash {
@@ -21,6 +23,8 @@ struct ChainReceiver
     QString name;
     qint64 integrations = 0, problems = 0; // the latter are overdue or failed notifications
     QStringList fallbacks{}; // the contact points that its integrations fall back to
+    qint64 confirmed = 0; // integrations that have accepted a notification within a day, under the current settings
+    bool isUsed = false; // by a policy, by a rule, or as the fallback of a contact point that is
 };
 
 /// What the chain is made of. Data sources and contact points are those of one organisation.
@@ -31,20 +35,24 @@ struct ChainFacts : SurvivalFacts
     bool isPartial = false; // the caller may not read those
 };
 
-/// Counts the rules that query each data source. That reads all rules, so it is repeated only after a change, and rarely if there are many.
+/// Finds what the rules that are not paused use. That reads all rules, so it is repeated only after a change, and rarely if there are many.
 /// One per node; thread-safe.
 class SourceRuleCounts
 {
 public:
-    using ByUid = QHash<QString, qint64>;
-    [[nodiscard]] Result<ByUid> of(Database &database, OrgId orgId);
+    struct Uses
+    {
+        QHash<QString, qint64> sources; // the number of rules, by uid
+        QSet<QString> receivers; // that rules notify directly
+    };
+    [[nodiscard]] Result<Uses> of(Database &database, OrgId orgId);
 
 private:
     struct Counted
     {
         qint64 change = 0;
         std::chrono::steady_clock::time_point keptUntil;
-        ByUid rules;
+        Uses uses;
     };
 
     std::mutex m_mutex;

@@ -189,13 +189,16 @@ LossOutcome outcomeOfLosing(const ChainFacts &facts, const std::vector<DatabaseH
         outcome.assumptions.append(
             userText("chain.oneBalancer", u"No second load balancer takes over its address. The nodes cannot see one."_s));
     }
-    const bool hasLostSource = std::ranges::any_of(lostIds, [](const QString &id) { return id.startsWith(partIdOf(ChainSource())); });
+    // This runs for each pair of parts, so it builds an id only if the name fits.
+    const auto mayBeLost = [&](const QString &name) {
+        return std::ranges::any_of(lostIds, [&](const QString &id) { return id.contains(name); });
+    };
     for (const ChainSource &source : facts.sources) {
-        if (hasLostSource || !source.unreachedBy.isEmpty())
+        if (mayBeLost(source.uid) || !source.unreachedBy.isEmpty())
             addSourceLimits(facts, source, lostIds, left, outcome);
     }
     for (const ChainReceiver &receiver : facts.receivers) {
-        if (lostIds.contains(partIdOf(receiver)) && receiver.integrations > 0)
+        if (mayBeLost(receiver.name) && lostIds.contains(partIdOf(receiver)) && receiver.integrations > 0)
             addReceiverLimits(facts, receiver, lostIds, outcome);
     }
     return outcome;

@@ -1,6 +1,7 @@
 #include "features/maintenance/chain/chainreport.h"
 
 #include "features/maintenance/chain/chainloss.h"
+#include "features/maintenance/checks/survivalreport.h"
 #include "features/maintenance/checks/verdicts.h"
 #include "platform/cluster/lossprediction.h"
 
@@ -11,15 +12,48 @@ namespace {
 
 using PartState = ChainPart::State;
 
+/// Whether users get through the load balancer now, as far as the nodes can tell.
+ServiceLevel balancerLevelOf(const ChainFacts &facts)
+{
+    const auto probes = [](const CheckedNode &node) { return !node.publicUrl.isEmpty() && node.network; };
+    const auto failing = std::ranges::count_if(
+        facts.nodes, [&](const CheckedNode &node) { return probes(node) && !node.network->publicUrlError.isEmpty(); });
+    if (failing == 0 || facts.handled.contains(publicUrlCheck))
+        return ServiceLevel::Full;
+    return failing == std::ranges::count_if(facts.nodes, probes) ? ServiceLevel::None : ServiceLevel::Limited;
+}
+
+/// The failures that outcomeOfLosing() does not know: those of the load balancer and of contact points.
+LossOutcome presentFailuresOf(const ChainFacts &facts)
+{
+    LossOutcome present{.users = balancerLevelOf(facts)};
+    if (present.users != ServiceLevel::Full)
+        present.effects.append(judgePublicUrl(facts).evidence);
+    if (const auto failing = std::ranges::count_if(facts.receivers, [](const ChainReceiver &each) { return each.problems > 0; })) {
+        present.notifications = ServiceLevel::Limited;
+        present.effects.append(userText("chain.receiversFail", u"Contact points that already have undelivered notifications: %1."_s,
+                                        static_cast<qint64>(failing)));
+    }
+    return present;
+}
+
+void addFailures(LossOutcome &outcome, const LossOutcome &present)
+{
+    outcome.users = std::max(outcome.users, present.users);
+    outcome.notifications = std::max(outcome.notifications, present.notifications);
+    outcome.effects += present.effects;
+}
+
 void addBalancerPart(std::vector<ChainPart> &parts, const ChainFacts &facts)
 {
     const auto probing = std::ranges::find_if(facts.nodes, [](const CheckedNode &node) { return !node.publicUrl.isEmpty(); });
     if (probing == facts.nodes.end())
         return;
     const CheckVerdict verdict = judgePublicUrl(facts);
-    const PartState state = verdict.state == CheckState::Good  ? PartState::Up
-                            : verdict.state == CheckState::Bad ? PartState::Degraded
-                                                               : PartState::Unknown;
+    const PartState state = verdict.state == CheckState::Good              ? PartState::Up
+                            : verdict.state == CheckState::Unknown         ? PartState::Unknown
+                            : balancerLevelOf(facts) == ServiceLevel::None ? PartState::Down
+                                                                           : PartState::Degraded;
     parts.push_back({balancerPartId, ChainPart::Kind::LoadBalancer, probing->publicUrl, {}, state, verdict.evidence});
 }
 
@@ -93,10 +127,17 @@ void addSourceParts(std::vector<ChainPart> &parts, const ChainFacts &facts, cons
 ChainPart receiverPartOf(const ChainReceiver &receiver)
 {
     ChainPart part{partIdOf(receiver), ChainPart::Kind::Receiver, receiver.name, receiver.name};
-    part.state = receiver.problems > 0 ? PartState::Down : receiver.integrations > 0 ? PartState::Up : PartState::Unknown;
-    part.status = receiver.problems > 0       ? userText("chain.undelivered", u"Undelivered: %1."_s, receiver.problems)
-                  : receiver.integrations > 0 ? userText("chain.delivered", u"Nothing is undelivered."_s)
-                                              : userText("chain.noIntegration", u"Has no integration."_s);
+    if (receiver.problems > 0) {
+        part.state = PartState::Down;
+        part.status = userText("chain.undelivered", u"Undelivered: %1."_s, receiver.problems);
+    } else if (receiver.integrations == 0) {
+        part.status = userText("chain.noIntegration", u"Has no integration."_s);
+    } else if (receiver.confirmed < receiver.integrations) {
+        part.status = userText("chain.unconfirmed", u"Not confirmed lately with the current settings."_s);
+    } else {
+        part.state = PartState::Up;
+        part.status = userText("chain.confirmed", u"Accepted a notification in the past day."_s);
+    }
     return part;
 }
 
@@ -116,14 +157,15 @@ std::vector<ChainPart> chainPartsOf(const ChainFacts &facts, const std::vector<D
 }
 
 /// A data source with replicas and a contact point with several integrations are not one point, so their loss as a whole does not count.
+/// Nor does that of one that no rule or policy uses.
 bool isSinglePointOfFailure(const ChainFacts &facts, const ChainPart &part, const LossOutcome &present)
 {
     const auto source = std::ranges::find(facts.sources, part.object, &ChainSource::uid);
     if (part.kind == ChainPart::Kind::Source)
-        return source->addresses.size() == 1 && !source->addresses.first().isEmpty();
+        return source->rules > 0 && source->addresses.size() == 1 && !source->addresses.first().isEmpty();
     const auto receiver = std::ranges::find(facts.receivers, part.object, &ChainReceiver::name);
     if (part.kind == ChainPart::Kind::Receiver)
-        return receiver->integrations == 1 && part.ifLost.notifications != ServiceLevel::Full;
+        return receiver->isUsed && receiver->integrations == 1 && part.ifLost.notifications != ServiceLevel::Full;
     return part.ifLost.users > present.users || part.ifLost.rules > present.rules || part.ifLost.notifications > present.notifications;
 }
 
@@ -138,10 +180,12 @@ Result<ChainReport> chainReportOf(const ChainFacts &facts, const QString &selfId
             return fail(ErrorCode::InvalidInput,
                         userText("chain.unknownPart", u"lost is \"%1\", expected the id of a part"_s, id.left(190)));
     }
-    const LossOutcome present = outcomeOfLosing(facts, hosts, {});
+    const LossOutcome present = outcomeOfLosing(facts, hosts, {}), failures = presentFailuresOf(facts);
+    addFailures(report.outcome, failures);
     for (ChainPart &part : report.parts) {
         part.ifLost = outcomeOfLosing(facts, hosts, {part.id});
         part.isSinglePoint = isSinglePointOfFailure(facts, part, present);
+        addFailures(part.ifLost, failures);
     }
     if (facts.isPartial)
         report.notes.append(userText("chain.partial", u"You may not see the data sources and contact points of this organisation."_s));
