@@ -47,6 +47,14 @@ groups:
         annotations:
           summary: "The cluster warning {{ $labels.kind }} is active."
           runbook: docs/operate/troubleshooting.md#metricsdashboardclusterwarning
+      - alert: MetricsDashboardCheckFailed
+        # Other rules cover the check of notifications.
+        expr: max by (namespace, job, check) (md_cluster_check{state="bad", check!="notifications"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The check {{ $labels.check }} is bad."
+          runbook: docs/operate/troubleshooting.md#metricsdashboardcheckfailed
       - alert: MetricsDashboardNotificationsOverdue
         expr: max by (namespace, job) (md_notifications_overdue) > 0
         for: 5m

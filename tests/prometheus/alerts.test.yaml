@@ -121,6 +121,21 @@ tests:
           - { labels: '{alertname="MetricsDashboardNotificationsOverdue"}', value: 1 }
           - { labels: '{alertname="MetricsDashboardNotificationsFailed"}', value: 1 }
 
+  - name: only a bad check raises an alert, once for all nodes
+    interval: 1m
+    input_series:
+      - { series: 'up{job="metrics-dashboard", instance="a"}', values: 1x30 }
+      - { series: 'md_cluster_check{job="metrics-dashboard", instance="a", check="standbys", state="bad"}', values: 1x30 }
+      - { series: 'md_cluster_check{job="metrics-dashboard", instance="b", check="standbys", state="bad"}', values: 1x30 }
+      - { series: 'md_cluster_check{job="metrics-dashboard", instance="a", check="backup", state="bad"}', values: 0x30 }
+      - { series: 'md_cluster_check{job="metrics-dashboard", instance="a", check="backup", state="handled"}', values: 1x30 }
+      - { series: 'md_cluster_check{job="metrics-dashboard", instance="a", check="failover", state="unknown"}', values: 1x30 }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="MetricsDashboardCheckFailed"}', value: 1 }
+
   - name: a flush is blocked, then an evaluation, and then a failover loses commits
     interval: 1m
     input_series:
