@@ -396,7 +396,7 @@ def refusals(call):
     """These never succeed, or need another server or a rare state, which the tests of their features provide."""
     for method, path, body, status in (
             ("POST", "/api/reports/settings", {}, 501), ("POST", "/api/reports/test-email", {}, 501),
-                                       ("POST", "/api/reports/email", {"id": "99", "useEmailsFromReport": True}, 404),
+            ("POST", "/api/reports/email", {"id": "9999", "useEmailsFromReport": True}, 404),
             ("POST", "/api/admin/ldap/reload", None, 400), ("POST", "/api/admin/ldap/sync/1", None, 400),
             ("POST", "/login/generic_oauth/backchannel-logout", None, 400),
             ("POST", "/api/admin/database/migration", {"url": "none"}, 400), ("DELETE", "/api/admin/database/migration", None, 404),

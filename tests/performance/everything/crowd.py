@@ -6,6 +6,7 @@ import threading
 import time
 
 from apiclients.alertscenario import ALERTMANAGER
+from node import PASSWORD
 from ports import wait_until
 
 VIEWERS, READS, ALERTS = 20, 5, 10
@@ -16,10 +17,16 @@ def post_beside_viewers(meter, mock):
     paths = sorted(meter.read_by_viewer, key=meter.read_by_viewer.get)[-READS:]
     has_ended, statuses, accepted, delivered = threading.Event(), collections.Counter(), [], []
 
+    def sign_in(login):
+        user = meter.send("POST", "/api/admin/users", {"login": login, "password": PASSWORD}).json()["id"]
+        meter.send("POST", "/api/teams/1/members", {"userId": user}).raise_for_status()
+        return meter.sign_in(login)
+
+    sessions = [sign_in(f"viewer{number}") for number in range(VIEWERS)]
+
     def view(number):
-        session = meter.sign_in("viewer")
         for path in itertools.islice(itertools.cycle(paths), number, None):
-            statuses[meter.send("GET", path, by=session).status_code] += 1
+            statuses[meter.send("GET", path, by=sessions[number]).status_code] += 1
             if has_ended.is_set():
                 return
 

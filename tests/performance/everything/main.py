@@ -72,13 +72,14 @@ def measure(server, scale, options):
             missing += run_each_command(meter, new_database)
         if "writes" in options.parts:
             routes.write_whole_collections(meter, site)
-            routes.write_single_objects(meter, mock, mailbox)
+            missing += routes.write_single_objects(meter, mock, mailbox)
         return meter.costs, missing + (routes.routes_without_a_case(meter) if {"reads", "writes"} <= set(options.parts) else [])
 
 
 def line_of(name, small, large):
     """Returns by how much it exceeds its limit, and its text."""
-    limit = 12 if large.is_whole or large.size > 3 * max(small.size, 1000) else 2
+    is_whole = large.is_whole or large.size > 3 * max(small.size, 1000) or any(re.fullmatch(each, name) for each in routes.WHOLE)
+    limit = 12 if is_whole else 2
     growth = large.milliseconds / max(small.milliseconds, NOISE)
     return growth / limit, (f"{growth:6.1f} {limit:5} {small.milliseconds:7.0f} {large.milliseconds:7.0f} {small.mebibytes:5.0f} "
                             f"{large.mebibytes:5.0f} {small.statements or '':>6} {large.statements or '':>6}  {name}")
@@ -91,13 +92,14 @@ def main():
     parser.add_argument("--parts", nargs="+", choices=PARTS, default=PARTS)
     options = parser.parse_args()
     with contextlib.nullcontext() if options.database == "sqlite" else own_database_server(options.database) as server:
-        (small, missing), (large, _) = (measure(server, scale, options) for scale in (1, 10))
+        (small, missing), (large, also_missing) = (measure(server, scale, options) for scale in (1, 10))
+    missing = sorted({*missing, *also_missing, *(small.keys() - large.keys())})
     lines = sorted((line_of(name, small[name], large[name]) for name in small.keys() & large.keys()), reverse=True)
     print("growth limit   CPU time in ms  memory, MiB    statements", *(text for _, text in lines), sep="\n")
     print(f"{sum(excess > 1 for excess, _ in lines)} of {len(lines)} cases exceed their limit.")
-    for name in missing + sorted(small.keys() - large.keys()):
+    for name in missing:
         print(f"Neither a case at both sizes nor a reason: {name}")
-    return int(bool(missing or small.keys() - large.keys()))
+    return int(bool(missing))
 
 
 if __name__ == "__main__":

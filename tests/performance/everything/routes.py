@@ -21,6 +21,16 @@ REASONS = {
     r"GET /api/(alerts/.*|alert-notifications/:id|convert/.*/:namespace.*|.*/:correlation)|GET /apis/.*/(recording|inhibition)rules/:name":
         "the installation has no such object; the writes of one are measured",
 }
+# Cases that work on all objects of some kind, although their response does not grow.
+WHOLE = {
+    r".*/(quotas|admin/stats|org/onboarding|annotations/tags|orgs/:orgId/usage)\b.*": "it counts them",
+    r".*/(alerting/as-of|alerting/backtest|provisioning/plan)\b.*|command plan-provisioning": "it routes every alert",
+    r"GET .*/(convert/.*/rules|recordingrules|prometheus/grafana/api/v1/alerts)\b.*": "it lists all rules of a kind that is absent here",
+    r"POST /api/content/move/preview": "it compares the access of every user",
+    r"(POST|PUT|PATCH|DELETE) .*/(notifications.alerting.*|provisioning/(templates|contact-points|mute-timings|policies).*"
+    r"|alert-notifications.*|grafana/config/.*)": "the notification settings are one document, of which each change stores a version",
+    r"GET /api/users/:id/usage": "it searches every organisation",
+}
 
 
 def candidates(site):
@@ -68,7 +78,7 @@ def read_with_parameters(meter, site):
         "/api/dashboards/convert": {"dashboard": draft, "to": "v2"}, "/api/dashboards/validate": {"dashboard": json.dumps(draft)},
         "/api/dashboards/trim": {"dashboard": draft}, "/api/dashboards/missing-datasources": {"dashboard": draft},
         "/api/content/move/preview": {"folderUid": "big", "dashboards": ["one"]},
-        "/api/admin/provisioning/plan": {"directories": [{"files": []}]},
+        "/api/admin/provisioning/plan": {"directories": [{"files": {}}]},
         "/api/alerting/routes": {"labels": {"team": "t1"}}, "/api/alerting/backtest": {"from": "now-1h", "rule": rule("draft", "one")},
         f"{ALERTMANAGER}/config/api/v1/templates/test": {"name": "draft", "template": "{{ .Status }}"},
         "/api/dashboards/calculate-diff": dict.fromkeys(("base", "new"), {"dashboardId": 1, "version": 1}),
@@ -101,15 +111,16 @@ def write_whole_collections(meter, site):
 
 
 def write_single_objects(meter, mock, mailbox):
-    """Alerting's come last, because they replace the policies, and the regrouping would count towards other requests."""
-    writes.users(meter, mailbox)
-    writes.sources(meter, mock)
-    for part in (writes.sessions, writes.teams, writes.organisations, writes.tokens, writes.dashboards, writes.trash, writes.resources,
-                 writes.small_objects, writes.offboarding, writes.rules, writes.panel_alerts, writes.alerting_resources, writes.refusals):
-        part(meter)
-    writes.routing(meter, mock)
-    for part in (writes.notifications, writes.imports, writes.operations):
-        part(meter)
+    """Returns the failures. Alerting's writes come last, because their regrouping would count towards other requests."""
+    helpers, failures = {writes.users: [mailbox], writes.sources: [mock], writes.routing: [mock]}, []
+    for part in (writes.users, writes.sources, writes.sessions, writes.teams, writes.organisations, writes.tokens, writes.dashboards,
+                 writes.trash, writes.resources, writes.small_objects, writes.offboarding, writes.rules, writes.panel_alerts,
+                 writes.alerting_resources, writes.refusals, writes.routing, writes.notifications, writes.imports, writes.operations):
+        try:
+            part(meter, *helpers.get(part, []))
+        except AssertionError as failure:
+            failures.append(f"the writes of {part.__name__}, after {failure}")
+    return failures
 
 
 def reason_for(route):
