@@ -115,7 +115,7 @@ Result<std::vector<AlertInstance>> FiringAlertsStore::inhibiting(OrgId orgId, co
     QStringList sides;
     for (const QString &comparison : {u"<"_s, u">"_s}) { // `<>` would not use the index
         values.insert(values.end(), {orgId, InhibitionMarks(config).ruledOut()});
-        sides.append(u"SELECT labels, rule_uid, labels_hash, value%1 AND ruled_out_by %2 ?%3"_s.arg(
+        sides.append(u"SELECT labels, rule_uid, labels_hash, value%1 AND ruled_out_hash %2 ?%3"_s.arg(
             fromFiringAlerts, comparison, narrowToInhibitors(config.inhibitRules, values)));
     }
     std::vector<AlertInstance> sources;

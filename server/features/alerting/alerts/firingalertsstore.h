@@ -14,7 +14,7 @@ public:
     explicit InhibitionMarks(const NotificationConfig &config);
 
     [[nodiscard]] qint64 ruledOut() const { return m_ruledOut; }
-    /// The value of `ruled_out_by`: ruledOut() or 0.
+    /// The value of `ruled_out_hash`: ruledOut() or 0.
     [[nodiscard]] qint64 of(const AlertInstance &instance) const;
 
 private:

@@ -144,7 +144,7 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record, const Noti
             {"resolved_at", one->resolvedAt ? SqlValue(epochMillisOf(*one->resolvedAt)) : SqlValue(std::nullopt)},
             {"last_tick", one->lastTick},
             {"witnesses", SqlValue::text(witnessesText(*one).toStdString())},
-            {"ruled_out_by", marks.of(*one)},
+            {"ruled_out_hash", marks.of(*one)},
         });
     }
     return writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, rows);

@@ -20,7 +20,7 @@ const DeclaredTables alertStateTables{
     {.name = u"alert_instance"_s,
      .copied = Copied::Writable,
      .alerting = AlertingUse::Updates,
-     .unhashed = {u"labels"_s, u"annotations"_s, u"value"_s, u"witnesses"_s, u"ruled_out_by"_s}},
+     .unhashed = {u"labels"_s, u"annotations"_s, u"value"_s, u"witnesses"_s, u"ruled_out_hash"_s}},
     {.name = u"alert_rule_state"_s,
      .copied = Copied::Writable,
      .alerting = AlertingUse::Updates,
