@@ -27,8 +27,6 @@ WHOLE = {
     r".*/(alerting/as-of|alerting/backtest|provisioning/plan)\b.*|command plan-provisioning": "it routes every alert",
     r"GET .*/(convert/.*/rules|recordingrules|prometheus/grafana/api/v1/alerts)\b.*": "it lists all rules of a kind that is absent here",
     r"POST /api/content/move/preview": "it compares the access of every user",
-    r"(POST|PUT|PATCH|DELETE) .*/(notifications.alerting.*|provisioning/(templates|contact-points|mute-timings|policies).*"
-    r"|alert-notifications.*|grafana/config/.*)": "the notification settings are one document, of which each change stores a version",
     r"GET /api/users/:id/usage": "it searches every organisation",
 }
 
