@@ -35,7 +35,7 @@ public:
     /// Starts sending the backup of @p task.
     Response download(const Request &request, const ClusterTask &task);
 
-    SourceRuleCounts ruleCounts;
+    RuleUsesCache ruleUses;
 
     [[nodiscard]] bool runsOnCopy() const override { return false; }
     void attach(PostTo<Worker> post) override { m_post = std::move(post); }

@@ -51,7 +51,7 @@ Result<Response> MaintenanceWorker::checks(const Request &, const Principal &)
 
 Result<Response> MaintenanceWorker::chain(const Request &request, const Principal &caller)
 {
-    const ChainFacts facts = TRY(readChainFacts(database, m_maintenance.ruleCounts, caller));
+    const ChainFacts facts = TRY(readChainFacts(database, m_maintenance.ruleUses, caller));
     TRY(requireCurrentHeartbeat(facts.cluster, m_node.nodeId));
     const ChainReport report = TRY(chainReportOf(facts, m_node.nodeId, request.queryAll("lost")));
     return Response::json(jsonOf(report));

@@ -24,7 +24,7 @@ QString hostAndPortOf(const QString &url)
     return QUrl(url.contains("://"_L1) ? url : "//"_L1 + url).adjusted(QUrl::RemoveUserInfo).authority();
 }
 
-Result<std::vector<ChainSource>> readChainSources(Database &database, const SourceRuleCounts::Uses &uses, OrgId orgId)
+Result<std::vector<ChainSource>> readChainSources(Database &database, const RuleUsesCache::Uses &uses, OrgId orgId)
 {
     AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(database));
     const std::vector<DataSource> stored = TRY(DataSourcesStore(database).list(orgId));
@@ -49,7 +49,7 @@ void markAsUsed(std::vector<ChainReceiver> &receivers, const QString &name)
         markAsUsed(receivers, fallback);
 }
 
-Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, const SourceRuleCounts::Uses &uses, OrgId orgId)
+Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, const RuleUsesCache::Uses &uses, OrgId orgId)
 {
     const NotificationDocument document = TRY(readCurrentNotifications(database, orgId));
     const DeliveryStatus status = TRY(DeliveryTotals(database).of(orgId, false));
@@ -74,7 +74,7 @@ Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, const 
 
 } // namespace
 
-Result<SourceRuleCounts::Uses> SourceRuleCounts::of(Database &database, OrgId orgId)
+Result<RuleUsesCache::Uses> RuleUsesCache::of(Database &database, OrgId orgId)
 {
     AlertRulesStore store(database);
     Counted counted;
@@ -112,7 +112,7 @@ Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString 
                 userText("chain.outdated", u"The database does not store this node's heartbeats, so its records are outdated"_s));
 }
 
-Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller)
+Result<ChainFacts> readChainFacts(Database &database, RuleUsesCache &ruleUses, const Principal &caller)
 {
     SurvivalFacts survival = TRY(SurvivalStore(database).facts());
     ChainFacts facts{std::move(survival)};
@@ -125,7 +125,7 @@ Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, 
     facts.isPartial = !mayRead("datasources:read") || !mayRead("alert.notifications:read");
     if (facts.isPartial)
         return facts;
-    const SourceRuleCounts::Uses uses = TRY(counts.of(database, caller.orgId));
+    const RuleUsesCache::Uses uses = TRY(ruleUses.of(database, caller.orgId));
     facts.sources = TRY(readChainSources(database, uses, caller.orgId));
     facts.receivers = TRY(readChainReceivers(database, uses, caller.orgId));
     return facts;

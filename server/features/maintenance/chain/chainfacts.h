@@ -37,7 +37,7 @@ struct ChainFacts : SurvivalFacts
 
 /// Finds what the rules that are not paused use. That reads all rules, so it is repeated only after a change, and rarely if there are many.
 /// One per node; thread-safe.
-class SourceRuleCounts
+class RuleUsesCache
 {
 public:
     struct Uses
@@ -61,6 +61,6 @@ private:
 
 /// Fails as Unavailable if the node @p selfId, which is running, counts as gone. All nodes look so while commits hang.
 [[nodiscard]] Result<void> requireCurrentHeartbeat(const ClusterState &cluster, const QString &selfId);
-[[nodiscard]] Result<ChainFacts> readChainFacts(Database &database, SourceRuleCounts &counts, const Principal &caller);
+[[nodiscard]] Result<ChainFacts> readChainFacts(Database &database, RuleUsesCache &ruleUses, const Principal &caller);
 
 } // namespace mdash

@@ -50,7 +50,7 @@ Result<void> ProvisioningNode::start()
 {
     using Outcome = ProvisioningTurn::Outcome;
     m_ticks = 1;
-    const auto givesUpAt = std::chrono::steady_clock::now() + ProvisioningTurn::patience;
+    const auto givesUpAt = std::chrono::steady_clock::now() + ProvisioningTurn::maxWait;
     for (;;) {
         std::promise<Result<Outcome>> applied;
         const bool isPosted =

@@ -71,7 +71,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::reload()
 {
     auto outcome = run(true);
-    for (const QDeadlineTimer deadline(patience); outcome == Outcome::Busy && !deadline.hasExpired(); outcome = resume(true))
+    for (const QDeadlineTimer deadline(maxWait); outcome == Outcome::Busy && !deadline.hasExpired(); outcome = resume(true))
         std::this_thread::sleep_for(pause);
     return outcome;
 }

@@ -25,7 +25,7 @@ public:
     std::function<bool()> isFilling = [] { return false; };
 
     /// For how long, and how often, a start or a reload tries again while the outcome is Busy.
-    static constexpr std::chrono::milliseconds patience{15'000}, pause{100};
+    static constexpr std::chrono::milliseconds maxWait{15'000}, pause{100};
 
     enum class Outcome {
         Applied,  // by this node, now or before, or by another one
