@@ -10,6 +10,7 @@ _arguments '--config[configuration file]:file:_files' '--homepath[base directory
     '--database[database of the cluster]:url:' '--database-ca[certificate of its CA]:file:_files' '--url[public URL]:url:' \
     '--nodes[addresses of the nodes]:list:' '--proxies[addresses of the load balancers]:list:' \
     '--patroni[write the files of Patroni and etcd]' '--backup-api[allow downloads of backups]' '--replace[replace a changed ini file]' \
+    '--keep[number of dated backups to keep in the directory]:number:' \
     '--from[Grafana database]:path or URL:_files' '--secret-key-file[file with the secret_key of Grafana]:file:_files' \
     '--without-secrets[skip secrets]' '--activate-rules[do not pause imported rules]' '--apply[write the changes]' '--json[print the report as JSON]' \
     '--shadow[evaluate imported rules without notifying]' '--if-empty[do nothing after a completed import]' \

@@ -13,6 +13,7 @@
 #include "runtime/secretkey.h"
 
 #include <QCryptographicHash>
+#include <QDateTime>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QLoggingCategory>
@@ -140,9 +141,7 @@ Result<void> restoreFromFile(const NodeOptions &options, const QString &path, co
         const auto target = TRY(openForDbMigration(options.database, Millis(0)));
         const RowProgress progress{u"copying: %1 of "_s + QString::number(rows) + u" rows"_s};
         TRY(restoreBackup(file, *target, progress).map_error([&](const Error &error) { return explainRefusal(error, *target); }));
-        return options.database.kind == DatabaseKind::Sqlite
-                   ? Result<void>()
-                   : recordNewStart(*target, {NewStart::Command::Restore, by, clusterOfCopyIn(options.dataPath), {}});
+        return recordNewStart(*target, {NewStart::Command::Restore, by, clusterOfCopyIn(options.dataPath), {}});
     }));
     QTextStream(stdout) << "restored " << rows << " rows to " << databaseName(options.database) << ": the checksums of "
                         << header.tables.size() << " tables match\n";
@@ -171,6 +170,24 @@ Result<MadeBackup> backUpDatabase(const NodeOptions &options, const QString &pat
     QTextStream(progress.output) << "backed up " << progress.rows << " rows of " << databaseName(options.database) << " to " << path << '\n'
                                  << "a restore also needs " << key << ", which is not in the backup\n"
                                  << (made.isSaved ? "" : "it counts once you pass the saved file's SHA-256 to admin confirm-backup\n");
+    return made;
+}
+
+Result<MadeBackup> backUpInTurn(const NodeOptions &options, const QString &directory, int keep)
+{
+    const QDir folder(directory);
+    const QString name = u"metrics-dashboard-%1.backup"_s.arg(QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"));
+    const MadeBackup made = TRY(backUpDatabase(options, folder.filePath(name)));
+    BackupReader file(folder.filePath(name));
+    if (const auto rows = file.begin().and_then([&](const BackupHeader &header) { return file.verify(header); }); !rows) {
+        QFile::remove(folder.filePath(name)); // it would later take the place of a good one
+        return tl::unexpected(rows.error());
+    }
+    QTextStream(stdout) << "verified " << name << '\n';
+    QStringList others = folder.entryList({u"metrics-dashboard-????????T??????Z.backup"_s}, QDir::Files, QDir::Name | QDir::Reversed);
+    others.removeOne(name); // it is not the first if the clock was set back
+    for (const QString &old : others.mid(keep - 1))
+        QTextStream(stdout) << (QFile::remove(folder.filePath(old)) ? "deleted " : "failed to delete ") << old << '\n';
     return made;
 }
 

@@ -126,6 +126,8 @@ QString helpText(const QString &words)
             "  --proxies IP,…         cluster init: the addresses of the load balancers\n"
             "  --backup-api           cluster init: let server administrators download backups\n"
             "  --replace              cluster init, cluster join: replace an ini file that has settings of your own\n"_s;
+    if (!isOne || asked->kind == Command::Kind::Backup)
+        text += u"  --keep N               backup: FILE is a directory; add a dated backup, verify it, and then keep only the newest N\n"_s;
     if (!isOne || takesDryRun(asked->kind))
         text += u"  --dry-run              migrate, migrate-database, import-alerts, admin accept-database-server: show what would be\n"
                 "                         done without changing anything\n"_s;
@@ -293,6 +295,20 @@ Result<void> readPlanOptions(Command &command, const QCommandLineParser &parser)
     return {};
 }
 
+Result<void> readBackupOptions(Command &command, const QCommandLineParser &parser)
+{
+    if (!parser.isSet(u"keep"_s))
+        return {};
+    if (command.kind != Command::Kind::Backup)
+        return fail(ErrorCode::InvalidInput, u"--keep is valid only with backup"_s);
+    command.backupsToKeep = parser.value(u"keep"_s).toInt();
+    if (command.backupsToKeep < 1)
+        return fail(ErrorCode::InvalidInput, u"--keep: expected a number from 1, got \"%1\""_s.arg(parser.value(u"keep"_s)));
+    if (!QFileInfo(command.operand).isDir())
+        return fail(ErrorCode::InvalidInput, u"backup --keep: expected a directory, got \"%1\""_s.arg(command.operand));
+    return {};
+}
+
 Result<void> readCheckOptions(Command &command, const QCommandLineParser &parser)
 {
     command.isStrict = parser.isSet(u"strict"_s);
@@ -319,7 +335,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
     parser.addOptions({config, home, dryRun, acceptChanges, target, login, help, version});
     parser.addOptions({QCommandLineOption(u"strict"_s), QCommandLineOption(u"connect"_s), QCommandLineOption(u"json"_s)});
-    parser.addOptions({QCommandLineOption(u"read-files"_s), {u"with"_s, {}, u"DIR=PATH"_s}});
+    parser.addOptions({QCommandLineOption(u"read-files"_s), {u"with"_s, {}, u"DIR=PATH"_s}, {u"keep"_s, {}, u"N"_s}});
     parser.addOptions(takeoverOptions + clusterOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
@@ -359,6 +375,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     if (const auto read = readTakeoverOptions(command, parser); !read)
         return tl::unexpected(read.error());
     TRY(readCheckOptions(command, parser));
+    TRY(readBackupOptions(command, parser));
     TRY(readClusterOptions(command, parser));
     TRY(readPlanOptions(command, parser));
     command.sources.configFile = parser.value(config);

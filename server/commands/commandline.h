@@ -45,6 +45,7 @@ struct Command
     bool printsJson = false; // check-config, import-database and plan-provisioning
     Secret moveTo; // an URL, or "-"
     QString operand; // the file of backup, restore and cluster join, or the checksum or host of an admin command
+    int backupsToKeep = 0; // backup: if set, the operand is a directory
     QStringList files; // import-alerts, as the next five
     QString dataSource, folder, routes;
     QStringList replicas;

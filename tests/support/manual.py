@@ -10,6 +10,7 @@ from node import BINARY, ROOT
 from ports import free_port, wait_until
 from processes import Process
 
+BACKUP, PACKAGING = "metrics-dashboard-backup", ROOT / "resources/packaging"
 UNIT = (ROOT / "resources/packaging/metrics-dashboard-server.service.in").read_text()
 SERVICE = "metrics-dashboard-server"
 
@@ -52,7 +53,8 @@ class Machine:
         self.ini.write_text(self._installed((ROOT / "resources/packaging/metrics-dashboard.ini.in").read_text()))
         command = shlex.split(self._installed(re.search(r"^ExecStart=(.*)", UNIT, re.M)[1]))
         self.server = Process(command, root / "journal", folder=root, environment=self.environment)
-        self.services: dict[str, Callable[[str], object]] = {SERVICE: self._control_server}
+        self.services: dict[str, Callable[[str], object]] = {
+            SERVICE: self._control_server, BACKUP: self._back_up, f"{BACKUP}.timer": lambda _: (PACKAGING / f"{BACKUP}.timer.in").stat()}
         self.profile = (f'{SERVICE}() {{ {shlex.quote(BINARY)} "$@" --config {self.ini}; }}\n'
                         f"journalctl() {{ cat {self.server.log}; }}\n"
                         'runuser() { PGUSER=$2 "${@:4}"; }\n')
@@ -69,6 +71,12 @@ class Machine:
             assert self.server.is_running, self.server.text()
         else:
             {"stop": self.server.stop, "kill": self.server.kill}[verb]()
+
+    def _back_up(self, _verb: str) -> None:
+        unit = self._installed((PACKAGING / f"{BACKUP}.service.in").read_text()).replace("%S/", "/var/lib/")
+        keys = dict(re.findall(r"^(\w+)=(.*)", unit, re.M))
+        self.run(f"mkdir -p /var/lib/{keys['StateDirectory']}\n{keys['Environment']}\n"
+                 + keys["ExecStart"].replace(str(self.settings), "/etc/metrics-dashboard") + "\n")
 
     def localise(self, text: str) -> str:
         longest_first = sorted(self.names, key=len, reverse=True)

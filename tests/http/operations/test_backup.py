@@ -72,6 +72,18 @@ def test_an_interrupted_restore_is_not_served_and_can_be_repeated(backup: pathli
     assert api("GET", "/api/cluster").json()["health"] == "ok"
 
 
+@on_sqlite
+def test_old_backups_are_deleted_only_after_a_new_one_is_verified(node: Node, tmp_path: pathlib.Path) -> None:
+    old = [tmp_path / f"metrics-dashboard-2020010{day}T000000Z.backup" for day in (1, 2, 3)]
+    for file in (*old, tmp_path / "by-hand.backup"):
+        file.write_text("old")
+    assert node.run("backup", "--keep", "2", str(tmp_path), environment={"MD_DATABASE_URL": "sqlite3:///missing/db"}).returncode == 1
+    assert len(list(tmp_path.iterdir())) == 4
+    assert "verified" in succeeds(node, "backup", "--keep", 2, tmp_path)
+    *kept, newest = sorted(tmp_path.iterdir())
+    assert kept == [tmp_path / "by-hand.backup", old[-1]] and newest.stat().st_size > 1000
+
+
 def test_a_database_in_use_is_refused(node: Node, backup: pathlib.Path) -> None:
     assert "not empty" in refusal(node, "restore", backup)
     assert node.api()("GET", "/api/dashboards/uid/later").ok
