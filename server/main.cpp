@@ -15,6 +15,7 @@
 #include "features/identity/users/resetpassword.h"
 #include "features/identity/users/usersfeature.h"
 #include "features/maintenance/checks/survivalreport.h"
+#include "features/maintenance/problems/problemlist.h"
 #include "features/maintenance/tasks/tasksstore.h"
 #include "features/operations/audit/auditstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
@@ -168,14 +169,19 @@ int serveAndRestart(const mdash::NodeOptions &options, mdash::StopSignals &signa
 int checkCluster(mdash::NodeOptions options)
 {
     options.database.onlyLooks = true;
-    const auto facts =
-        mdash::openServedDatabase(options).and_then([](const auto &database) { return mdash::SurvivalStore(*database).facts(); });
+    const auto facts = mdash::openServedDatabase(options).and_then([](const auto &database) {
+        return mdash::SurvivalStore(*database).facts().and_then(
+            [&](const mdash::SurvivalFacts &survival) { return mdash::readProblemFacts(*database, survival, nullptr); });
+    });
     if (!facts)
         return reportFatal(facts.error());
     const mdash::SurvivalReport report = mdash::survivalReportOf(*facts);
-    print(mdash::survivalReportText(report));
+    const mdash::ProblemList problems = mdash::problemListOf(*facts);
+    print(mdash::otherProblemsText(problems) + mdash::survivalReportText(report));
     constexpr int bad = 2, unknown = 3; // as monitoring plugins do
-    return report.state == mdash::CheckState::Bad ? bad : report.state == mdash::CheckState::Unknown ? unknown : 0;
+    if (report.state == mdash::CheckState::Bad || std::ranges::count(facts->warnings, mdash::FindingLevel::Red, &mdash::Finding::level) > 0)
+        return bad;
+    return report.state == mdash::CheckState::Unknown ? unknown : 0;
 }
 
 int checkConfig(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -377,7 +383,8 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
 
 int backUp(const mdash::Command &command, const mdash::NodeOptions &options)
 {
-    const auto made = mdash::backUpDatabase(options, command.operand);
+    const auto made = command.backupsToKeep > 0 ? mdash::backUpInTurn(options, command.operand, command.backupsToKeep)
+                                                : mdash::backUpDatabase(options, command.operand);
     if (!made)
         return reportFatal(made.error());
     const auto recorded = mdash::openServedDatabase(options).and_then([&](const auto &database) {

@@ -33,7 +33,9 @@ const QString plannedObjectsSql = uR"(
         'group', rule_group, 'position', group_index, 'interval', interval_s, 'isPaused', is_paused, 'provenance', provenance)),
         folder_uid, 0 FROM alert_rule
     UNION ALL SELECT org_id, 'alert-channel', uid, uid, json_object('is_default', is_default, 'frequency', reminder_ms), '', 0
-        FROM alert_channel)"_s;
+        FROM alert_channel
+    UNION ALL SELECT org_id, 'cluster-alerts', '', receiver, json_object('receiver', receiver, 'provenance', provenance), '', 0
+        FROM cluster_receiver WHERE receiver <> '')"_s;
 
 QString granteeText(const ObjectGrant &grant)
 {

@@ -2,24 +2,10 @@
 
 #include "platform/storage/connectionusage.h"
 
-using namespace Qt::Literals::StringLiterals;
-
 namespace mdash {
 namespace {
 
 constexpr Millis connectionCheckInterval = std::chrono::seconds(10);
-
-Finding connectionsWarning(const ConnectionUsage &usage)
-{
-    return {u"database-connections"_s,
-            FindingLevel::Yellow,
-            {},
-            {},
-            userText("cluster.connectionsHigh",
-                     u"%1 of the database server's %2 connections are in use, so another node may fail to start."_s, usage.open,
-                     usage.limit),
-            userText("cluster.connectionsHighAdvice", u"Raise the database's max_connections, or lower [server] worker_threads."_s)};
-}
 
 } // namespace
 
@@ -42,7 +28,6 @@ void ConnectionMonitor::check(Database &database)
     if (!usage)
         return; // the failed statement is logged
     m_limit.Set(static_cast<double>(usage->limit));
-    m_node.warnings.set(connectionsWarning(*usage), usage->isNearLimit());
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Exports the node's database connections as metrics, and raises a cluster warning when the server is about to run out.
+/// Exports the node's database connections and the server's limit as metrics.
 class ConnectionMonitor
 {
 public:
@@ -13,7 +13,7 @@ public:
 
     /// Updates the node's own count. Any thread.
     void refresh();
-    /// Reads the server's count, unless that was done in the last ten seconds. Cluster thread.
+    /// Reads the server's limit, unless that was done in the last ten seconds. Cluster thread.
     void check(Database &database);
 
 private:

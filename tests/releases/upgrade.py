@@ -13,6 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from apiclients.alertscenario import ALERTMANAGER, AlertScenario, threshold_rule
 from cluster import Cluster, own_database_server
 from node import BINARY, Node
+from outagecluster import V2, ask, silence_of
 from ports import wait_until
 from receiver import Receiver
 from mockservices.scriptedprometheus import ScriptedPrometheus
@@ -83,6 +84,25 @@ def set_up(scenario: AlertScenario, nodes: list[Node]) -> None:
         (node.folder / "provisioning/alerting/rules.yaml").write_text(RULE_FILE)
 
 
+def silence_and_revoke(writer: Node, reader: Node, name: str) -> None:
+    """The reader has cached both before the writer, which may be of the other release, changes them."""
+    api = writer.api()
+    tokens = f"/api/serviceaccounts/{api('POST', '/api/serviceaccounts', json={'name': name, 'role': 'Viewer'}).json()['id']}/tokens"
+    token = api("POST", tokens, json={"name": name}).json()
+
+    def state() -> str | int:
+        response = ask(reader, {"Authorization": "Bearer " + token["key"]}, "GET", f"{V2}/alerts?filter=alertname=steady")
+        return response.json()[0]["status"]["state"] if response.ok else response.status_code
+
+    assert state() == "active"
+    silence = api("POST", f"{V2}/silences", json=silence_of("steady")).json()["silenceID"]
+    wait_until(lambda: state() == "suppressed", 5, "the silence applies", 0.1)
+    assert api("DELETE", f"{V2}/silence/{silence}").ok
+    wait_until(lambda: state() == "active", 5, "the silence ends", 0.1)
+    assert api("DELETE", f"{tokens}/{token['id']}").ok
+    wait_until(lambda: state() == 401, 5, "the token is refused", 0.1)
+
+
 def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(nodes, tmp_path):
     with Receiver(tmp_path) as receiver, NamingPrometheus() as source:
         source.set(steady=9, silenced=9, pulse=1, present=None)
@@ -95,6 +115,8 @@ def test_an_upgrade_and_a_rollback_send_no_notification_and_lose_none(nodes, tmp
             source.set(pulse=9 if count % 2 else 1, present=1 if count % 2 else None)
             restart(node, binary)
             import_prometheus_files(scenario)
+            silence_and_revoke(nodes[-1], nodes[0], f"forward-{count}")
+            silence_and_revoke(nodes[0], nodes[-1], f"back-{count}")
             wait_until(lambda count=count: all(len(notified(receiver, name)) >= count for name in PULSES), 90, f"pulse {count}", 0.2)
             assert {name: len(notified(receiver, name)) for name in STEADY} == dict.fromkeys(STEADY, 1), f"step {count}"
         assert not notified(receiver, "silenced")

@@ -17,7 +17,8 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
       attempts(worker.database), states(worker.database, rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, configs, deps.get<ProvisioningWorker>().folders),
       notificationFiles(worker.database, notifications, configs, ruleFiles, deps.get<ProvisioningWorker>().fingerprints),
-      m_notifications(notifications, worker.node.mailer.isOn()), m_exports(worker.database, groups, configs),
+      m_clusterReceiverFiles(worker.database, configs), m_notifications(notifications, worker.node.mailer.isOn()),
+      m_exports(worker.database, groups, configs),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString(),
                      VersionVisibility(*worker.node.settings))
 {
@@ -25,6 +26,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
     deps.get<TrashWorker>().service.add(restorer);
     deps.get<ProvisioningWorker>().add(notificationFiles);
     deps.get<ProvisioningWorker>().add(ruleFiles);
+    deps.get<ProvisioningWorker>().add(m_clusterReceiverFiles);
 }
 
 void AlertingWorker::declare(Router &router)

@@ -4,6 +4,7 @@
 #include "features/alerting/alerts/rulestatesroutes.h"
 #include "features/alerting/alerts/silencesroutes.h"
 #include "features/alerting/files/alertrulefiles.h"
+#include "features/alerting/files/clusterreceiverfiles.h"
 #include "features/alerting/files/exportroutes.h"
 #include "features/alerting/files/notificationfiles.h"
 #include "features/alerting/routing/alertmanagerconfigroutes.h"
@@ -48,6 +49,7 @@ struct AlertingWorker final : WorkerPart
     NotificationFiles notificationFiles;
 
 private:
+    ClusterReceiverFiles m_clusterReceiverFiles;
     ProvisionedRulesRoutes m_provisionedRules{rules, groups};
     RulerRoutes m_ruler{rules, groups};
     NotificationsRoutes m_notifications;

@@ -67,6 +67,10 @@ void declareRuleDependants(References &references)
     references.addDependants({u"folderRules"_s, userText("references.folderRules", u"Alert rules in the folder"_s)}, Referent::Folder,
                              folderRulesSql);
     references.addDependants(
+        {u"firingRules"_s, userText("references.firingRules", u"Firing rules, whose alerts will be resolved"_s)}, Referent::Folder,
+        folderRulesSql + u" AND EXISTS (SELECT 1 FROM alert_instance i WHERE i.org_id = r.org_id AND i.rule_uid = r.uid"
+                         " AND i.state NOT IN ('Normal', 'Pending'))"_s);
+    references.addDependants(
         {u"recordingRules"_s, userText("references.recordingRules", u"Recording rules that write to it"_s)}, Referent::DataSource,
         jsonMentionsOfSource(
             references.database(),

@@ -5,6 +5,7 @@ mdash_add_library(mdash_maintenance
             checks/balancerverdicts.cpp checks/certificatefacts.cpp checks/databaseverdicts.cpp checks/networkprobe.cpp checks/nodeverdicts.cpp
             checks/patroniprobe.cpp checks/replicationstore.cpp checks/survivalmonitor.cpp checks/survivalreport.cpp checks/survivalstore.cpp
             chain/chainfacts.cpp chain/chainloss.cpp chain/chainreport.cpp chain/timelinestore.cpp
-            maintenancefeature.cpp maintenanceroutes.cpp
+            problems/clusteralerts.cpp problems/problemfacts.cpp problems/problemlist.cpp problems/problemroutes.cpp
+            hastatus/hastatusstore.cpp maintenancefeature.cpp maintenanceroutes.cpp
     LINKS mdash_outage
     PRIVATE_LINKS OpenSSL::Crypto)

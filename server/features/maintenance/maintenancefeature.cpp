@@ -79,22 +79,37 @@ void MaintenanceNode::tick()
     if (!m_isRoundWanted && !m_nextRound.hasExpired())
         return;
     m_isInRound = true;
-    if (m_post([this](Worker &worker) { runRound(worker.database); }))
+    if (m_post([this](Worker &worker) { runRound(worker); }))
         m_nextRound.setRemainingTime(10s);
     else
         m_isInRound = false;
 }
 
 /// A statement that fails is logged, and the next round repeats it.
-void MaintenanceNode::runRound(Database &database)
+void MaintenanceNode::runRound(Worker &worker)
 {
+    Database &database = worker.database;
     const auto end = qScopeGuard([this] { m_isInRound = false; });
     m_isRoundWanted = false;
     if (!followTask(database))
         return m_restart.release();
-    if (const auto facts = SurvivalStore(database).facts())
+    if (const auto facts = SurvivalStore(database).facts()) {
         m_monitor.update(*facts);
+        static_cast<void>(storeAlerts(worker, *facts));
+    }
     static_cast<void>(m_monitor.recordFailover(database));
+}
+
+Result<void> MaintenanceNode::storeAlerts(Worker &worker, const SurvivalFacts &survival)
+{
+    const std::vector<OrgId> organisations = TRY(worker.alerts.organisations());
+    if (organisations.empty())
+        return {};
+    const ProblemFacts facts = TRY(readProblemFacts(worker.database, survival, nullptr));
+    TRY(requireCurrentHeartbeat(facts.cluster, m_node.nodeId));
+    for (const OrgId orgId : organisations)
+        TRY(worker.alerts.store(orgId, problemsOf(facts), fromEpochMillis(facts.cluster.now)));
+    return {};
 }
 
 Result<void> MaintenanceNode::followTask(Database &database)

@@ -2,6 +2,8 @@
 
 #include "features/maintenance/chain/chainfacts.h"
 #include "features/maintenance/checks/survivalmonitor.h"
+#include "features/maintenance/problems/clusteralerts.h"
+#include "features/maintenance/problems/problemroutes.h"
 #include "features/maintenance/restart/restartroutes.h"
 #include "features/maintenance/restart/rollingrestart.h"
 #include "platform/feature/part.h"
@@ -11,6 +13,7 @@
 
 namespace mdash {
 
+struct AlertingWorker;
 struct HealthNode;
 struct MaintenanceWorker;
 class OutageNode;
@@ -23,7 +26,7 @@ struct MaintenanceHost
     RestartHost process;
 };
 
-/// The survival checks, rolling restarts and backup downloads; see README.md.
+/// The survival checks, the cluster's own alerts, rolling restarts and backup downloads; see README.md.
 class MaintenanceNode final : public NodePartWithWorker<MaintenanceWorker>
 {
 public:
@@ -48,7 +51,8 @@ public:
 private:
     /// On a thread of its own, for which stop() waits.
     void runInBackground(std::function<void()> work);
-    void runRound(Database &database);
+    void runRound(Worker &worker);
+    Result<void> storeAlerts(Worker &worker, const SurvivalFacts &survival);
     Result<void> followTask(Database &database);
 
     NodeBase &m_node;
@@ -65,19 +69,18 @@ private:
 
 struct MaintenanceWorker final : WorkerPart
 {
-    using Dependencies = Uses<MaintenanceNode, ClusterRpc>;
-    MaintenanceWorker(WorkerBase &worker, Dependencies deps)
-        : database(worker.database), m_node(worker.node), m_maintenance(deps.get<MaintenanceNode>()),
-          m_restarts(worker, deps.get<ClusterRpc>())
-    {}
+    using Dependencies = Uses<MaintenanceNode, ClusterRpc, AlertingWorker>;
+    MaintenanceWorker(WorkerBase &worker, Dependencies deps);
     void declare(Router &router) override;
 
     Database &database;
+    ClusterAlerts alerts;
 
 private:
     Result<Response> checks(const Request &request, const Principal &caller);
     Result<Response> chain(const Request &request, const Principal &caller);
     Result<Response> timeline(const Request &request, const Principal &caller);
+    Result<Response> haStatus(const Request &request, const Principal &caller);
     Result<Response> setHandled(const Request &request, const Principal &caller);
     Result<Response> setExpectedNodes(const Request &request, const Principal &caller);
     Result<Response> tasks(const Request &request, const Principal &caller);
@@ -89,6 +92,7 @@ private:
     const NodeBase &m_node;
     MaintenanceNode &m_maintenance;
     RestartRoutes m_restarts;
+    ProblemRoutes m_problems;
 };
 
 } // namespace mdash

@@ -1,3 +1,5 @@
+#include "features/alerting/history/alerthistoryfeature.h"
+#include "features/maintenance/hastatus/hastatusstore.h"
 #include "features/maintenance/maintenancefeature.h"
 
 #include "api/codec/describedjson.h"
@@ -11,6 +13,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+MaintenanceWorker::MaintenanceWorker(WorkerBase &worker, Dependencies deps)
+    : database(worker.database), alerts(worker.database, deps.get<AlertingWorker>().configs), m_node(worker.node),
+      m_maintenance(deps.get<MaintenanceNode>()), m_restarts(worker, deps.get<ClusterRpc>()), m_problems(worker)
+{}
+
 void MaintenanceWorker::declare(Router &router)
 {
     using Self = MaintenanceWorker;
@@ -18,6 +25,8 @@ void MaintenanceWorker::declare(Router &router)
     router.add({Method::Get, "/api/cluster/checks", reads, 0, handler(this, &Self::checks)}, OnCopy::Never);
     router.add({Method::Get, "/api/cluster/chain", reads, 0, handler(this, &Self::chain)}, OnCopy::Never);
     router.add({Method::Get, "/api/cluster/timeline", reads, 0, handler(this, &Self::timeline)}, OnCopy::Never);
+    router.add({Method::Get, "/api/alerting/ha-status", Access::to("alert.notifications:read"), 0, handler(this, &Self::haStatus)},
+               OnCopy::Never);
     const std::string handled = "/api/cluster/checks/:id/handled";
     const Effect changesCheck = Effect::command("cluster-check", "id");
     router.add({Method::Put, handled, writes,
@@ -38,6 +47,7 @@ void MaintenanceWorker::declare(Router &router)
          Effect::command("job", "id").worded(userText("auditAction.confirmedBackupSaved", u"{actor} confirmed that a backup was saved"_s)),
          1_KiB, handler(this, &Self::confirm)});
     m_restarts.declare(router);
+    m_problems.declare(router);
     router.add({Method::Post, "/api/admin/database/backup", Access::serverAdmin(),
                 Effect::command("database").worded(userText("auditAction.startedBackup", u"{actor} started a backup"_s)), 1_KiB,
                 handler(this, &Self::backUp)});
@@ -60,6 +70,20 @@ Result<Response> MaintenanceWorker::chain(const Request &request, const Principa
 Result<Response> MaintenanceWorker::timeline(const Request &, const Principal &)
 {
     return readClusterTimeline(database, m_node.nodeId).map([](const ClusterTimeline &read) { return Response::json(jsonOf(read)); });
+}
+
+Result<Response> MaintenanceWorker::haStatus(const Request &request, const Principal &caller)
+{
+    const TimePoint now = TRY(SilencesStore(database).now());
+    const TimePoint to = TRY(alertInstantOf("to", request.query("to").value_or(QString()), now, now));
+    const TimePoint from = TRY(alertInstantOf("from", request.query("from").value_or(QString()), now, to - std::chrono::days(1)));
+    if (from < TimePoint() || from >= to)
+        return fail(ErrorCode::InvalidInput, userText("haStatus.emptyPeriod", u"from is \"%1\", expected a time after 1970 and before to"_s,
+                                                      request.query("from").value_or(QString()).left(100)));
+    const Millis retention = m_node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s);
+    return readHaStatus(database, caller, {from, to, now - retention}).map([](const HaStatus &read) {
+        return Response::json(jsonOf(read));
+    });
 }
 
 Result<Response> MaintenanceWorker::setHandled(const Request &request, const Principal &caller)

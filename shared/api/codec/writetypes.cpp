@@ -10,6 +10,7 @@
 #include "api/alerting/alertoutage.h"
 #include "api/alerting/alertrules.h"
 #include "api/alerting/deliverystatus.h"
+#include "api/alerting/hastatus.h"
 #include "api/audience.h"
 #include "api/audit.h"
 #include "api/chain.h"
@@ -70,7 +71,7 @@ int main(int count, char *arguments[])
     types.add<AlertImportRequest, AlertShadowStart, AlertShadowReport, AlertOutage>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationResolution, NotificationGroupList>();
-    types.add<DeliveryStatus, NotificationDismissal>();
+    types.add<DeliveryStatus, NotificationDismissal, HaStatus, ProblemList, ClusterContactPoint>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,
               view::RowsLine, view::ResponseLine, view::ErrorLine, view::EndLine>();
     const std::string text =

@@ -53,6 +53,15 @@ def test_a_filter_finds_exactly_the_alerts_that_match(listing):
             each["labels"] for each in everything if selects(selector, each["labels"])], texts
 
 
+def test_whoever_extends_a_silence_becomes_its_creator(listing):
+    user = listing.call("POST", "/api/admin/users", {"login": "eve", "password": "a password"})["id"]
+    listing.call("PATCH", f"/api/org/users/{user}", {"role": "Editor"})
+    silence = listing.call("GET", f"{V2}/silence/{put_silence(listing, [('alertname', '=', 'Extended')])}")
+    for change, is_hers in (({"comment": "edited"}, False), ({"endsAt": "2099-06-01T00:00:00Z"}, True)):
+        assert listing.node.api("eve", "a password")("POST", f"{V2}/silences", json=silence | change).json()["silenceID"] == silence["id"]
+        assert [each["kind"] for each in listing.call("GET", f"/api/users/{user}/usage")["uses"]] == ["silences"] * is_hers
+
+
 def test_an_alert_is_inhibited_by_one_that_the_filter_leaves_out(listing):
     [source] = listing.call("GET", f"{V2}/alerts", filter="alertname=SiteDown")
     [target] = listing.call("GET", f"{V2}/alerts", filter=["alertname=Listed", f"host={HOSTS[7]}"])

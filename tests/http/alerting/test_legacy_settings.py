@@ -99,6 +99,16 @@ def test_a_node_that_must_not_execute_alerts_warns_if_no_other_does(make_node):
     assert metric(node, "md_alert_shards_held") == 0
 
 
+@pytest.mark.parametrize("key", ["enabled", "execute_alerts"])
+def test_stored_rules_that_no_node_evaluates_are_a_warning(make_node, key):
+    node = make_node().start()
+    AlertScenario(node, None, prom="http://127.0.0.1:9").put_rules([threshold_rule("load")])
+    node.stop()
+    node.settings[f"unified_alerting.{key}"] = "false"
+    node.start()
+    wait_until(lambda: findings(node) == {"alert-evaluation-off": "red"}, 30, "the warning", 0.2)
+
+
 def channels_of(node, org=1):
     return {each["uid"]: each for each in node.api()("GET", CHANNELS, headers={"X-Grafana-Org-Id": str(org)}).json()}
 

@@ -73,6 +73,12 @@ def test_user_is_added_at_once_and_a_member_is_refused(node):
     invite(api, "bob", "Viewer", status=412)
 
 
+def test_nobody_signs_in_to_an_account_without_a_password(node):
+    assert node.api()("POST", "/api/admin/users", json={"login": "ida"}).status_code == 400
+    assert node.api()("POST", "/api/admin/users", json={"login": "ida", "withoutPassword": True}).ok
+    assert {node.api("ida", password)("GET", "/api/user").status_code for password in ("", "anything")} == {401}
+
+
 @pytest.mark.parametrize("body, status", [({"role": "Emperor"}, 400), ({"email": "nobody"}, 400), ({"sendEmail": True}, 412)])
 def test_bad_offers(node, body, status):
     invite(node.api(), body.pop("email", "x@example.org"), body.pop("role", "Viewer"), status, **body)

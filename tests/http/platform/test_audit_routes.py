@@ -386,6 +386,7 @@ def operations(call):
         call("POST", f"/api/admin/provisioning/{kind}/reload")
     call("POST", "/api/cluster/jobs/audit-log/run")
     call("PUT", "/api/cluster/expected-nodes", {"count": 1})
+    call("PUT", "/api/cluster/contact-point", {"name": ""})
     call("PUT", "/api/cluster/checks/backup/handled", {"note": "pgBackRest"})
     call("DELETE", "/api/cluster/checks/backup/handled")
     call("POST", f"/api/cluster/nodes/{node}/drain")

@@ -19,4 +19,5 @@ foreach(name IN ITEMS callerrights permissionsservice sessionrules sessiontoken 
     mdash_add_test(tst_${name} LINKS mdash_routes mdash_test_database)
 endforeach()
 mdash_add_test(tst_restartplan LINKS mdash_maintenance)
+mdash_add_test(tst_clusteralerts LINKS mdash_maintenance)
 mdash_add_test(tst_patroniprobe LINKS mdash_maintenance)

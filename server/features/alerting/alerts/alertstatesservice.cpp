@@ -97,8 +97,8 @@ OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view othe
 Result<ReadableAlerts> AlertStatesService::readableOf(const Principal &caller, const AlertRulesStore::Filter &filter,
                                                       const std::function<bool(const QString &uid)> &isWanted)
 {
-    ReadableAlerts readable;
-    std::set<QString> uids{receivedRuleUid, databaseRuleUid};
+    ReadableAlerts readable{.hasCluster = caller.isServerAdmin};
+    std::set<QString> uids{receivedRuleUid, databaseRuleUid, clusterRuleUid};
     std::set<std::string> sources;
     TRY(m_rules.forEachPage(caller, filter, [&](std::vector<AlertRule> rules) {
         for (AlertRule &rule : rules) {
@@ -217,7 +217,7 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller, const s
     for (AlertInstance &instance : instances) {
         const QString uid = instance.ruleUid;
         if (!routes.contains(uid)) {
-            const auto stored = TRY(isSourceRuleUid(uid) ? m_states.ownRoutes(caller.orgId, uid) : std::string());
+            const auto stored = TRY(isSourceRuleUid(uid) || uid == clusterRuleUid ? m_states.ownRoutes(caller.orgId, uid) : std::string());
             routes[uid] = shown.routesOf(uid, stored);
         }
         ActiveAlert &alert = firing.alerts.emplace_back();

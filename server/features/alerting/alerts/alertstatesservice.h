@@ -48,8 +48,13 @@ struct ReadableAlerts
     std::map<QString, AlertRule> rules; // by uid
     std::optional<std::set<QString>> uids; // AlertInstance::ruleUid values; nullopt: all, including deleted rules
     HiddenPredecessors predecessors{};
+    bool hasCluster = false; // the alerts about the cluster's own problems, whatever `uids` says
 
-    [[nodiscard]] bool has(const QString &ruleUid) const { return !uids || uids->contains(ruleUid); }
+    [[nodiscard]] bool has(const QString &ruleUid) const
+    {
+        return ruleUid == clusterRuleUid ? hasCluster : !uids || uids->contains(ruleUid);
+    }
+    [[nodiscard]] bool hasAll() const { return !uids && hasCluster; }
     [[nodiscard]] bool has(const AlertInstance &instance) const;
     /// For an instance that fires now.
     [[nodiscard]] bool hasFiring(const AlertInstance &instance) const;

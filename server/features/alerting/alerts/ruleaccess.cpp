@@ -33,6 +33,11 @@ struct SilencedRules
     }
 };
 
+bool isAboutCluster(const Silence &silence)
+{
+    return silence.namesClusterAlerts() || (silence.acknowledgement && silence.acknowledgement->ruleUid == clusterRuleUid);
+}
+
 } // namespace
 
 bool HiddenPredecessor::owns(const AlertInstance &instance) const
@@ -129,6 +134,8 @@ Result<RuleAccess::PermissionScopes> RuleAccess::scopes(const Principal &caller,
 
 Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::vector<Silence> silences, Right minPermission)
 {
+    if (!caller.isServerAdmin)
+        std::erase_if(silences, isAboutCluster);
     if (caller.role == OrgRole::Admin)
         return silences;
     return scopes(caller, silences, minPermission).map([&](const PermissionScopes &all) {
@@ -157,6 +164,8 @@ Result<void> RuleAccess::require(const Principal &caller, const Silence &silence
     const std::vector<Silence> left = TRY(allowed(caller, {silence}, minPermission));
     if (!left.empty())
         return {};
+    if (isAboutCluster(silence) && !caller.isServerAdmin)
+        return tl::unexpected(accessDenied(minPermission == Right::View ? u"cluster:read"_s : u"cluster:write"_s));
     if (minPermission == Right::View)
         return tl::unexpected(accessDenied(u"alert.rules:read"_s));
     const bool isGeneral = caller.role < OrgRole::Editor && SilencedRules(silence).uid.isEmpty();

@@ -129,7 +129,7 @@ Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
         if (stored && !staysItself)
             TRY(expireAt(caller.orgId, *stored, now));
         TRY(m_store.put(caller.orgId, silence));
-        if (!staysItself)
+        if (!staysItself || silence.endsAt > stored->endsAt + std::chrono::seconds(1)) // whoever extends it answers for it
             TRY(m_store.setCreator(silence.id, caller.userId, silence.createdBy));
         return m_store.removeOld(caller.orgId, now - silenceRetention).map([&] { return silence.id; });
     });

@@ -5,7 +5,9 @@
 #include "features/alerting/evaluation/evaluators.h"
 #include "features/alerting/routing/alertoriginstore.h"
 #include "features/alerting/routing/provenance.h"
+#include "platform/cluster/lossprediction.h"
 #include "platform/cluster/lostcommits.h"
+#include "platform/cluster/nodesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -51,11 +53,14 @@ Finding shadowModeWarning(const std::vector<QString> &organisations)
             .advice = userText("cluster.shadowModeAdvice", u"When you stop Grafana, click Promote under Alerting, Shadow mode."_s)};
 }
 
-Finding noEvaluatorWarning()
+Finding noEvaluatorWarning(const AlertingSwitches &alerting)
 {
+    const QString setting = alerting.isStoppedByLegacyKey ? u"[alerting] execute_alerts"_s
+                            : alerting.isOn               ? u"[unified_alerting] execute_alerts"_s
+                                                          : u"[unified_alerting] enabled"_s;
     return {.kind = u"alert-evaluation-off"_s,
             .level = FindingLevel::Red,
-            .text = userText("cluster.evaluationOff", u"No node evaluates alert rules, because [alerting] execute_alerts is false."_s),
+            .text = userText("cluster.evaluationOff", u"No node evaluates alert rules, because %1 is false."_s, setting),
             .advice = userText("cluster.evaluationOffAdvice", u"Remove that setting on at least one node, and restart that node."_s)};
 }
 
@@ -86,10 +91,9 @@ Result<void> AlertingMonitor::check(Database &database)
     const Millis since = std::exchange(m_connectedSince, std::nullopt).value_or(m_boot.now());
     TRY(checkLostCommits(database));
     TRY(checkShadowMode(database));
-    if (m_options.alerting.isOn) {
-        TRY(checkLegacySwitches(database));
+    TRY(checkSwitches(database));
+    if (m_options.alerting.isOn)
         TRY(checkOverdueWork(database, m_boot.now() - since >= catchUpTime));
-    }
     m_connectedSince = since;
     return m_refusals.liftOutdated(database);
 }
@@ -111,18 +115,24 @@ Result<void> AlertingMonitor::checkShadowMode(Database &database)
     return {};
 }
 
-Result<void> AlertingMonitor::checkLegacySwitches(Database &database)
+Result<void> AlertingMonitor::checkSwitches(Database &database)
 {
     const AlertingSwitches &alerting = m_options.alerting;
-    if (!alerting.isStoppedByLegacyKey && !alerting.isOnlyForPanels)
+    if (alerting.isOn && alerting.executes && !alerting.isOnlyForPanels)
         return {};
     const Evaluators evaluators = TRY(findEvaluators(database));
-    m_warnings.set(noEvaluatorWarning(), alerting.isStoppedByLegacyKey && evaluators == Evaluators::None);
-    return database.forEach(u"SELECT COUNT(*) FROM alert_rule WHERE is_paused = 0 AND provenance <> ?"_s, {QString(dashboardProvenance)},
-                            [&](const Row &row) {
-                                const qint64 rules = row.integer(0);
-                                m_warnings.set(skippedRulesWarning(rules), rules > 0 && evaluators == Evaluators::OnlyForPanels);
-                            });
+    qint64 rules = 0;
+    if (evaluators != Evaluators::ForAllRules)
+        TRY(database.forEach(u"SELECT COUNT(*) FROM alert_rule WHERE is_paused = 0 AND provenance <> ?"_s, {QString(dashboardProvenance)},
+                             [&](const Row &row) { rules = row.integer(0); }));
+    bool isOff = evaluators == Evaluators::None && (rules > 0 || alerting.isStoppedByLegacyKey);
+    if (isOff) { // a drained or lost node has its own warning
+        const ClusterState cluster = TRY(NodesStore(database).state());
+        isOff = std::ranges::none_of(cluster.nodes, [](const auto &node) { return (node.isLive() || node.isLost) && canEvaluate(node); });
+    }
+    m_warnings.set(noEvaluatorWarning(alerting), isOff);
+    m_warnings.set(skippedRulesWarning(rules), rules > 0 && evaluators == Evaluators::OnlyForPanels);
+    return {};
 }
 
 Result<void> AlertingMonitor::checkOverdueWork(Database &database, bool mayWarn)

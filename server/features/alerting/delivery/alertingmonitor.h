@@ -35,7 +35,7 @@ public:
 private:
     Result<void> checkLostCommits(Database &database);
     Result<void> checkShadowMode(Database &database);
-    Result<void> checkLegacySwitches(Database &database);
+    Result<void> checkSwitches(Database &database);
     Result<void> checkOverdueWork(Database &database, bool mayWarn);
 
     const Options m_options;

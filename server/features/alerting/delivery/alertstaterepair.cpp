@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/alertstaterepair.h"
 
 #include "features/alerting/routing/alertoriginstore.h"
+#include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/sqlfailure.h"
@@ -143,6 +144,10 @@ Result<bool> AlertStateRepair::lockRule(const QString &ruleUid, TimePoint change
     if (ruleUid == receivedRuleUid) {
         TRY(AlertOriginStore(m_database).lock(orgId)); // creates the row, which is missing if this was the first post
         return m_database.execute(u"UPDATE alert_origin SET config_version = -1 WHERE org_id = ?"_s, {orgId}).map(anyRow);
+    }
+    if (ruleUid == clusterRuleUid) {
+        const auto chosen = TRY(ClusterReceiverStore(m_database).find());
+        return chosen && chosen->orgId == orgId;
     }
     const auto ruleVersion = TRY(m_database.selectOne(u"SELECT version FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, ruleUid},
                                                       [](const Row &row) { return row.integer(0); }));

@@ -103,8 +103,7 @@ Result<void> DeliveryTotals::countOverdueFlushes(OrgId orgId, DeliveryStatus &st
 
 Result<void> DeliveryTotals::countHistory(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations)
 {
-    static constexpr Columns columns(
-        {"t.state", "t.owner", "t.amb", "t.integration_uid", "t.receiver", "t.total", {"node_name", "n.name"}});
+    static constexpr Columns columns({"t.state", "t.owner", "t.integration_uid", "t.receiver", "t.total", {"node_name", "n.name"}});
     std::map<QString, NodeDeliveryStatus> nodes;
     const auto count = [&](const Row &row) {
         const QString state = row.text(columns["state"]), nodeId = row.text(columns["owner"]).section(u'/', 0, 0);
@@ -119,22 +118,26 @@ Result<void> DeliveryTotals::countHistory(OrgId orgId, DeliveryStatus &status, B
         node.id = nodeId;
         node.name = row.isNull(columns["node_name"]) ? nodeId : row.text(columns["node_name"]);
         (isSent ? node.sent : node.sending) += rows;
-        node.possibleDuplicates += isSent && row.integer(columns["amb"]) > 0 ? rows : 0;
     };
     // Grouped in the order of the index alert_outbox_totals.
-    return m_database
-        .forEach(columns
-                     .select(u"FROM (SELECT o.state, o.owner, o.amb,"
-                             " o.integration_uid, o.receiver, COUNT(*) AS total FROM alert_outbox o WHERE o.org_id = ? AND %1"
-                             " GROUP BY o.state, o.kind, o.owner, o.amb, o.integration_uid, o.receiver) AS t"
-                             " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(t.owner, 1, 36)"_s)
-                     .arg(outboxsql::isAboutAlerts),
-                 {orgId}, count)
-        .map([&] {
-            for (auto &[id, node] : nodes)
-                status.nodes.push_back(std::move(node));
-            std::ranges::sort(status.nodes, {}, &NodeDeliveryStatus::name);
-        });
+    TRY(m_database.forEach(
+        columns
+            .select(u"FROM (SELECT o.state, o.owner, o.integration_uid, o.receiver, COUNT(*) AS total FROM alert_outbox o"
+                    " WHERE o.org_id = ? AND %1 GROUP BY o.state, o.kind, o.owner, o.amb, o.integration_uid, o.receiver) AS t"
+                    " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(t.owner, 1, 36)"_s)
+            .arg(outboxsql::isAboutAlerts),
+        {orgId}, count));
+    QMap<QString, qint64> repeats;
+    TRY(m_database.forEach(
+        u"SELECT o.owner FROM alert_outbox o WHERE o.org_id = ? AND o.state = 'sent' AND %1 AND o.amb > 0 AND (%2 OR %3)"_s.arg(
+            outboxsql::isAboutAlerts, outboxsql::mayBeRepeated, outboxsql::isRepeated),
+        {orgId}, [&](const Row &row) { ++repeats[row.text(0).section(u'/', 0, 0)]; }));
+    for (auto &[id, node] : nodes) {
+        node.possibleDuplicates = repeats.value(id);
+        status.nodes.push_back(std::move(node));
+    }
+    std::ranges::sort(status.nodes, {}, &NodeDeliveryStatus::name);
+    return {};
 }
 
 Result<void> DeliveryTotals::sumContactPoints(OrgId orgId, DeliveryStatus &status, const ByIntegration &integrations)

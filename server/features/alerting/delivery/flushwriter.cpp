@@ -47,6 +47,15 @@ TimePoint waitingSinceOf(const FlushInput &input, const IntegrationFlush &flush)
     return flush.supersedesLast && known != input.logEntries.end() && known->last ? known->last->waitingSince : input.now;
 }
 
+/// A flush that was overdue has not delayed an alert that changed later.
+TimePoint dueTimeOf(const LockedGroup &group, const FlushInput &input)
+{
+    TimePoint due = group.dueAt;
+    for (const AlertInstance &each : input.instances)
+        due = std::max(due, each.since);
+    return std::min(due, group.now);
+}
+
 NotificationPayload payloadOrFailure(const ClaimedNotification &message, NotificationSubject subject,
                                      const std::vector<AlertInstance> &instances, const NotificationContent &content)
 {
@@ -306,6 +315,7 @@ Result<std::string> FlushWriter::addNotification(const LockedGroup &group, const
         {"firing", static_cast<qint64>(content.firing.size())},
         {"resolved", static_cast<qint64>(content.resolved.size())},
         {"waiting_since", waitingSinceOf(input, flush)},
+        {"due_at", dueTimeOf(group, input)},
         {"in_place_of", flush.fallbackFor},
         {"grid_from", group.scheduleOrigin},
         {"integration_name", integrationNameOf(*point, *integration).left(maxTitleLength)},

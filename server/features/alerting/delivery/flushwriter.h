@@ -60,7 +60,7 @@ struct LockedGroup
     std::string routeUid, ownRoute;
     Labels labels;
     QString receiver;
-    TimePoint scheduleOrigin{}, now{}, flushAt{}, waitsUntil{};
+    TimePoint scheduleOrigin{}, now{}, flushAt{}, waitsUntil{}, dueAt{};
     qint64 configVersion = 0, flushes = 0, memberCount = 0;
     std::string lastReason;
     std::vector<AlertInstance> instances{};

@@ -75,14 +75,17 @@ UserTextList failoverMessages(const std::vector<NotificationAttempt> &attempts)
     return withoutDuplicates(messages);
 }
 
-UserText duplicateMessage(const std::vector<NotificationAttempt> &attempts)
+UserText duplicateMessage(const QString &state, const std::vector<NotificationAttempt> &attempts)
 {
     if (const auto copies = std::ranges::count(attempts, u"delivered"_s, &NotificationAttempt::outcome); copies > 1)
         return userText("notifications.receivedRepeatedly", u"The receiver got it %1 times, with the same key."_s, copies);
     const auto doubtful = std::ranges::find_if(
         attempts, [](const NotificationAttempt &each) { return each.outcome == "lost"_L1 || each.outcome == "unsure"_L1; });
     if (doubtful == attempts.end())
-        return userText("notifications.possibleDuplicateAfterLoss", u"It may be a duplicate, because the database had lost commits."_s);
+        return state == "superseded"_L1
+                   ? userText("notifications.replacedInFlight", u"It may have arrived before a newer notification replaced it."_s)
+                   : userText("notifications.sentByTwoNodes",
+                              u"Another node, which did not know of this one, sent the same notification."_s);
     return userText("notifications.possibleDuplicate",
                     u"The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %3."_s,
                     doubtful - attempts.begin() + 1, doubtful->node, doubtful->detail);
@@ -98,7 +101,7 @@ UserTextList explain(const NotificationHistory::Found &message, const std::vecto
     UserTextList messages{creationReason(message), deliveryOutcome(entry, ofNodes)};
     messages += failoverMessages(ofNodes);
     if (entry.isRepeatPossible)
-        messages.append(duplicateMessage(ofNodes));
+        messages.append(duplicateMessage(entry.state, ofNodes));
     const bool hasFailed = entry.state == "dead"_L1 || entry.state == "unknown"_L1;
     if (hasFailed && !entry.dismissedBy.isEmpty())
         messages.append(userText("notifications.failureDismissed", u"%1 dismissed the failure."_s, entry.dismissedBy));

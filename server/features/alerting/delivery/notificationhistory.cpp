@@ -33,7 +33,7 @@ constexpr Columns
                          "o.decided_at",
                          "o.finished_at",
                          {"attempts", "(SELECT COUNT(*) FROM alert_attempt a WHERE a.nkey = o.nkey AND a.outcome <> 'settled')"},
-                         "o.amb",
+                         {"is_repeat_possible", "CASE WHEN %4 OR %5 THEN 1 ELSE 0 END"},
                          "o.last_error",
                          {"node", "COALESCE(n.name, o.owner)"},
                          "o.in_place_of",
@@ -41,7 +41,8 @@ constexpr Columns
                          "o.integration_name",
                          {"problem", "CASE WHEN %2 THEN 'overdue' WHEN %3 THEN 'failed' ELSE '' END"},
                          {"dismissed_by", "CASE WHEN o.dismissed_at >= o.finished_at THEN o.dismissed_by ELSE '' END"}});
-const QString entryColumns = notificationColumns.list().arg(lastReasonColumn, outboxsql::isOverdue, outboxsql::isFailed);
+const QString entryColumns = notificationColumns.list().arg(lastReasonColumn, outboxsql::isOverdue, outboxsql::isFailed,
+                                                            outboxsql::isRepeated, outboxsql::mayBeRepeated);
 const QString entryTables = u"alert_outbox o LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s;
 
 NotificationEntry readEntry(const Row &row, bool showsReasons)
@@ -58,7 +59,7 @@ NotificationEntry readEntry(const Row &row, bool showsReasons)
             .decidedAt = row.integer(notificationColumns["decided_at"]),
             .finishedAt = row.optionalInteger(notificationColumns["finished_at"]),
             .attempts = row.integer(notificationColumns["attempts"]),
-            .isRepeatPossible = row.integer(notificationColumns["amb"]) > 0,
+            .isRepeatPossible = row.truth(notificationColumns["is_repeat_possible"]),
             .node = row.text(notificationColumns["node"]),
             .error =
                 withFailureReason(row.text(notificationColumns["last_error"]), row.text(notificationColumns["last_reason"]), showsReasons),
@@ -76,6 +77,17 @@ QString conditionOfState(const QString &state)
            : state == "failed"_L1  ? outboxsql::isFailed
            : state == "problem"_L1 ? outboxsql::hasProblem
                                    : QString();
+}
+
+/// Empty unless @p state is one of HaFigures.
+QString conditionOfFigure(const QString &state)
+{
+    using namespace outboxsql;
+    static const QMap<QString, QString> conditions{
+        {u"due"_s, u"1 = 1"_s},      {u"once"_s, u"o.state = 'sent' AND NOT (%1 OR %2 OR %3)"_s.arg(isRepeated, mayBeRepeated, isLate)},
+        {u"repeated"_s, isRepeated}, {u"possiblyRepeated"_s, mayBeRepeated + u" AND NOT "_s + isRepeated},
+        {u"late"_s, isLate},         {u"undelivered"_s, isUndelivered}};
+    return conditions.contains(state) ? isDue + u" AND "_s + conditions[state] : QString();
 }
 
 /// Selects the rows that DeliveryTotals counts for the contact point @p name: those of its current and its removed integrations.
@@ -175,7 +187,9 @@ Result<std::vector<NotificationEntry>> NotificationHistory::list(OrgId orgId, co
     fetch(filter.isOnCopy, u"(o.finished_at IS NULL OR o.nkey IN (SELECT nkey FROM alert_attempt))"_s, {});
     fetch(!filter.group.isEmpty(), u"o.group_id = ?"_s, {filter.group});
     fetch(!filter.integration.isEmpty(), u"o.integration_uid = ?"_s, {filter.integration});
-    fetch(!filter.state.isEmpty() && derived.isEmpty(), u"o.state = ?"_s, {filter.state});
+    const QString figure = conditionOfFigure(filter.state);
+    fetch(!figure.isEmpty(), figure, {});
+    fetch(!filter.state.isEmpty() && derived.isEmpty() && figure.isEmpty(), u"o.state = ?"_s, {filter.state});
     if (!filter.receiver.isEmpty()) {
         const auto current = TRY(readCurrentIntegrations(m_database, orgId));
         const auto [condition, with] = conditionOfReceiver(filter.receiver, current);

@@ -18,7 +18,7 @@ public:
     struct Filter
     {
         QString rule, group, integration; // empty: any
-        QString state; // also "pending", "overdue", "failed" (see api/alerting/deliverystatus.h), or "problem" for either of the last two
+        QString state; // also a term of api/alerting/deliverystatus.h or hastatus.h, or "problem" for overdue and failed
         TimePoint from{}, to{}; // bounds of the creation time; zero: any
         /// Cursor: the last notification of the previous page.
         TimePoint beforeTime{};

@@ -98,12 +98,12 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
     NotificationList page;
     page.query = filter.words.join(u' ');
     // The cursor of a search must not point to a hidden notification, because that would reveal which words it contains.
-    const bool mustFillPage = visible.uids && !filter.words.isEmpty();
+    const bool mustFillPage = !visible.hasAll() && !filter.words.isEmpty();
     const qint64 batch = mustFillPage ? maxPageSize : static_cast<qint64>(limit);
     for (int i = 0; mustFillPage || i < maxPages; ++i) {
         const auto found = TRY(m_history.list(caller.orgId, filter, batch));
         std::map<QString, NotificationHistory::Rules> rules;
-        if (visible.uids) {
+        if (!visible.hasAll()) {
             rules = TRY(m_history.rulesOf(found));
             visible = TRY(m_visibleRules(caller, ruleUidsOf(rules)));
         }

@@ -1,4 +1,4 @@
 mdash_add_feature(
     SERVICE alertingyaml.cpp resourcespecs.cpp alertrulefiles.cpp filecheck.cpp hcltext.cpp notificationfiles.cpp yamltext.cpp
-            filenotifications.cpp integrationidentity.cpp notificationsupdate.cpp
+            clusterreceiverfiles.cpp filenotifications.cpp integrationidentity.cpp notificationsupdate.cpp
     ROUTES exportroutes.cpp)

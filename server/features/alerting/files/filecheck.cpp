@@ -2,6 +2,7 @@
 
 #include "base/try.h"
 #include "features/alerting/files/alertrulefiles.h"
+#include "features/alerting/files/clusterreceiverfiles.h"
 #include "features/alerting/files/notificationfiles.h"
 #include "features/alerting/rules/routingwarnings.h"
 #include "features/operations/provisioning/provisioningfiles.h"
@@ -11,7 +12,9 @@ namespace mdash {
 Result<UserTextList> checkAlertingFiles(const QString &folder, const QMap<QString, QString> &environment, UnreadItems &unread,
                                         Database *database)
 {
-    const auto files = readProvisioningFiles(folder, notificationSections() + AlertRuleFiles::sections(), environment, unread);
+    const QStringList sections = notificationSections() + AlertRuleFiles::sections() << QString::fromLatin1(ClusterReceiverFiles::section);
+    const auto files = readProvisioningFiles(folder, sections, environment, unread);
+    ClusterReceiverFiles::read(files, unread);
     std::map<OrgId, NotificationDocument> documents;
     if (database) {
         documents = TRY(NotificationConfigStore::allDocuments(*database));

@@ -85,7 +85,9 @@ Result<PastAlerting> AlertHistoryWorker::pastOf(const Request &request, const Pr
 Result<ReadableAlerts> AlertHistoryWorker::visibleAlerts(const Principal &caller, const QStringList &ruleUids)
 {
     const auto rights = TRY(m_permissions.service.rightsOf(caller));
-    return rights.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : m_alerting.states.readableAmong(caller, ruleUids);
+    if (rights.uniform().value_or(Right::None) >= Right::View)
+        return ReadableAlerts{.hasCluster = caller.isServerAdmin};
+    return m_alerting.states.readableAmong(caller, ruleUids);
 }
 
 Result<void> AlertHistoryWorker::addWaits(const Principal &caller, NotificationDetails &details)

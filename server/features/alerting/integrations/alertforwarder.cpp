@@ -155,7 +155,8 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
         const auto known = state.posted.find(instanceHashOf(each));
         posted[instanceHashOf(each)] = each.since;
         const bool isKnown = known != state.posted.end() && known->second == each.since;
-        return (isKnown && !(isFullSync && each.isFiring())) || (each.ruleUid == receivedRuleUid && !source.receivesAlertsExclusively());
+        const bool staysHere = (each.ruleUid == receivedRuleUid || each.ruleUid == clusterRuleUid) && !source.receivesAlertsExclusively();
+        return (isKnown && !(isFullSync && each.isFiring())) || staysHere;
     });
     if (!alerts.empty()) {
         ForwardedAlerts forwarded = TRY(forSource(deps, source, std::move(alerts)));

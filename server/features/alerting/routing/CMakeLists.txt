@@ -1,5 +1,5 @@
 mdash_add_feature(
-    STORE alertchange.cpp alertoriginstore.cpp confighistorystore.cpp integrationsettings.cpp labelmatcher.cpp
+    STORE alertchange.cpp alertoriginstore.cpp clusterreceiverstore.cpp confighistorystore.cpp integrationsettings.cpp labelmatcher.cpp
         affectedrouting.cpp matchertext.cpp matchermigration.cpp notificationmigration.cpp privatesettings.cpp
         integrationcheck.cpp integrationview.cpp matcherpattern.cpp routingproblems.cpp
         notificationconfig.cpp notificationconfigstore.cpp notificationdocument.cpp policyjson.cpp policyroutes.cpp

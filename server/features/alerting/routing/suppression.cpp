@@ -29,6 +29,13 @@ UserText Silence::problem() const
     return matchers.empty() ? userText("routing.storedMatchersInvalid", u"the stored matchers cannot be parsed"_s) : UserText();
 }
 
+bool Silence::namesClusterAlerts() const
+{
+    return std::ranges::any_of(matchers, [](const LabelMatcher &each) {
+        return each.label == "alertname" && each.op == LabelMatcher::Operator::Equal && each.value == clusterAlertName;
+    });
+}
+
 bool Silence::covers(const AlertInstance &instance) const
 {
     if (acknowledgement)
@@ -37,6 +44,8 @@ bool Silence::covers(const AlertInstance &instance) const
         reportRoutingProblem(fail(ErrorCode::Internal, u"silence %1: %2"_s.arg(id, problem())).value());
         return false;
     }
+    if (instance.ruleUid == clusterRuleUid && !namesClusterAlerts())
+        return false;
     const bool namesRule = std::ranges::find(matchers, ruleUidLabel, &LabelMatcher::label) != matchers.end();
     return matchesAll(matchers, instance.labels, namesRule ? instance.ruleUid.toStdString() : std::string());
 }
@@ -51,7 +60,7 @@ Inhibitors::Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<
     for (const InhibitRule &rule : rules) {
         auto &byValues = m_sources.emplace_back();
         for (std::size_t i = 0; i < firing.size(); ++i) {
-            if (!matchesAll(rule.source, firing[i]))
+            if (!matchesAll(rule.source, firing[i]) || alertNameOf(firing[i]).toStdString() == clusterAlertName)
                 continue;
             Sources &sources = byValues[valuesToBeEqual(rule, firing[i])];
             sources.all.push_back(i);
@@ -74,6 +83,8 @@ std::vector<std::size_t> Inhibitors::allOf(const AlertInstance &instance) const
 std::vector<std::size_t> Inhibitors::find(const AlertInstance &instance, std::size_t limit) const
 {
     std::vector<std::size_t> places;
+    if (instance.ruleUid == clusterRuleUid)
+        return places;
     const Labels labels = m_rules.empty() ? Labels() : withRuleUid(instance.labels, instance.ruleUid);
     for (std::size_t i = 0; i < m_rules.size(); ++i) {
         const auto found = m_sources[i].find(valuesToBeEqual(m_rules[i], labels));

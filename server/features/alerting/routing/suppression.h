@@ -32,6 +32,7 @@ struct Silence
 
     /// Why its stored matchers cannot be applied; empty if they can.
     [[nodiscard]] UserText problem() const;
+    [[nodiscard]] bool namesClusterAlerts() const;
     [[nodiscard]] bool isExpiredAt(TimePoint now) const { return endsAt <= now; }
     [[nodiscard]] bool isActiveAt(TimePoint now) const { return startsAt <= now && now < endsAt; }
     /// An instance is matched with its labels plus `__alert_rule_uid__`. A silence without matchers is corrupt and covers nothing.

@@ -4,6 +4,7 @@
 #include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/alertchange.h"
+#include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/routing/policytrees.h"
 #include "features/alerting/routing/renaming.h"
@@ -139,6 +140,24 @@ struct NameSuccessors
     QStringList deletedTrees;
 };
 
+/// A choice in a file names its contact point itself, and can change together with it.
+Result<void> followClusterReceiver(Database &database, OrgId orgId, const NameSuccessors &successors)
+{
+    ClusterReceiverStore store(database);
+    const auto chosen = TRY(store.find());
+    if (!chosen || chosen->orgId != orgId || chosen->isProvisioned())
+        return {};
+    NotificationPolicy route{.receiver = chosen->name};
+    const auto isRenamed = successors.rename(route, false);
+    if (isRenamed)
+        return *isRenamed ? store.set({orgId, route.receiver}) : Result<void>();
+    return fail(ErrorCode::Conflict,
+                userText("routing.usedByCluster",
+                         u"%1 is notified of the cluster's own problems: a server administrator must choose another first"_s,
+                         isRenamed.error().detail),
+                isRenamed.error().messageId);
+}
+
 } // namespace
 
 UserText brokenReferenceOf(const AlertRule &rule, const NotificationDocument &document)
@@ -217,6 +236,7 @@ Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDo
     if (successors.points.isEmpty() && successors.reusedPoints.isEmpty() && successors.muteTimings.isEmpty() &&
         successors.deletedTrees.isEmpty())
         return {};
+    TRY(followClusterReceiver(m_database, caller.orgId, successors));
     const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
     auto rules = TRY(m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}));
     Error loss;

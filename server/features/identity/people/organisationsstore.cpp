@@ -78,6 +78,7 @@ const QStringList contentTables{
     u"source_choice"_s,
     u"former_source"_s,
     u"cluster_handover"_s,
+    u"cluster_receiver"_s,
     u"annotation"_s,
     u"annotation_tag"_s,
     u"library_element"_s,

@@ -53,19 +53,23 @@ Reply AdminUsersRoutes::create(const Request &request, const Principal &)
     const auto profile = UsersService::checkedProfile({body.text("login"), body.text("email"), body.text("name"), QString()});
     const Secret password = body.secret("password");
     const OrgId orgId{body.integer("orgId")};
+    const bool isWithoutPassword = body.boolean("withoutPassword") && password.isEmpty();
     if (const auto readable = body.done(); !readable)
         return refused(readable.error());
     if (!profile)
         return refused(profile.error());
-    if (const auto good = m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s)); !good)
-        return refused(good.error());
-    return continueOn(m_worker, m_hasher.hash(password), [this, profile = *profile, orgId](const Result<QString> &hash) -> Result<Response> {
+    const auto store = [this, profile = *profile, orgId](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_users.create(profile, phc, orgId); }).map([](const User &made) {
             return Response::json(jsonBody([&](JsonWriter &json) {
                 json.beginObject().member("id", made.id.value).member("uid", made.uid).member("message", "User created").endObject();
             }));
         });
-    });
+    };
+    if (isWithoutPassword)
+        return store(QString());
+    if (const auto good = m_users.checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s)); !good)
+        return refused(good.error());
+    return continueOn(m_worker, m_hasher.hash(password), store);
 }
 
 Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &caller)

@@ -96,7 +96,8 @@ void judgeSourcePart(ChainPart &part, const ChainFacts &facts, const ChainSource
         part.status = userText("chain.noRules", u"No rule queries it."_s);
     } else {
         part.state = present.evaluating.isEmpty() ? PartState::Unknown : PartState::Up;
-        part.status = userText("chain.rules", u"Rules: %1."_s, source.rules);
+        part.status = source.rules == 1 ? userText("chain.oneRule", u"One rule queries it."_s)
+                                        : userText("chain.rules", u"%1 rules query it."_s, source.rules);
     }
 }
 
@@ -129,7 +130,8 @@ ChainPart receiverPartOf(const ChainReceiver &receiver)
     ChainPart part{partIdOf(receiver), ChainPart::Kind::Receiver, receiver.name, receiver.name};
     if (receiver.problems > 0) {
         part.state = PartState::Down;
-        part.status = userText("chain.undelivered", u"Undelivered: %1."_s, receiver.problems);
+        part.status = receiver.problems == 1 ? userText("chain.oneUndelivered", u"One notification is undelivered."_s)
+                                             : userText("chain.undelivered", u"%1 notifications are undelivered."_s, receiver.problems);
     } else if (receiver.integrations == 0) {
         part.status = userText("chain.noIntegration", u"Has no integration."_s);
     } else if (receiver.confirmed < receiver.integrations) {

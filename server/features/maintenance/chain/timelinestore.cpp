@@ -90,16 +90,15 @@ void addOutageSpans(ClusterTimeline &timeline, const ClusterEventRow &event)
     }
 }
 
-/// Late: delivered over a minute after it began to wait, failed, or overdue now. Those that began in the same minute are one span.
+/// Late: delivered over a minute after it was due, failed, or overdue now. Those that began in the same minute are one span.
 Result<void> addLateSpans(Database &database, ClusterTimeline &timeline)
 {
     using namespace outboxsql;
-    const QString sql =
-        u"SELECT MIN(began), MAX(ended), COUNT(*) FROM (SELECT %1 AS began, o.finished_at AS ended FROM alert_outbox o"
-        " WHERE o.finished_at > ? AND %2 AND (o.state IN ('dead', 'unknown') OR (o.state = 'sent' AND o.finished_at > %1 + 60000))"
-        " UNION ALL SELECT %1, SCANNOW FROM alert_outbox o WHERE %3 AND %4) AS late GROUP BY began - began % "_s.arg(
-            waitingSince, isAboutAlerts, isUnsent, isOverdue) +
-        QString::number(lateBucketMs) + u" ORDER BY 1"_s;
+    const QString sql = u"SELECT MIN(began), MAX(ended), COUNT(*) FROM (SELECT %1 AS began, o.finished_at AS ended FROM alert_outbox o"
+                        " WHERE o.finished_at > ? AND %2 AND (%5 OR %6)"
+                        " UNION ALL SELECT %1, SCANNOW FROM alert_outbox o WHERE %3 AND %4) AS late GROUP BY began - began % "_s.arg(
+                            waitingSince, isAboutAlerts, isUnsent, isOverdue, isUndelivered, isLate) +
+                        QString::number(lateBucketMs) + u" ORDER BY 1"_s;
     return database.forEach(sql, {timeline.from}, [&](const Row &row) {
         timeline.notifications.push_back({SpanKind::Late, row.integer(0), row.integer(1), QString::number(row.integer(2))});
     });

@@ -45,7 +45,8 @@ BalancerView balancerViewOf(const SurvivalFacts &facts)
 CheckVerdict noPublicUrl()
 {
     return {CheckState::Unknown, userText("checks.noPublicUrl", u"No node checks a load balancer."_s),
-            userText("checks.noPublicUrlAdvice", u"Set [server] root_url to the URL of the load balancer, and leave probe_root_url on."_s)};
+            userText("checks.noPublicUrlAdvice", u"Set [server] root_url to the URL of the load balancer, and leave probe_root_url on."_s),
+            true};
 }
 
 } // namespace

@@ -77,7 +77,8 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
                         u"The primary does not reveal its identity, so the nodes could return to a former primary after a failover."_s),
                 userText(
                     "checks.primaryUnidentifiedAdvice",
-                    u"On PostgreSQL, let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere."_s)};
+                    u"On PostgreSQL, let the database user call pg_control_system(), pg_current_wal_lsn() and pg_walfile_name(). If your failover keeps a former primary out, mark the check as handled elsewhere."_s),
+                true};
         else if (network.databaseHosts <= standbys)
             verdict = {
                 CheckState::Unknown,
@@ -87,7 +88,8 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
                              node.name),
                 userText(
                     "checks.hostsUnlistedAdvice",
-                    u"List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere."_s)};
+                    u"List every server in [database] host. With a virtual address or a proxy, mark the check as handled elsewhere."_s),
+                true};
     }
     return verdict;
 }
@@ -155,7 +157,8 @@ CheckVerdict judgeFailover(const SurvivalFacts &facts)
             CheckState::Unknown, userText("checks.noFailoverTool", u"Nothing is known that would promote a standby. The nodes do not."_s),
             userText(
                 "checks.noFailoverToolAdvice",
-                u"With Patroni, set [database] patroni_urls. If another tool or your provider promotes a standby, mark the check as handled elsewhere."_s)};
+                u"With Patroni, set [database] patroni_urls. If another tool or your provider promotes a standby, mark the check as handled elsewhere."_s),
+            true};
     const auto withFailure = [&](const UserText &text) { return patroni->failure.isEmpty() ? text : text + u' ' + patroni->failure; };
     if (patroni->isPaused)
         return {CheckState::Bad, userText("checks.patroniPaused", u"Patroni is paused, so it would not promote a standby."_s),
@@ -242,7 +245,8 @@ CheckVerdict judgeConnections(const SurvivalFacts &facts)
     return {
         CheckState::Unknown,
         evidence + u' ' + userText("checks.pooler", u"The nodes connect through a pooler, whose own limits they cannot see."_s),
-        userText("checks.poolerAdvice", u"Make sure that the pool has room for one more node, and mark the check as handled elsewhere."_s)};
+        userText("checks.poolerAdvice", u"Make sure that the pool has room for one more node, and mark the check as handled elsewhere."_s),
+        true};
 }
 
 CheckVerdict judgeDatabaseCertificate(const SurvivalFacts &facts)

@@ -91,7 +91,8 @@ CheckVerdict judgeOutageReadiness(const SurvivalFacts &facts)
         return {CheckState::Bad, userText("checks.noRoom", u"There is no room for the working copy on %1."_s, nodes),
                 userText("checks.noRoomAdvice", u"Free some space in the data directory. The cluster warning says how much is needed."_s)};
     return peerProblemOf(facts).value_or(CheckVerdict{
-        CheckState::Good, userText("checks.outageReady", u"Each node has a current copy of the database and reaches the others."_s)});
+        CheckState::Good,
+        userText("checks.outageReady", u"Each running node has a current copy of the database and reaches the others that run."_s)});
 }
 
 CheckVerdict judgeNotifications(const SurvivalFacts &facts)

@@ -68,6 +68,8 @@ void SurvivalMonitor::update(const SurvivalFacts &facts)
     const bool wasLost = std::exchange(m_hasLostDatabase, false);
     if (std::exchange(m_standbys, standbys) != standbys || wasLost)
         m_probe->probeHostsSoon();
+    if (wasLost) // the load balancer has had no ready node
+        m_probe->surveySoon();
     warnOfUnreachedPeers(facts);
 }
 
@@ -153,9 +155,12 @@ void SurvivalMonitor::publish()
     const CheckVerdict shared = installationSharesUrl(m_publicUrl);
     m_node.warnings.set({u"public-url-shared"_s, FindingLevel::Red, {}, {}, shared.evidence, shared.advice},
                         isAlone() && m_probe && m_probe->report().hasStranger);
-    const SurvivalCheck certificate = m_checks.value(databaseCertificateCheck);
-    m_node.warnings.set({u"database-certificate-expires"_s, FindingLevel::Yellow, {}, {}, certificate.evidence, certificate.advice},
-                        certificate.state == CheckState::Bad && !certificate.handled);
+    for (const auto &[id, kind] :
+         {std::pair(databaseCertificateCheck, "database-certificate-expires"_L1), {connectionsCheck, "database-connections"_L1}}) {
+        const SurvivalCheck check = m_checks.value(id);
+        m_node.warnings.set({kind, FindingLevel::Yellow, {}, {}, check.evidence, check.advice},
+                            check.state == CheckState::Bad && !check.handled);
+    }
     m_hasLostDatabase |= !m_node.database.gate->isOpen();
     warnOfIgnoredDrain();
     if (std::exchange(m_raised, raised) != raised)

@@ -8,6 +8,7 @@ struct CheckVerdict
 {
     CheckState state = CheckState::Unknown;
     UserText evidence, advice{};
+    bool isGoodAsFarAsSeen = false; // unknown only because the rest lies outside the nodes' view
 };
 
 // nodeverdicts.cpp

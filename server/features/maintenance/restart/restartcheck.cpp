@@ -107,6 +107,16 @@ void addSignInRisks(NodeRestartPlan &plan)
                                    names.join(u", "_s)));
 }
 
+void addAlertingRisks(NodeRestartPlan &plan)
+{
+    static const QRegularExpression runsRules(uR"(^(unified_)?alerting\.(enabled|execute_alerts)$)"_s);
+    for (const PlannedSetting &setting : plan.settings) {
+        if (setting.name.contains(runsRules) && setting.after.compare("true"_L1, Qt::CaseInsensitive) != 0)
+            plan.risks.append(
+                userText("restart.alertingChanges", u"The node may stop evaluating alert rules after the change of %1."_s, setting.name));
+    }
+}
+
 Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan)
 {
     const StartDescription running = TRY(host.describeRunning());
@@ -123,6 +133,7 @@ Result<void> compareWithInstalled(const RestartHost &host, NodeRestartPlan &plan
     plan.addedConnections = installed.workerThreads > 0 ? installed.workerThreads - running.workerThreads : 0;
     addListenerRisks(plan, running, installed);
     addSignInRisks(plan);
+    addAlertingRisks(plan);
     if (installed.refusesPublicHost && !running.refusesPublicHost)
         return fail(ErrorCode::Conflict, userText("restart.otherDomain",
                                                   u"enforce_domain would turn users away, because domain is not the host of root_url."_s));

@@ -117,8 +117,8 @@ void CrashesNode::warn()
     m_node.warnings.set(repeated, !repeated.text.isEmpty());
     Finding refused{.kind = u"work-refused"_s, .advice = advice};
     if (const auto refusals = m_known.refusals(); !refusals.empty())
-        refused.text = userText("crashes.refused", u"Work that has crashed a node is refused: %1. Refusals in total: %2."_s,
-                                refusals.front().work.description(), refusals.size());
+        refused.text = userText("crashes.refused", u"Work that has crashed a node is refused: %1."_s,
+                                refusals.front().work.description() + (refusals.size() > 1 ? u", …"_s : QString()));
     m_node.warnings.set(refused, !refused.text.isEmpty());
 }
 

@@ -23,11 +23,16 @@ Result<Response> CrashesWorker::list(const Request &, const Principal &)
     TRY(readStored());
     const auto timeOf = [offset = m_node.clockOffset()](TimePoint own) { return epochMillisOf(own + offset); };
     CrashList list;
-    for (const Crash &crash : m_known.all())
+    for (Crash crash : m_known.all()) {
+        if (crash.work)
+            crash.work = TRY(m_store.withNames(*crash.work));
         list.crashes.push_back({crash.id, timeOf(crash.at), crash.node, crash.version, crash.signal, crash.cause(), crash.text});
+    }
     std::ranges::reverse(list.crashes);
-    for (const Refusal &refusal : m_known.refusals())
-        list.refusals.push_back({refusal.crashIds.back(), refusal.work.description(), refusal.crashIds.size(), timeOf(refusal.until)});
+    for (const Refusal &refusal : m_known.refusals()) {
+        const WorkLabel work = TRY(m_store.withNames(refusal.work));
+        list.refusals.push_back({refusal.crashIds.back(), work.description(), refusal.crashIds.size(), timeOf(refusal.until)});
+    }
     return Response::json(jsonOf(list));
 }
 

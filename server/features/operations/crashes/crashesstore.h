@@ -2,6 +2,7 @@
 
 #include "features/operations/crashes/crashexchange.h"
 #include "platform/storage/database.h"
+#include "platform/work/worklabel.h"
 
 namespace mdash {
 
@@ -18,6 +19,8 @@ public:
     Result<void> add(const QString &id, const QString &node, const CrashRecord &record);
     /// @p login is empty if the object was saved.
     Result<void> lift(const QStringList &crashIds, const QString &login);
+    /// Replaces the ids of a dashboard, rule or user that still exists by its title or name.
+    [[nodiscard]] Result<WorkLabel> withNames(WorkLabel work);
 
 private:
     Database &m_database;

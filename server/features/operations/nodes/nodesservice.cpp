@@ -70,36 +70,27 @@ void addWriteFailure(ClusterOverview &overview, WriteMonitor::State writes)
 
 } // namespace
 
-Result<ClusterOverview> NodesService::overview()
+Result<ClusterOverview> NodesService::health()
 {
     ClusterOverview all;
-    return m_store.state()
-        .and_then([&](ClusterState state) { return withoutRetiredNodes(std::move(state), m_store); })
-        .and_then([&](ClusterState state) { return withSettingsToCompare(std::move(state), m_store); })
-        .and_then([&](ClusterState state) {
-            all.state = std::move(state);
-            return m_store.database();
-        })
-        .and_then([&](DatabaseFacts facts) {
-            all.database = std::move(facts);
-            return m_store.leases();
-        })
-        .and_then([&](std::vector<ClusterLease> leases) {
-            all.leases = std::move(leases);
-            return m_store.shardCounts();
-        })
-        .and_then([&](QMap<QString, qint64> shards) {
-            all.shards = std::move(shards);
-            return m_store.jobs();
-        })
-        .map([&](std::vector<ClusterJob> jobs) {
-            all.jobs = std::move(jobs);
-            all.findings = findingsOf(all.state);
-            all.health = healthOf(all.state, all.findings);
-            if (m_gate)
-                addWriteFailure(all, m_gate->writes.state());
-            return std::move(all);
-        });
+    all.state = TRY(m_store.state());
+    all.state = TRY(withoutRetiredNodes(std::move(all.state), m_store));
+    all.state = TRY(withSettingsToCompare(std::move(all.state), m_store));
+    all.findings = findingsOf(all.state);
+    all.health = healthOf(all.state, all.findings);
+    if (m_gate)
+        addWriteFailure(all, m_gate->writes.state());
+    return all;
+}
+
+Result<ClusterOverview> NodesService::overview()
+{
+    ClusterOverview all = TRY(health());
+    all.database = TRY(m_store.database());
+    all.leases = TRY(m_store.leases());
+    all.shards = TRY(m_store.shardCounts());
+    all.jobs = TRY(m_store.jobs());
+    return all;
 }
 
 Result<NodeConfig> NodesService::config(const QString &nodeId)

@@ -38,6 +38,8 @@ public:
     /// @p gate is that of this node, and may be null.
     explicit NodesService(NodesStore &store, const DatabaseGate *gate = nullptr) : m_store(store), m_gate(gate) {}
 
+    /// Only the state, the health and the warnings.
+    [[nodiscard]] Result<ClusterOverview> health();
     [[nodiscard]] Result<ClusterOverview> overview();
     /// Fails with NotFound for an unknown node, or for one that has published nothing.
     [[nodiscard]] Result<NodeConfig> config(const QString &nodeId);
