@@ -73,7 +73,7 @@ async function captureDashboard(browser) {
 
 async function captureChecks(browser) {
   const page = await openPage(browser, '/admin/cluster', { viewport: { width: 1280, height: 900 } })
-  await page.getByText('Would it survive?').waitFor()
+  await page.getByText('Show good checks').waitFor()
   await capture(page, 'cluster')
 }
 

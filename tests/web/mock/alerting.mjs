@@ -234,6 +234,15 @@ export const ALERTING_ROUTES = [
   ['GET', 'api/alerting/delivery-status', deliveryStatus],
   [
     'GET',
+    'api/alerting/ha-status',
+    () => {
+      const total = { time: 1000, due: 93, once: 86, repeated: 7, possiblyRepeated: 0, late: 0, undelivered: 0, pending: 0 }
+      const summary = 'Of 93, 7 went out repeatedly.'
+      return { body: { from: 1000, to: 2000, step: 1000, level: 'warning', summary, gaps: [], total, steps: [], events: [], nodes: [] } }
+    },
+  ],
+  [
+    'GET',
     'api/alerting/groups',
     ({ state }) => ({
       body: {

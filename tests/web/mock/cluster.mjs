@@ -86,10 +86,19 @@ const events = ({ state, query }) => {
   return { body: { events: all.slice(0, Number(query.get('limit') ?? 100)) } }
 }
 
-function checks({ state }) {
-  const standbys = { id: 'standbys', title: 'Standbys', state: 'bad', evidence: 'No standby is connected.', advice: 'Set up a standby.' }
-  const group = { ...standbys, id: 'database', checks: [{ ...standbys, handled: state.cluster.handled }] }
-  return { body: { state: 'bad', summary: 'Checks: 1 bad.', groups: [group], expectedNodes: 0, undelivered: [] } }
+function problems({ state }) {
+  const { findings, handled, contactPoint } = state.cluster
+  const standbys = { id: 'standbys', check: 'Standbys', level: handled ? 'handled' : 'warning', text: 'No standby is connected.', advice: 'Set up a standby.', handled }
+  const nobody = contactPoint ? [] : [{ id: 'nobody-told', level: 'advice', text: 'Nobody would be told.' }]
+  const warnings = findings.map(({ id, level, text, advice, nodes, ago }) => ({ id, level: level === 'red' ? 'critical' : 'warning', text, advice, nodes, since: Date.now() - ago }))
+  const good = [{ id: 'backup', check: 'Last backup', level: 'good', text: 'The last backup is an hour old.', notifies: false }]
+  const all = [...warnings, standbys, ...nobody].map((one) => ({ ...one, notifies: false }))
+  return { body: { level: all[0].level, summary: 'Some problems need attention.', problems: all, good, expectedNodes: 0, undelivered: [] } }
+}
+
+function chooseContactPoint({ state, body }) {
+  state.cluster.contactPoint = body.name
+  return { body: { message: 'Contact point updated' } }
 }
 
 function markHandled({ state, me }) {
@@ -98,7 +107,9 @@ function markHandled({ state, me }) {
 }
 
 export const CLUSTER_ROUTES = [
-  ['GET', 'api/cluster/checks', forServerAdmins(checks)],
+  ['GET', 'api/cluster/problems', forServerAdmins(problems)],
+  ['GET', 'api/cluster/contact-point', forServerAdmins(() => ({ body: { name: '', choices: ['on-call'] } }))],
+  ['PUT', 'api/cluster/contact-point', forServerAdmins(chooseContactPoint)],
   ['PUT', 'api/cluster/checks/:id/handled', forServerAdmins(markHandled)],
   ['GET', 'api/cluster', forServerAdmins(clusterBody)],
   ['GET', 'api/cluster/events', forServerAdmins(events)],

@@ -18,13 +18,13 @@ const row = (page, name) => page.getByRole('table', { name: 'Nodes' }).getByRole
 const asked = (what) => set.mock.state.seen.filter((one) => one === what).length
 
 describe('what it says', () => {
-  it('begins with the health as a sentence, then nodes, findings with advice, jobs and events', async () => {
+  it('begins with the health as a sentence, then problems with advice, nodes, jobs and events', async () => {
     const { page, context, errors } = await cluster()
     assert.match(await page.locator('.banner').textContent(), /^Degraded\. node-c has been gone for 2 min/)
     assert.match(await row(page, 'node-a').textContent(), /Ready.*182\.4.*41.*31\.2.*412.*17.*2.*\+2.*0\.1\.0.*13.min/)
     assert.match(await row(page, 'node-c').textContent(), /Down.*2.min/)
     assert.equal(await page.locator('.node-card').filter({ hasText: 'node-b' }).getByText('You are here').count(), 1)
-    assert.match(await page.locator('.findings li').first().textContent(), /another secret_key.*Give it the secret_key.*\[secret_key\] · node-c · for 3.h/)
+    assert.match(await page.locator('.findings li').first().textContent(), /another secret_key.*Give it the secret_key.*Critical · node-c · for 3.h/)
     assert.match(await page.getByRole('row').filter({ hasText: 'provisioning' }).textContent(), /expected an object.*Failed/)
     await appears(page, 'node-b took 10 leases of node-c')
     await page.waitForSelector('.cluster-chart canvas')
@@ -48,14 +48,25 @@ describe('what it says', () => {
 })
 
 describe('what can be done', () => {
-  it('opens a check to its advice, and marks it as handled elsewhere', async () => {
+  it('shows a check with its advice, and marks it as handled elsewhere', async () => {
     const { page, context } = await cluster()
-    await page.getByText('Standbys: At risk').click()
     await appears(page, 'Set up a standby.')
     assert.deepEqual(await axe(page), [])
     await picture(page, 'cluster-checks')
     await page.getByRole('button', { name: 'Mark as handled elsewhere' }).click()
     await appears(page, 'admin marked this as handled elsewhere.')
+    await context.close()
+  })
+
+  it('chooses who is notified of problems, and shows good checks on request', async () => {
+    const { page, context } = await cluster()
+    await page.getByRole('button', { name: 'Notify of problems' }).click()
+    await page.getByLabel('Contact point').selectOption('on-call')
+    await page.getByRole('button', { name: 'Save' }).click()
+    await page.getByText('Nobody would be told.').waitFor({ state: 'detached' })
+    assert.equal(set.mock.state.cluster.contactPoint, 'on-call')
+    await page.getByLabel('Show good checks').check()
+    await appears(page, 'The last backup is an hour old.')
     await context.close()
   })
 
@@ -125,7 +136,7 @@ describe('how it follows', () => {
     await page.getByRole('menuitemradio', { name: '1 s' }).click()
     set.mock.state.cluster.nodes[2].state = 'ready'
     await row(page, 'node-c').getByText('Ready').waitFor({ timeout: timeLimit(4000) })
-    assert.match(await page.locator('.banner').textContent(), /^Up\. All nodes are up/)
+    assert.match(await page.locator('.banner').textContent(), /^At risk\. All nodes are up\. Some problems need attention/)
     await page.getByRole('button', { name: 'Pause' }).click()
     await appears(page, /^paused, /)
     assert.equal(await page.locator('.topology .g.ok').count(), 0)

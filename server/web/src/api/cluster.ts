@@ -7,7 +7,6 @@ import type { Result } from './result'
 
 export type Cluster = Api.ClusterReport
 export type ClusterNode = Api.MemberReport
-export type Finding = Api.ClusterWarningReport
 export type Job = Api.JobReport
 export type ClusterEvent = Api.EventReport
 export type NodeSetting = Api.NodeSettingReport
@@ -33,7 +32,7 @@ export async function getReadiness(signal: AbortSignal): Promise<Readiness | und
 /** Newest first. */
 export async function listEvents(limit: number, signal: AbortSignal): Promise<Result<ClusterEvent[]>> {
   const answer = await request(withQuery('api/cluster/events', { limit }), Api.EventList, { signal, patient: false })
-  return answer.ok ? { ok: true, value: answer.value.events.toSorted((a, b) => b.id - a.id) } : answer
+  return answer.ok ? { ok: true, value: answer.value.events.toSorted((a, b) => b.time - a.time || b.id - a.id) } : answer
 }
 
 export const listCrashes = (signal: AbortSignal): Promise<Result<Api.CrashList>> =>

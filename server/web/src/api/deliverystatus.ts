@@ -13,3 +13,7 @@ export const getDeliveryTotals = (signal: AbortSignal): Promise<Result<DeliveryT
   get('api/alerting/delivery-status?brief=true', Api.DeliveryStatus, signal)
 export const dismissFailures = (which: NotificationDismissal): Promise<Result<{ dismissed: number }>> =>
   post('api/alerting/notifications/dismiss', which, object({ dismissed: number }))
+
+export type HaStatus = Api.HaStatus
+export const getHaStatus = (from: string, signal: AbortSignal): Promise<Result<HaStatus>> =>
+  get(`api/alerting/ha-status?from=${encodeURIComponent(from)}`, Api.HaStatus, signal)

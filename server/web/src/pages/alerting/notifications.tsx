@@ -15,6 +15,7 @@ import { Blank } from '../../ui/states'
 import { Table } from '../../ui/table'
 import { toast } from '../../ui/toast'
 import { useDebounced } from '../../ui/typing'
+import { HA_FIGURES, HaStatusCard } from './hastatus'
 import { NotificationPanel } from './notificationpanel'
 import { notificationColumns } from './notificationcolumns'
 import { usePolled } from './loading'
@@ -33,7 +34,7 @@ const NONE: DeliveryCounts = { pending: 0, overdue: 0, failed: 0 }
 const NOT_SENT_REASONS = new Set(['muted', 'inactive', 'suppressed', 'notWanted', 'failed'])
 
 /** Server-side filters. */
-type ServerFilter = { state: string; rule: string; receiver: string; query: string }
+type ServerFilter = { state: string; rule: string; receiver: string; from: string; to: string; query: string }
 
 /** Joins the polled newest page with the older rows that were already loaded. */
 function joinPages(newest: NotificationPage | undefined, older: LoggedNotification[]): LoggedNotification[] {
@@ -43,10 +44,10 @@ function joinPages(newest: NotificationPage | undefined, older: LoggedNotificati
   return [...newest.notifications, ...older.filter((one) => one.decidedAt <= last.decidedAt && !known.has(one.nkey))]
 }
 
-/** The server's totals for the filter. There are no totals per rule. */
+/** The server's totals for the filter. There are no totals per rule or period. */
 function countsOf(filter: ServerFilter): DeliveryCounts | undefined {
   const totals = deliveryTotals.value
-  if (!totals || filter.rule) return undefined
+  if (!totals || filter.rule || filter.from) return undefined
   return filter.receiver ? (totals.receivers.find((one) => one.name === filter.receiver) ?? NONE) : totals
 }
 
@@ -55,7 +56,15 @@ export function Notifications({ onReady }: SubpageProps): JSX.Element {
   const { query } = place.value
   const [text, setText] = useState('')
   const search = useDebounced(text.trim())
-  const filter = { state: query.get('state') ?? '', rule: query.get('rule') ?? '', receiver: query.get('receiver') ?? '', query: search }
+  const inUrl = (name: string): string => query.get(name) ?? ''
+  const filter = {
+    state: inUrl('state'),
+    rule: inUrl('rule'),
+    receiver: inUrl('receiver'),
+    from: inUrl('from'),
+    to: inUrl('to'),
+    query: search,
+  }
   const nkey = query.get('message') ?? undefined
   const [changes, setChanges] = useState(0)
   const onChanged = (): void => {
@@ -64,6 +73,7 @@ export function Notifications({ onReady }: SubpageProps): JSX.Element {
   }
   return (
     <MasterDetail detail={nkey !== undefined && <NotificationPanel key={nkey} nkey={nkey} onChanged={onChanged} />}>
+      {may('alert.notifications:read') && <HaStatusCard />}
       <ActiveFilters filter={filter} />
       <Toolbar filter={filter} text={text} onText={setText} onChanged={onChanged} />
       <NotificationLog key={JSON.stringify(filter)} {...{ filter, nkey, changes, onReady }} onClear={() => setText('')} />
@@ -74,10 +84,12 @@ export function Notifications({ onReady }: SubpageProps): JSX.Element {
 
 /** Shows the URL filters that the toolbar has no control for. */
 function ActiveFilters({ filter }: { filter: ServerFilter }): JSX.Element | null {
+  const figure = HA_FIGURES[filter.state]
   const descriptions = [
     filter.rule && t('alerting.onlyOfRule'),
     filter.receiver && t('alerting.onlyOfPoint', filter.receiver),
-    !STATES.includes(filter.state) && t('alerting.onlyResult', notificationResult({ state: filter.state }).word),
+    !STATES.includes(filter.state) && t('alerting.onlyResult', figure ? t(figure) : notificationResult({ state: filter.state }).word),
+    filter.from && t('haStatus.onlyPeriod'),
   ].filter(Boolean)
   return descriptions.length === 0 ? null : (
     <p class="soft">

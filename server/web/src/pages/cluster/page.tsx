@@ -2,6 +2,7 @@ import type { ComponentType, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { getCluster, getReadiness, isUnwritable, type Cluster } from '../../api/cluster'
 import { away } from '../../api/connection'
+import { getProblems, type ProblemList } from '../../api/problems'
 import { ok } from '../../api/result'
 import { Page } from '../../app/page'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
@@ -17,13 +18,12 @@ import { useLive, type Live } from '../../ui/uselive'
 import { NotPermitted } from '../notpermitted'
 import { Crashes } from './crashes'
 import { Events } from './events'
-import { Findings } from './findings'
 import { Jobs } from './jobs'
 import { NodesTable } from './nodestable'
+import { Problems } from './problems'
 import { databaseState, isDatabaseError, isOverdue, markStale } from './status'
-import { Survival } from './survival'
 import { Topology } from './topology'
-import { databaseNow, health } from './words'
+import { databaseNow, headline } from './words'
 import chevron from 'icon:chevron-down'
 import pause from 'icon:pause'
 import play from 'icon:play'
@@ -81,8 +81,8 @@ function Age({ at, live, isCurrent }: { at: number; live: boolean; isCurrent: bo
 type KnownProps = { report: Cluster; data: Live<Cluster>; isCurrent: boolean; live: boolean }
 
 /** The health as a sentence, or why it is unknown. An outage is left to the banner above all pages. */
-function Health({ report, data, isCurrent, live }: KnownProps): JSX.Element | null {
-  if (isCurrent) return <Banner {...health(report.health)}>{report.sentence.text}</Banner>
+function Health({ report, data, isCurrent, live, problems }: KnownProps & { problems: ProblemList | undefined }): JSX.Element | null {
+  if (isCurrent) return <Banner {...headline(report.health, problems?.level)}>{report.sentence.text} {problems?.summary}</Banner>
   if (away.value) return null
   if (!live) return <Banner state="unknown" word={t('cluster.pausedWord')}>{t('cluster.paused')}</Banner>
   return (
@@ -97,20 +97,21 @@ function Known(props: KnownProps): JSX.Element {
   const hasHeartbeats = isCurrent && !isUnwritable(report)
   const isFailing = live && (data.error !== undefined || isUnwritable(report))
   const { value: readiness } = useLive(async (signal) => ok(isFailing ? await getReadiness(signal) : undefined), isFailing ? READINESS_MS : 0)
+  const problems = useLive(getProblems, isCurrent ? USUAL_S * 1000 : 0, report.sentence.text)
+  const hasProblems = isCurrent && !problems.error
   const cluster = hasHeartbeats ? report : markStale(report, readiness)
   const clock = databaseNow(cluster, data.at, now.value)
   return (
     <>
-      <Health {...props} />
+      <Health {...props} problems={hasProblems ? problems.value : undefined} />
       <Topology cluster={cluster} clock={clock} database={databaseState(hasHeartbeats, isCurrent || isDatabaseError(data.error), readiness)} />
+      <Problems list={problems.value} clock={clock} isCurrent={hasProblems} onChanged={problems.again} />
       <NodesTable cluster={cluster} clock={clock} isCurrent={hasHeartbeats} onChanged={data.again} />
-      <Survival isCurrent={hasHeartbeats} />
-      <div class={`cluster-three${isCurrent ? '' : ' outdated'}`}>
-        <Findings findings={cluster.findings} clock={clock} isCurrent={isCurrent} />
+      <Crashes />
+      <div class={`cluster-two${isCurrent ? '' : ' outdated'}`}>
         <Jobs jobs={cluster.jobs} clock={clock} onChanged={data.again} />
         <Events />
       </div>
-      <Crashes />
       <LaterHistory />
     </>
   )

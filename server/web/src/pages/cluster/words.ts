@@ -1,5 +1,6 @@
 // What states of the cluster are called, and their shape.
 import type { Cluster, ClusterNode } from '../../api/cluster'
+import type { ProblemList } from '../../api/problems'
 import type { State } from '../../ui/glyph'
 import { msg, t, type PlainId } from '../../ui/i18n'
 
@@ -19,6 +20,12 @@ const HEALTH: Record<Cluster['health'], { state: State; word: PlainId }> = {
 }
 
 export const health = (of: Cluster['health']): { state: State; word: string } => ({ state: HEALTH[of].state, word: t(HEALTH[of].word) })
+
+/** Green needs both ready nodes and a current list without problems. */
+export function headline(of: Cluster['health'], level: ProblemList['level'] | undefined): { state: State; word: string } {
+  if (of !== 'ok' || level === 'good') return health(of)
+  return level === 'warning' || level === 'critical' ? { state: 'warning', word: t('cluster.healthAtRisk') } : { state: 'unknown', word: t(HEALTH.ok.word) }
+}
 
 const DATABASES: Record<string, string> = { postgres: 'PostgreSQL', postgresql: 'PostgreSQL', mysql: 'MySQL', mariadb: 'MariaDB', sqlite: 'SQLite', sqlite3: 'SQLite' }
 export const databaseName = (kind: string): string => DATABASES[kind.toLowerCase()] ?? kind
