@@ -20,6 +20,7 @@
 #include "pages/live/livepage.h"
 #include "pages/maintenance/maintenancepage.h"
 #include "pages/nodes/nodespage.h"
+#include "pages/overview/hastatuspage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/reports/reportspage.h"
 #include "pages/settings/settingspage.h"
@@ -59,6 +60,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/contact-points"_s, {u"/api/alertmanager/grafana/config/api/v1/alerts"_s}, createPage<ContactPointsPage>},
         {u"alerting/policies"_s, {u"/api/alertmanager/grafana/config/api/v1/alerts"_s}, createPage<PoliciesPage>},
         {u"alerting/ha"_s, {u"/api/alerting/notifications"_s}, createPage<HaPage>},
+        {u"alerting/status"_s, {u"/api/alerting/ha-status"_s}, createPage<HaStatusPage>},
         {u"authentication"_s, {u"/api/admin/sign-in"_s}, createPage<AuthenticationPage>},
         {u"licence"_s, {u"/api/licensing/token"_s}, createPage<LicencePage>},
         {u"live"_s, {u"/api/cluster/live"_s}, createPage<LivePage>},

@@ -3636,27 +3636,11 @@
         <extracomment>%1, %2: numbers of nodes</extracomment>
         <translation>%1 in Betrieb, %2 ausgefallen</translation>
     </message>
-    <message id="cluster.findings">
-        <source>Warnings</source>
-        <oldsource>Findings</oldsource>
-        <translation>Warnungen</translation>
-    </message>
-    <message id="cluster.noFindings">
-        <source>No warnings about the cluster.</source>
-        <oldsource>Nothing is wrong with the set-up of the cluster.</oldsource>
-        <translation>Keine Warnungen zum Cluster.</translation>
-    </message>
     <message id="cluster.severe">
         <source>Critical: </source>
         <oldsource>Severe: </oldsource>
         <extracomment>spoken before a finding</extracomment>
         <translation>Kritisch: </translation>
-    </message>
-    <message id="cluster.mild">
-        <source>Warning: </source>
-        <oldsource>Mild: </oldsource>
-        <extracomment>spoken before a finding</extracomment>
-        <translation>Warnung: </translation>
     </message>
     <message id="cluster.sinceFor">
         <source>for %1</source>
@@ -12559,17 +12543,9 @@
         <source>Waits (%1 in total)</source>
         <translation>Wartezeiten (insgesamt %1)</translation>
     </message>
-    <message id="survival.title">
-        <source>Would it survive?</source>
-        <translation>Übersteht der Cluster einen Ausfall?</translation>
-    </message>
     <message id="survival.good">
         <source>Good</source>
         <translation>In Ordnung</translation>
-    </message>
-    <message id="survival.bad">
-        <source>At risk</source>
-        <translation>Gefährdet</translation>
     </message>
     <message id="survival.handled">
         <source>Handled elsewhere</source>
@@ -14966,6 +14942,118 @@
         <source>Year, month, day</source>
         <translation>Jahr, Monat, Tag</translation>
     </message>
+    <message id="haStatus.title">
+        <source>Alert HA status</source>
+        <translation>HA-Status der Alarmierung</translation>
+    </message>
+    <message id="haStatus.period">
+        <source>Period</source>
+        <translation>Periode</translation>
+    </message>
+    <message id="haStatus.hour">
+        <source>Last hour</source>
+        <translation>Letzte Stunde</translation>
+    </message>
+    <message id="haStatus.day">
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message id="haStatus.week">
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message id="haStatus.due">
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message id="haStatus.once">
+        <source>Once and on time</source>
+        <translation>Einmal, pünktlich</translation>
+    </message>
+    <message id="haStatus.repeated">
+        <source>Repeated</source>
+        <translation>Wiederholt</translation>
+    </message>
+    <message id="haStatus.possiblyRepeated">
+        <source>Possibly repeated</source>
+        <translation>Evtl. wiederholt</translation>
+    </message>
+    <message id="haStatus.late">
+        <source>Late</source>
+        <translation>Verspätet</translation>
+    </message>
+    <message id="haStatus.undelivered">
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message id="haStatus.pending">
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message id="haStatus.onlyPeriod">
+        <source>Only one period is shown.</source>
+        <translation>Es wird nur ein Zeitraum angezeigt.</translation>
+    </message>
+    <message id="cluster.healthAtRisk">
+        <source>At risk.</source>
+        <translation>Gefährdet.</translation>
+    </message>
+    <message id="problems.title">
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message id="problems.critical">
+        <source>Critical</source>
+        <translation>Kritisch</translation>
+    </message>
+    <message id="problems.atRisk">
+        <source>At risk</source>
+        <translation>Gefährdet</translation>
+    </message>
+    <message id="problems.advice">
+        <source>Advice</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message id="problems.none">
+        <source>No problem is known.</source>
+        <translation>Es ist kein Problem bekannt.</translation>
+    </message>
+    <message id="problems.outdated">
+        <source>This list is not current.</source>
+        <translation>Diese Liste ist nicht aktuell.</translation>
+    </message>
+    <message id="problems.showGood">
+        <source>Show good checks</source>
+        <translation>Bestandene Prüfungen zeigen</translation>
+    </message>
+    <message id="problems.notify">
+        <source>Notify of problems</source>
+        <translation>Über Probleme benachrichtigen</translation>
+    </message>
+    <message id="problems.contactPoint">
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message id="problems.nobody">
+        <source>Nobody</source>
+        <translation>Niemand</translation>
+    </message>
+    <message id="problems.notifiedNow">
+        <source>The contact point %1 of %2 is notified of problems that endanger availability or delivery.</source>
+        <translation>Der Kontaktpunkt %1 von %2 wird über Probleme benachrichtigt, die Verfügbarkeit oder Zustellung gefährden.</translation>
+    </message>
+    <message id="problems.nobodyNow">
+        <source>Nobody is notified of problems that endanger availability or delivery.</source>
+        <translation>Niemand wird über Probleme benachrichtigt, die Verfügbarkeit oder Zustellung gefährden.</translation>
+    </message>
+    <message id="problems.contactPointHelp">
+        <source>These are the contact points of your current organisation.</source>
+        <translation>Dies sind die Kontaktpunkte Ihrer aktuellen Organisation.</translation>
+    </message>
+    <message id="problems.provisioned">
+        <source>A provisioning file makes this choice, so change it there.</source>
+        <translation>Eine Provisioning-Datei legt dies fest. Ändern Sie es dort.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15341,10 +15429,6 @@
         <translation>Einladung senden</translation>
     </message>
     <message>
-        <source>There is no team “%1”. Add it first.</source>
-        <translation>Es gibt kein Team „%1“. Legen Sie es zuerst an.</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid e-mail address.</source>
         <translation>„%1“ ist keine gültige E-Mail-Adresse.</translation>
     </message>
@@ -15447,6 +15531,10 @@
     <message>
         <source>Enter a password of at least %1 characters.</source>
         <translation>Geben Sie ein Passwort mit mindestens %1 Zeichen ein.</translation>
+    </message>
+    <message>
+        <source>There is no team “%1”.</source>
+        <translation>Es gibt kein Team „%1“.</translation>
     </message>
 </context>
 <context>
@@ -16770,10 +16858,6 @@
         <translation>Ereignis</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
         <source>Down for %1</source>
         <translation>Ausgefallen seit %1</translation>
     </message>
@@ -16840,10 +16924,6 @@
     <message>
         <source>Drained, safe to stop</source>
         <translation>Entlastet, kann beendet werden</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
     </message>
     <message>
         <source>The node reports that it is ready, but the console is not connected.</source>
@@ -17036,10 +17116,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>&amp;Pausieren</translation>
     </message>
     <message>
-        <source>&amp;Inspector</source>
-        <translation>&amp;Inspektor</translation>
-    </message>
-    <message>
         <source>&amp;Jobs</source>
         <translation>&amp;Jobs</translation>
     </message>
@@ -17096,10 +17172,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Ausgewählte Zeilen kopieren</translation>
     </message>
     <message>
-        <source>Inspect the row</source>
-        <translation>Zeile im Inspektor zeigen</translation>
-    </message>
-    <message>
         <source>Create a &amp;support bundle…</source>
         <translation>&amp;Support-Paket erstellen…</translation>
     </message>
@@ -17150,6 +17222,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>&amp;Keyboard shortcuts</source>
         <translation>&amp;Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>&amp;Handbuch</translation>
+    </message>
+    <message>
+        <source>&amp;About</source>
+        <translation>&amp;Info</translation>
     </message>
 </context>
 <context>
@@ -17752,6 +17832,29 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>This cannot be shown until the database is back.</source>
         <translation>Dies lässt sich erst anzeigen, wenn die Datenbank wieder verfügbar ist.</translation>
+    </message>
+</context>
+<context>
+    <name>Help</name>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>The manual is not installed. It belongs at %1.</source>
+        <translation>Das Handbuch ist nicht installiert. Es gehört nach %1.</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Metrics Dashboard Console %1 runs on Qt %2. It is free software under the GNU General Public License, and has no warranty.</source>
+        <translation>Metrics Dashboard Console %1 läuft mit Qt %2. Sie ist freie Software unter der GNU General Public License, ohne Gewährleistung.</translation>
+    </message>
+    <message>
+        <source>About</source>
+        <translation>Info</translation>
     </message>
 </context>
 <context>
@@ -18754,6 +18857,13 @@ Browser: %3</translation>
     <message>
         <source>Name of the tree</source>
         <translation>Name des Baums</translation>
+    </message>
+</context>
+<context>
+    <name>PrintableReport</name>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>Gespeichert in %1.</translation>
     </message>
 </context>
 <context>
@@ -27859,16 +27969,6 @@ Browser: %3</translation>
         <translation>Passwörter funktionieren trotz [auth] %1 weiter, weil keine andere Anmeldemethode nutzbar ist.</translation>
     </message>
     <message>
-        <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
-        <comment>cluster.connectionsHigh</comment>
-        <translation>%1 von %2 Verbindungen des Datenbankservers sind belegt. Ein weiterer Knoten kann daher möglicherweise nicht starten.</translation>
-    </message>
-    <message>
-        <source>Raise the database&apos;s max_connections, or lower [server] worker_threads.</source>
-        <comment>cluster.connectionsHighAdvice</comment>
-        <translation>Erhöhen Sie max_connections der Datenbank oder verringern Sie [server] worker_threads.</translation>
-    </message>
-    <message>
         <source>Grafana&apos;s database %1 has not been imported.</source>
         <comment>cluster.grafanaNotImported</comment>
         <translation>Die Grafana-Datenbank %1 wurde nicht importiert.</translation>
@@ -27977,11 +28077,6 @@ Browser: %3</translation>
         <source>the receiver has asked for a pause (Retry-After)</source>
         <comment>notifications.paused</comment>
         <translation>der Empfänger hat eine Pause verlangt (Retry-After)</translation>
-    </message>
-    <message>
-        <source>It may be a duplicate, because the database had lost commits.</source>
-        <comment>notifications.possibleDuplicateAfterLoss</comment>
-        <translation>Sie ist möglicherweise ein Duplikat, weil die Datenbank Commits verloren hatte.</translation>
     </message>
     <message>
         <source>restored from the node&apos;s journal after the database lost commits</source>
@@ -29282,11 +29377,6 @@ Browser: %3</translation>
         <source>Outage mode is off on %1.</source>
         <comment>checks.outageModeOff</comment>
         <translation>Der Notbetrieb ist auf %1 ausgeschaltet.</translation>
-    </message>
-    <message>
-        <source>Each node has a current copy of the database and reaches the others.</source>
-        <comment>checks.outageReady</comment>
-        <translation>Jeder Knoten hat eine aktuelle Kopie der Datenbank und erreicht die anderen.</translation>
     </message>
     <message>
         <source>Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications.</source>
@@ -31614,11 +31704,6 @@ Browser: %3</translation>
         <translation>dieser Schlüssel hat keinen Wert, weil auf seinen Doppelpunkt kein Leerzeichen folgt</translation>
     </message>
     <message>
-        <source>No node evaluates alert rules, because [alerting] execute_alerts is false.</source>
-        <comment>cluster.evaluationOff</comment>
-        <translation>Kein Knoten wertet Alarmregeln aus, weil [alerting] execute_alerts auf false steht.</translation>
-    </message>
-    <message>
         <source>Remove that setting on at least one node, and restart that node.</source>
         <comment>cluster.evaluationOffAdvice</comment>
         <translation>Entfernen Sie diese Einstellung auf mindestens einem Knoten, und starten Sie ihn neu.</translation>
@@ -31692,11 +31777,6 @@ Browser: %3</translation>
         <source>Refusal &quot;%1&quot; not found: it may have ended</source>
         <comment>crashes.refusalNotFound</comment>
         <translation>Sperre „%1“ nicht gefunden: Sie ist möglicherweise abgelaufen</translation>
-    </message>
-    <message>
-        <source>Work that has crashed a node is refused: %1. Refusals in total: %2.</source>
-        <comment>crashes.refused</comment>
-        <translation>Ein Vorgang, der einen Knoten zum Absturz gebracht hat, ist gesperrt: %1. Sperren insgesamt: %2.</translation>
     </message>
     <message>
         <source>Nodes crashed %1 times in the last hour, most recently %2 with %3. %4</source>
@@ -32274,11 +32354,6 @@ Browser: %3</translation>
         <translation>Ein Replikat fällt aus.</translation>
     </message>
     <message>
-        <source>Rules: %1.</source>
-        <comment>chain.rules</comment>
-        <translation>Regeln: %1.</translation>
-    </message>
-    <message>
         <source>Rules that cannot query %1: %2.</source>
         <comment>chain.rulesFail</comment>
         <translation>Regeln, die %1 nicht abfragen können: %2.</translation>
@@ -32307,11 +32382,6 @@ Browser: %3</translation>
         <source>Your failover tool promotes a standby. The nodes do not, and treat the database as down until then.</source>
         <comment>chain.standbyPromoted</comment>
         <translation>Ihr Failover-Werkzeug stuft einen Standby hoch. Die Knoten tun das nicht; bis dahin gilt die Datenbank als ausgefallen.</translation>
-    </message>
-    <message>
-        <source>Undelivered: %1.</source>
-        <comment>chain.undelivered</comment>
-        <translation>Nicht zugestellt: %1.</translation>
     </message>
     <message>
         <source>lost is &quot;%1&quot;, expected the id of a part</source>
@@ -33282,6 +33352,186 @@ Browser: %3</translation>
         <source>Not confirmed lately with the current settings.</source>
         <comment>chain.unconfirmed</comment>
         <translation>Mit den aktuellen Einstellungen in letzter Zeit nicht bestätigt.</translation>
+    </message>
+    <message>
+        <source>{actor} chose who is notified of the cluster&apos;s problems</source>
+        <comment>auditAction.choseClusterContactPoint</comment>
+        <translation>{actor} hat festgelegt, wer über Probleme des Clusters benachrichtigt wird</translation>
+    </message>
+    <message>
+        <source>One rule queries it.</source>
+        <comment>chain.oneRule</comment>
+        <translation>Eine Regel fragt sie ab.</translation>
+    </message>
+    <message>
+        <source>One notification is undelivered.</source>
+        <comment>chain.oneUndelivered</comment>
+        <translation>Eine Benachrichtigung ist nicht zugestellt.</translation>
+    </message>
+    <message>
+        <source>%1 rules query it.</source>
+        <comment>chain.rules</comment>
+        <translation>%1 Regeln fragen sie ab.</translation>
+    </message>
+    <message>
+        <source>%1 notifications are undelivered.</source>
+        <comment>chain.undelivered</comment>
+        <translation>%1 Benachrichtigungen sind nicht zugestellt.</translation>
+    </message>
+    <message>
+        <source>Each running node has a current copy of the database and reaches the others that run.</source>
+        <comment>checks.outageReady</comment>
+        <translation>Jeder laufende Knoten hat eine aktuelle Kopie der Datenbank und erreicht die anderen laufenden Knoten.</translation>
+    </message>
+    <message>
+        <source>No node evaluates alert rules, because %1 is false.</source>
+        <comment>cluster.evaluationOff</comment>
+        <translation>Kein Knoten wertet Alarmregeln aus, weil %1 false ist.</translation>
+    </message>
+    <message>
+        <source>Work that has crashed a node is refused: %1.</source>
+        <comment>crashes.refused</comment>
+        <translation>Arbeit, die einen Knoten zum Absturz gebracht hat, wird abgelehnt: %1.</translation>
+    </message>
+    <message>
+        <source>%1 notifications were due, and each was sent once and on time.</source>
+        <comment>haStatus.allOnce</comment>
+        <translation>%1 Benachrichtigungen waren fällig, und jede wurde einmal und pünktlich gesendet.</translation>
+    </message>
+    <message>
+        <source>Notifications from before %1 have been deleted.</source>
+        <comment>haStatus.beforeRetention</comment>
+        <translation>Benachrichtigungen von vor %1 wurden gelöscht.</translation>
+    </message>
+    <message>
+        <source>from is &quot;%1&quot;, expected a time after 1970 and before to</source>
+        <comment>haStatus.emptyPeriod</comment>
+        <translation>from ist &quot;%1&quot;, erwartet wird eine Zeit nach 1970 und vor to</translation>
+    </message>
+    <message>
+        <source>The database lost commits before %1. A notification from then may be missing, and have been repeated.</source>
+        <comment>haStatus.lostCommits</comment>
+        <translation>Die Datenbank hat vor %1 Commits verloren. Eine Benachrichtigung aus dieser Zeit kann fehlen und wiederholt worden sein.</translation>
+    </message>
+    <message>
+        <source>A node stopped in the outage that ended at %1. Its last attempts are missing until it returns.</source>
+        <comment>haStatus.lostInOutage</comment>
+        <translation>Ein Knoten hielt während des Ausfalls an, der um %1 endete. Seine letzten Versuche fehlen, bis er zurückkehrt.</translation>
+    </message>
+    <message>
+        <source>Of the notifications that were due (%1), %2 went out once and on time, %3 repeatedly, %4 possibly repeatedly and %5 late, with %6 failed and %7 still waiting.</source>
+        <comment>haStatus.mixed</comment>
+        <translation>Von den fälligen Benachrichtigungen (%1) gingen %2 einmal und pünktlich hinaus, %3 wiederholt, %4 möglicherweise wiederholt und %5 verspätet, bei %6 fehlgeschlagenen und %7 noch wartenden.</translation>
+    </message>
+    <message>
+        <source>No notification was due in this period.</source>
+        <comment>haStatus.noneDue</comment>
+        <translation>In diesem Zeitraum war keine Benachrichtigung fällig.</translation>
+    </message>
+    <message>
+        <source>One notification was due, and it was sent once and on time.</source>
+        <comment>haStatus.oneOnce</comment>
+        <translation>Eine Benachrichtigung war fällig, und sie wurde einmal und pünktlich gesendet.</translation>
+    </message>
+    <message>
+        <source>Some alert groups are overdue, and have no notification yet.</source>
+        <comment>haStatus.overdueGroups</comment>
+        <translation>Einige Alarmgruppen sind überfällig und haben noch keine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>The database was restored at %1. Notifications between the backup and then are missing, and may have been repeated.</source>
+        <comment>haStatus.restored</comment>
+        <translation>Die Datenbank wurde um %1 wiederhergestellt. Benachrichtigungen zwischen der Sicherung und diesem Zeitpunkt fehlen und können wiederholt worden sein.</translation>
+    </message>
+    <message>
+        <source>The organisation is in shadow mode, so it sends nothing.</source>
+        <comment>haStatus.shadowMode</comment>
+        <translation>Die Organisation ist im Schattenmodus und sendet daher nichts.</translation>
+    </message>
+    <message>
+        <source>It may have arrived before a newer notification replaced it.</source>
+        <comment>notifications.replacedInFlight</comment>
+        <translation>Sie kann angekommen sein, bevor eine neuere Benachrichtigung sie ersetzt hat.</translation>
+    </message>
+    <message>
+        <source>Another node, which did not know of this one, sent the same notification.</source>
+        <comment>notifications.sentByTwoNodes</comment>
+        <translation>Ein anderer Knoten, der von dieser nichts wusste, hat dieselbe Benachrichtigung gesendet.</translation>
+    </message>
+    <message>
+        <source>Choose a contact point for them.</source>
+        <comment>problems.chooseContactPoint</comment>
+        <translation>Wählen Sie einen Kontaktpunkt dafür.</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s contact point</source>
+        <comment>problems.clusterContactPoint</comment>
+        <translation>der Kontaktpunkt des Clusters</translation>
+    </message>
+    <message>
+        <source>Nobody would be told of the cluster&apos;s own problems.</source>
+        <comment>problems.noContactPoint</comment>
+        <translation>Niemand würde von Problemen des Clusters selbst erfahren.</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly, and has started again.</source>
+        <comment>problems.nodeFailed</comment>
+        <translation>%1 wurde unerwartet beendet und ist wieder gestartet.</translation>
+    </message>
+    <message>
+        <source>Read its crash report, or else the log of its machine.</source>
+        <comment>problems.nodeFailedAdvice</comment>
+        <translation>Lesen Sie seinen Absturzbericht oder sonst das Protokoll seines Rechners.</translation>
+    </message>
+    <message>
+        <source>One problem needs attention.</source>
+        <comment>problems.one</comment>
+        <translation>Ein Problem erfordert Aufmerksamkeit.</translation>
+    </message>
+    <message>
+        <source>The result of one check is unknown.</source>
+        <comment>problems.oneUnknown</comment>
+        <translation>Das Ergebnis einer Prüfung ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 problems need attention.</source>
+        <comment>problems.several</comment>
+        <translation>%1 Probleme erfordern Aufmerksamkeit.</translation>
+    </message>
+    <message>
+        <source>The results of %1 checks are unknown.</source>
+        <comment>problems.severalUnknown</comment>
+        <translation>Die Ergebnisse von %1 Prüfungen sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>name is &quot;%1&quot;, expected a contact point of your current organisation, or &quot;&quot; for nobody</source>
+        <comment>problems.unknownContactPoint</comment>
+        <translation>name ist &quot;%1&quot;, erwartet wird ein Kontaktpunkt Ihrer aktuellen Organisation oder &quot;&quot; für niemanden</translation>
+    </message>
+    <message>
+        <source>The contact point for the cluster&apos;s own problems, %1, is missing or cannot send.</source>
+        <comment>problems.uselessContactPoint</comment>
+        <translation>Der Kontaktpunkt für Probleme des Clusters, %1, fehlt oder kann nicht senden.</translation>
+    </message>
+    <message>
+        <source>an earlier entry already names the cluster&apos;s contact point</source>
+        <comment>provisioning.secondClusterReceiver</comment>
+        <translation>ein früherer Eintrag nennt bereits den Kontaktpunkt des Clusters</translation>
+    </message>
+    <message>
+        <source>Firing rules, whose alerts will be resolved</source>
+        <comment>references.firingRules</comment>
+        <translation>Ausgelöste Regeln, deren Alarme aufgehoben werden</translation>
+    </message>
+    <message>
+        <source>The node may stop evaluating alert rules after the change of %1.</source>
+        <comment>restart.alertingChanges</comment>
+        <translation>Nach der Änderung von %1 wertet der Knoten möglicherweise keine Alarmregeln mehr aus.</translation>
+    </message>
+    <message>
+        <source>%1 is notified of the cluster&apos;s own problems: a server administrator must choose another first</source>
+        <comment>routing.usedByCluster</comment>
+        <translation>%1 wird über Probleme des Clusters benachrichtigt: Ein Server-Administrator muss zuerst einen anderen wählen</translation>
     </message>
 </context>
 <context>
@@ -34937,6 +35187,10 @@ Browser: %3</translation>
         <source>No changes are recorded.</source>
         <translation>Keine Änderungen erfasst.</translation>
     </message>
+    <message>
+        <source>Accounts</source>
+        <translation>Konten</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AcknowledgeForm</name>
@@ -35021,6 +35275,14 @@ Browser: %3</translation>
     <message>
         <source>%1 of %2 instances are listed.</source>
         <translation>%1 von %2 Instanzen sind aufgeführt.</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3.</source>
+        <translation>%1 hat Version %2 um %3 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
     </message>
 </context>
 <context>
@@ -35757,31 +36019,8 @@ Browser: %3</translation>
         <translation>Details kopieren</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>This is a production cluster. Type %1 to confirm.</source>
-        <translation>Dies ist ein Produktionscluster. Geben Sie zur Bestätigung %1 ein.</translation>
-    </message>
-    <message>
-        <source>Name to confirm</source>
-        <translation>Name zur Bestätigung</translation>
-    </message>
-    <message>
         <source>Cancelled.</source>
         <translation>Abgebrochen.</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::BannerLine</name>
-    <message>
-        <source>Hide the others</source>
-        <translation>Weitere ausblenden</translation>
-    </message>
-    <message>
-        <source>Other messages: %1</source>
-        <translation>Weitere Meldungen: %1</translation>
     </message>
 </context>
 <context>
@@ -35854,8 +36093,8 @@ Browser: %3</translation>
         <translation>Dies betrifft Ihr eigenes Konto. Sie können dadurch den Zugriff verlieren.</translation>
     </message>
     <message>
-        <source>The table lists all of them.</source>
-        <translation>Die Tabelle führt alle auf.</translation>
+        <source>… and %L1 more</source>
+        <translation>… und %L1 weitere</translation>
     </message>
 </context>
 <context>
@@ -37456,6 +37695,10 @@ Browser: %3</translation>
         <source>Other objects still use what you are deleting:</source>
         <translation>Andere Objekte verwenden noch, was Sie löschen:</translation>
     </message>
+    <message>
+        <source>These rules are firing, so their alerts will be resolved: %1.</source>
+        <translation>Diese Regeln sind ausgelöst, ihre Alarme werden also aufgehoben: %1.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DetailPane</name>
@@ -37914,9 +38157,112 @@ Browser: %3</translation>
         <source>Log</source>
         <translation>Protokoll</translation>
     </message>
+</context>
+<context>
+    <name>mdash::console::HaStatusPage</name>
     <message>
-        <source>High availability</source>
-        <translation>Hochverfügbarkeit</translation>
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message>
+        <source>Once and on time</source>
+        <translation>Einmal, pünktlich</translation>
+    </message>
+    <message>
+        <source>Repeated</source>
+        <translation>Wiederholt</translation>
+    </message>
+    <message>
+        <source>Possibly repeated</source>
+        <translation>Evtl. wiederholt</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>Verspätet</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Notifications from %1 to %2</source>
+        <translation>Benachrichtigungen von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>HA status</source>
+        <translation>HA-Status</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Notifications over time</source>
+        <translation>Benachrichtigungen im Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Nodes that evaluate and send</source>
+        <translation>Knoten, die auswerten und senden</translation>
+    </message>
+    <message>
+        <source>Only a server administrator sees the nodes.</source>
+        <translation>Nur Server-Administratoren sehen die Knoten.</translation>
+    </message>
+    <message>
+        <source>Node losses, failovers and outages</source>
+        <translation>Knotenverluste, Failover und Ausfälle</translation>
+    </message>
+    <message>
+        <source>No node loss, failover or outage is shown for this period.</source>
+        <translation>Für diesen Zeitraum wird kein Knotenverlust, Failover oder Ausfall angezeigt.</translation>
+    </message>
+    <message>
+        <source>The graph marks losses of nodes in red, and events of the database in blue.</source>
+        <translation>Das Diagramm markiert Knotenverluste rot und Ereignisse der Datenbank blau.</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>Als PDF speichern…</translation>
+    </message>
+    <message>
+        <source>Save the alert HA status</source>
+        <translation>HA-Status der Alarmierung speichern</translation>
+    </message>
+    <message>
+        <source>Alert HA status</source>
+        <translation>HA-Status der Alarmierung</translation>
+    </message>
+    <message>
+        <source>No data was received.</source>
+        <translation>Es wurden keine Daten empfangen.</translation>
+    </message>
+    <message>
+        <source>Save the alert HA status to %1</source>
+        <translation>HA-Status der Alarmierung in %1 speichern</translation>
     </message>
 </context>
 <context>
@@ -38126,21 +38472,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::Inspector</name>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspektor</translation>
-    </message>
-    <message>
-        <source>Copy all</source>
-        <translation>Alles kopieren</translation>
-    </message>
-    <message>
-        <source>Select a row to see all its fields.</source>
-        <translation>Wählen Sie eine Zeile, um alle ihre Felder zu sehen.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::InstancesPage</name>
     <message>
         <source>Rule</source>
@@ -38279,10 +38610,6 @@ Browser: %3</translation>
     <message>
         <source>Why the job failed</source>
         <translation>Warum der Job fehlgeschlagen ist</translation>
-    </message>
-    <message>
-        <source>Close message</source>
-        <translation>Meldung schließen</translation>
     </message>
     <message>
         <source>Failed: %1.</source>
@@ -38481,8 +38808,8 @@ Browser: %3</translation>
         <translation>Dies wird die nächste Lizenz. Sie wird verwendet, sobald sie gültig und die aktuelle abgelaufen ist.</translation>
     </message>
     <message>
-        <source>The licence is installed on all nodes.</source>
-        <translation>Die Lizenz ist auf allen Knoten installiert.</translation>
+        <source>The licence is stored. The page shows when each node has accepted it.</source>
+        <translation>Die Lizenz ist gespeichert. Die Seite zeigt, wann jeder Knoten sie angenommen hat.</translation>
     </message>
 </context>
 <context>
@@ -38740,10 +39067,6 @@ Browser: %3</translation>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard Console</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>Ausblenden</translation>
     </message>
     <message>
         <source>This window is read-only because of its profile or the --readonly option.</source>
@@ -39366,16 +39689,16 @@ Browser: %3</translation>
         <translation>Ausstehend</translation>
     </message>
     <message>
-        <source>Show all contact points</source>
-        <translation>Alle Kontaktpunkte anzeigen</translation>
-    </message>
-    <message>
         <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
         <translation>Diese Liste stammt aus den Journalen der Knoten, die kurz vor dem Ausfall beginnen. Frühere Benachrichtigungen und die Summen benötigen die Datenbank.</translation>
     </message>
     <message>
         <source>This list lacks the notifications of outage mode until the database has stored them.</source>
         <translation>In dieser Liste fehlen die Benachrichtigungen des Notbetriebs, bis die Datenbank sie gespeichert hat.</translation>
+    </message>
+    <message>
+        <source>Remove this filter</source>
+        <translation>Diesen Filter entfernen</translation>
     </message>
 </context>
 <context>
@@ -39661,10 +39984,6 @@ Browser: %3</translation>
         <translation>Hier erscheinen Ereignisse des Clusters.</translation>
     </message>
     <message>
-        <source>Cluster warnings</source>
-        <translation>Warnungen zum Cluster</translation>
-    </message>
-    <message>
         <source>Reported by %1 on %2.</source>
         <translation>Gemeldet von %1 am %2.</translation>
     </message>
@@ -39673,16 +39992,12 @@ Browser: %3</translation>
         <translation>Es wurden keine Daten empfangen.</translation>
     </message>
     <message>
-        <source>Undelivered notifications: %L1.</source>
-        <translation>Nicht zugestellte Benachrichtigungen: %L1.</translation>
+        <source>The alert HA status is unknown: %1</source>
+        <translation>Der HA-Status der Alarmierung ist unbekannt: %1</translation>
     </message>
     <message>
-        <source>Show crash reports</source>
-        <translation>Absturzberichte anzeigen</translation>
-    </message>
-    <message>
-        <source>Saved to %1.</source>
-        <translation>Gespeichert in %1.</translation>
+        <source>At risk.</source>
+        <translation>Gefährdet.</translation>
     </message>
 </context>
 <context>
@@ -39804,24 +40119,8 @@ Browser: %3</translation>
         <translation>Nicht angewendete Änderungen</translation>
     </message>
     <message>
-        <source>Changes applied: %1.</source>
-        <translation>Angewendete Änderungen: %1.</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Nichts wurde geändert.</translation>
-    </message>
-    <message>
-        <source>Not applied yet…</source>
-        <translation>Noch nicht angewendet…</translation>
-    </message>
-    <message>
-        <source>Changes left: %1.</source>
-        <translation>Verbleibende Änderungen: %1.</translation>
-    </message>
-    <message>
-        <source>Changes failed: %1.</source>
-        <translation>Fehlgeschlagene Änderungen: %1.</translation>
     </message>
     <message>
         <source>Cancelled.</source>
@@ -39838,6 +40137,38 @@ Browser: %3</translation>
     <message>
         <source>They take effect only when you apply them.</source>
         <translation>Sie wirken erst nach dem Anwenden.</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>%L1 changes were applied.</source>
+        <translation>%L1 Änderungen wurden angewendet.</translation>
+    </message>
+    <message>
+        <source>One change was applied.</source>
+        <translation>Eine Änderung wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Wird angewendet…</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are done.</source>
+        <translation>%L1 von %L2 Änderungen sind erledigt.</translation>
+    </message>
+    <message>
+        <source>%L1 changes failed.</source>
+        <translation>%L1 Änderungen sind fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>One change failed.</source>
+        <translation>Eine Änderung ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>“%1” was applied to %2.</source>
+        <translation>„%1“ wurde auf %2 angewendet.</translation>
     </message>
 </context>
 <context>
@@ -40097,6 +40428,141 @@ Browser: %3</translation>
     <message>
         <source>Refresh</source>
         <translation>Aktualisieren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ProblemsCard</name>
+    <message>
+        <source>Critical</source>
+        <translation>Kritisch</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Gefährdet</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere</source>
+        <translation>Anderweitig abgedeckt</translation>
+    </message>
+    <message>
+        <source>Good</source>
+        <translation>In Ordnung</translation>
+    </message>
+    <message>
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 hat dies als anderweitig abgedeckt markiert. %2</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betrifft</translation>
+    </message>
+    <message>
+        <source>Finding</source>
+        <translation>Befund</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>Show good checks</source>
+        <translation>Bestandene Prüfungen zeigen</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
+    </message>
+    <message>
+        <source>Set number</source>
+        <translation>Anzahl festlegen</translation>
+    </message>
+    <message>
+        <source>Set the expected number of nodes</source>
+        <translation>Erwartete Anzahl der Knoten festlegen</translation>
+    </message>
+    <message>
+        <source>Retire stopped nodes</source>
+        <translation>Gestoppte Knoten stilllegen</translation>
+    </message>
+    <message>
+        <source>Mark as handled elsewhere</source>
+        <translation>Als anderweitig abgedeckt markieren</translation>
+    </message>
+    <message>
+        <source>Show crash reports</source>
+        <translation>Absturzberichte anzeigen</translation>
+    </message>
+    <message>
+        <source>Notify of problems…</source>
+        <translation>Über Probleme benachrichtigen…</translation>
+    </message>
+    <message>
+        <source>Notify of problems</source>
+        <translation>Über Probleme benachrichtigen</translation>
+    </message>
+    <message>
+        <source>Where it is handled (optional)</source>
+        <translation>Wo es abgedeckt ist (optional)</translation>
+    </message>
+    <message>
+        <source>Expected nodes</source>
+        <translation>Erwartete Knoten</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>Check here again</source>
+        <translation>Wieder hier prüfen</translation>
+    </message>
+    <message>
+        <source>Nobody is notified of problems that endanger availability or delivery.</source>
+        <translation>Niemand wird über Probleme benachrichtigt, die Verfügbarkeit oder Zustellung gefährden.</translation>
+    </message>
+    <message>
+        <source>The contact point %1 of %2 is notified of problems that endanger availability or delivery.</source>
+        <translation>Der Kontaktpunkt %1 von %2 wird über Probleme benachrichtigt, die Verfügbarkeit oder Zustellung gefährden.</translation>
+    </message>
+    <message>
+        <source>A provisioning file makes this choice, so change it there.</source>
+        <translation>Eine Provisioning-Datei legt dies fest. Ändern Sie es dort.</translation>
+    </message>
+    <message>
+        <source>Choose a contact point of your current organisation.</source>
+        <translation>Wählen Sie einen Kontaktpunkt Ihrer aktuellen Organisation.</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>Niemand</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -40393,6 +40859,32 @@ Browser: %3</translation>
     <message>
         <source>This type of data source cannot be queried.</source>
         <translation>Dieser Datenquellentyp kann nicht abgefragt werden.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Question</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Name to confirm</source>
+        <translation>Name zur Bestätigung</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>Bestätigen</translation>
+    </message>
+    <message>
+        <source>This is a production cluster. Type %1 to confirm.</source>
+        <translation>Dies ist ein Produktionscluster. Geben Sie zur Bestätigung %1 ein.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Receipt</name>
+    <message>
+        <source>Close message</source>
+        <translation>Meldung schließen</translation>
     </message>
 </context>
 <context>
@@ -40825,10 +41317,6 @@ Browser: %3</translation>
         <translation>Beheben Sie zuerst das Problem auf %1.</translation>
     </message>
     <message>
-        <source>Begin the restart of %1</source>
-        <translation>Neustart von %1 beginnen</translation>
-    </message>
-    <message>
         <source>Restart %1?</source>
         <translation>%1 neu starten?</translation>
     </message>
@@ -40851,6 +41339,14 @@ Browser: %3</translation>
     <message>
         <source>Restart anyway</source>
         <translation>Trotzdem neu starten</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>Request the restart of %1</source>
+        <translation>Neustart von %1 anfordern</translation>
     </message>
 </context>
 <context>
@@ -41816,77 +42312,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::SurvivalCard</name>
-    <message>
-        <source>Good</source>
-        <translation>In Ordnung</translation>
-    </message>
-    <message>
-        <source>At risk</source>
-        <translation>Gefährdet</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Handled elsewhere</source>
-        <translation>Anderweitig abgedeckt</translation>
-    </message>
-    <message>
-        <source>Check</source>
-        <translation>Prüfung</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Befund</translation>
-    </message>
-    <message>
-        <source>Would it survive?</source>
-        <translation>Übersteht der Cluster einen Ausfall?</translation>
-    </message>
-    <message>
-        <source>Set number</source>
-        <translation>Anzahl festlegen</translation>
-    </message>
-    <message>
-        <source>Set the expected number of nodes</source>
-        <translation>Erwartete Anzahl der Knoten festlegen</translation>
-    </message>
-    <message>
-        <source>Retire stopped nodes</source>
-        <translation>Gestoppte Knoten stilllegen</translation>
-    </message>
-    <message>
-        <source>Mark as handled elsewhere</source>
-        <translation>Als anderweitig abgedeckt markieren</translation>
-    </message>
-    <message>
-        <source>Where it is handled (optional)</source>
-        <translation>Wo es abgedeckt ist (optional)</translation>
-    </message>
-    <message>
-        <source>Expected nodes</source>
-        <translation>Erwartete Knoten</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>automatisch</translation>
-    </message>
-    <message>
-        <source>%1 marked this as handled elsewhere. %2</source>
-        <translation>%1 hat dies als anderweitig abgedeckt markiert. %2</translation>
-    </message>
-    <message>
-        <source>Check here again</source>
-        <translation>Wieder hier prüfen</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::TailView</name>
     <message>
         <source>Pause</source>
@@ -42101,6 +42526,10 @@ Browser: %3</translation>
         <source>Permanently delete %1</source>
         <translation>%1 endgültig löschen</translation>
     </message>
+    <message>
+        <source>%L1 more</source>
+        <translation>%L1 weitere</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -42281,6 +42710,14 @@ Browser: %3</translation>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>The file names teams that do not exist:</source>
+        <translation>Die Datei nennt Teams, die es nicht gibt:</translation>
+    </message>
+    <message>
+        <source>Create the teams</source>
+        <translation>Teams anlegen</translation>
     </message>
 </context>
 <context>
@@ -42799,6 +43236,10 @@ Browser: %3</translation>
     <message>
         <source>With a token, only the console enforces this, and the reason is not recorded.</source>
         <translation>Mit einem Token setzt nur die Konsole dies durch, und der Grund wird nicht erfasst.</translation>
+    </message>
+    <message>
+        <source>Enable write access</source>
+        <translation>Schreibzugriff aktivieren</translation>
     </message>
 </context>
 <context>

@@ -3615,27 +3615,11 @@
         <extracomment>%1, %2: numbers of nodes</extracomment>
         <translation>%1 个在线，%2 个宕机</translation>
     </message>
-    <message id="cluster.findings">
-        <source>Warnings</source>
-        <oldsource>Findings</oldsource>
-        <translation>警告</translation>
-    </message>
-    <message id="cluster.noFindings">
-        <source>No warnings about the cluster.</source>
-        <oldsource>Nothing is wrong with the set-up of the cluster.</oldsource>
-        <translation>没有集群警告。</translation>
-    </message>
     <message id="cluster.severe">
         <source>Critical: </source>
         <oldsource>Severe: </oldsource>
         <extracomment>spoken before a finding</extracomment>
         <translation>严重：</translation>
-    </message>
-    <message id="cluster.mild">
-        <source>Warning: </source>
-        <oldsource>Mild: </oldsource>
-        <extracomment>spoken before a finding</extracomment>
-        <translation>警告：</translation>
     </message>
     <message id="cluster.sinceFor">
         <source>for %1</source>
@@ -12498,17 +12482,9 @@
         <source>Waits (%1 in total)</source>
         <translation>等待（共 %1）</translation>
     </message>
-    <message id="survival.title">
-        <source>Would it survive?</source>
-        <translation>集群能否经受故障？</translation>
-    </message>
     <message id="survival.good">
         <source>Good</source>
         <translation>正常</translation>
-    </message>
-    <message id="survival.bad">
-        <source>At risk</source>
-        <translation>有风险</translation>
     </message>
     <message id="survival.handled">
         <source>Handled elsewhere</source>
@@ -14898,6 +14874,118 @@
         <source>Year, month, day</source>
         <translation>年、月、日</translation>
     </message>
+    <message id="haStatus.title">
+        <source>Alert HA status</source>
+        <translation>告警高可用状态</translation>
+    </message>
+    <message id="haStatus.period">
+        <source>Period</source>
+        <translation>周期</translation>
+    </message>
+    <message id="haStatus.hour">
+        <source>Last hour</source>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message id="haStatus.day">
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message id="haStatus.week">
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message id="haStatus.due">
+        <source>Due</source>
+        <translation>应发送</translation>
+    </message>
+    <message id="haStatus.once">
+        <source>Once and on time</source>
+        <translation>按时发送一次</translation>
+    </message>
+    <message id="haStatus.repeated">
+        <source>Repeated</source>
+        <translation>已重复</translation>
+    </message>
+    <message id="haStatus.possiblyRepeated">
+        <source>Possibly repeated</source>
+        <translation>可能重复</translation>
+    </message>
+    <message id="haStatus.late">
+        <source>Late</source>
+        <translation>延迟</translation>
+    </message>
+    <message id="haStatus.undelivered">
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message id="haStatus.pending">
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message id="haStatus.onlyPeriod">
+        <source>Only one period is shown.</source>
+        <translation>仅显示一个时间段。</translation>
+    </message>
+    <message id="cluster.healthAtRisk">
+        <source>At risk.</source>
+        <translation>存在风险。</translation>
+    </message>
+    <message id="problems.title">
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message id="problems.critical">
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message id="problems.atRisk">
+        <source>At risk</source>
+        <translation>有风险</translation>
+    </message>
+    <message id="problems.advice">
+        <source>Advice</source>
+        <translation>建议</translation>
+    </message>
+    <message id="problems.none">
+        <source>No problem is known.</source>
+        <translation>没有已知问题。</translation>
+    </message>
+    <message id="problems.outdated">
+        <source>This list is not current.</source>
+        <translation>此列表不是最新的。</translation>
+    </message>
+    <message id="problems.showGood">
+        <source>Show good checks</source>
+        <translation>显示正常的检查</translation>
+    </message>
+    <message id="problems.notify">
+        <source>Notify of problems</source>
+        <translation>问题通知</translation>
+    </message>
+    <message id="problems.contactPoint">
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message id="problems.nobody">
+        <source>Nobody</source>
+        <translation>无人</translation>
+    </message>
+    <message id="problems.notifiedNow">
+        <source>The contact point %1 of %2 is notified of problems that endanger availability or delivery.</source>
+        <translation>危及可用性或通知送达的问题会通知 %2 的联络点 %1。</translation>
+    </message>
+    <message id="problems.nobodyNow">
+        <source>Nobody is notified of problems that endanger availability or delivery.</source>
+        <translation>危及可用性或通知送达的问题不会通知任何人。</translation>
+    </message>
+    <message id="problems.contactPointHelp">
+        <source>These are the contact points of your current organisation.</source>
+        <translation>这些是您当前组织的联络点。</translation>
+    </message>
+    <message id="problems.provisioned">
+        <source>A provisioning file makes this choice, so change it there.</source>
+        <translation>此选择由预配文件决定，请在该文件中修改。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -15273,10 +15361,6 @@
         <translation>发送邀请</translation>
     </message>
     <message>
-        <source>There is no team “%1”. Add it first.</source>
-        <translation>团队“%1”不存在，请先添加。</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid e-mail address.</source>
         <translation>“%1”不是有效的电子邮件地址。</translation>
     </message>
@@ -15379,6 +15463,10 @@
     <message>
         <source>Enter a password of at least %1 characters.</source>
         <translation>请输入至少 %1 个字符的密码。</translation>
+    </message>
+    <message>
+        <source>There is no team “%1”.</source>
+        <translation>没有名为“%1”的团队。</translation>
     </message>
 </context>
 <context>
@@ -16702,10 +16790,6 @@
         <translation>事件</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>处理建议</translation>
-    </message>
-    <message>
         <source>Down for %1</source>
         <translation>已宕机 %1</translation>
     </message>
@@ -16772,10 +16856,6 @@
     <message>
         <source>Drained, safe to stop</source>
         <translation>已排空，可安全停止</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>警告</translation>
     </message>
     <message>
         <source>The node reports that it is ready, but the console is not connected.</source>
@@ -16968,10 +17048,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <translation>暂停(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Inspector</source>
-        <translation>检查器(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Jobs</source>
         <translation>任务(&amp;J)</translation>
     </message>
@@ -17028,10 +17104,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <translation>复制所选行</translation>
     </message>
     <message>
-        <source>Inspect the row</source>
-        <translation>检查该行</translation>
-    </message>
-    <message>
         <source>Create a &amp;support bundle…</source>
         <translation>创建支持包(&amp;S)…</translation>
     </message>
@@ -17082,6 +17154,14 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>&amp;Keyboard shortcuts</source>
         <translation>快捷键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;About</source>
+        <translation>关于(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -17684,6 +17764,29 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>This cannot be shown until the database is back.</source>
         <translation>数据库恢复之前无法显示此内容。</translation>
+    </message>
+</context>
+<context>
+    <name>Help</name>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>The manual is not installed. It belongs at %1.</source>
+        <translation>未安装手册。它应位于 %1。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Metrics Dashboard Console %1 runs on Qt %2. It is free software under the GNU General Public License, and has no warranty.</source>
+        <translation>Metrics Dashboard Console %1 基于 Qt %2 运行。它是遵循 GNU 通用公共许可证的自由软件，不提供任何担保。</translation>
+    </message>
+    <message>
+        <source>About</source>
+        <translation>关于</translation>
     </message>
 </context>
 <context>
@@ -18686,6 +18789,13 @@ IP 地址：%2
     <message>
         <source>Name of the tree</source>
         <translation>策略树名称</translation>
+    </message>
+</context>
+<context>
+    <name>PrintableReport</name>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>已保存到 %1。</translation>
     </message>
 </context>
 <context>
@@ -27791,16 +27901,6 @@ IP 地址：%2
         <translation>由于没有其他可用的登录方式，即使设置了 [auth] %1，密码仍然有效。</translation>
     </message>
     <message>
-        <source>%1 of the database server&apos;s %2 connections are in use, so another node may fail to start.</source>
-        <comment>cluster.connectionsHigh</comment>
-        <translation>数据库服务器的 %2 个连接中已使用 %1 个，新节点可能无法启动。</translation>
-    </message>
-    <message>
-        <source>Raise the database&apos;s max_connections, or lower [server] worker_threads.</source>
-        <comment>cluster.connectionsHighAdvice</comment>
-        <translation>请提高数据库的 max_connections，或降低 [server] worker_threads。</translation>
-    </message>
-    <message>
         <source>Grafana&apos;s database %1 has not been imported.</source>
         <comment>cluster.grafanaNotImported</comment>
         <translation>Grafana 数据库 %1 尚未导入。</translation>
@@ -27909,11 +28009,6 @@ IP 地址：%2
         <source>the receiver has asked for a pause (Retry-After)</source>
         <comment>notifications.paused</comment>
         <translation>接收方要求暂停（Retry-After）</translation>
-    </message>
-    <message>
-        <source>It may be a duplicate, because the database had lost commits.</source>
-        <comment>notifications.possibleDuplicateAfterLoss</comment>
-        <translation>由于数据库丢失了已提交的事务，该通知可能重复。</translation>
     </message>
     <message>
         <source>restored from the node&apos;s journal after the database lost commits</source>
@@ -29214,11 +29309,6 @@ IP 地址：%2
         <source>Outage mode is off on %1.</source>
         <comment>checks.outageModeOff</comment>
         <translation>%1 上的应急模式已关闭。</translation>
-    </message>
-    <message>
-        <source>Each node has a current copy of the database and reaches the others.</source>
-        <comment>checks.outageReady</comment>
-        <translation>每个节点都有最新的数据库副本，并能连接其他节点。</translation>
     </message>
     <message>
         <source>Allow connections between the nodes, and check [server] advertise_url. Otherwise an outage ends dashboards and duplicates notifications.</source>
@@ -31546,11 +31636,6 @@ IP 地址：%2
         <translation>此键没有值，因为冒号后面缺少空格</translation>
     </message>
     <message>
-        <source>No node evaluates alert rules, because [alerting] execute_alerts is false.</source>
-        <comment>cluster.evaluationOff</comment>
-        <translation>没有节点在评估告警规则，因为 [alerting] execute_alerts 为 false。</translation>
-    </message>
-    <message>
         <source>Remove that setting on at least one node, and restart that node.</source>
         <comment>cluster.evaluationOffAdvice</comment>
         <translation>请在至少一个节点上移除该设置，并重启该节点。</translation>
@@ -31624,11 +31709,6 @@ IP 地址：%2
         <source>Refusal &quot;%1&quot; not found: it may have ended</source>
         <comment>crashes.refusalNotFound</comment>
         <translation>未找到拒绝“%1”：它可能已结束</translation>
-    </message>
-    <message>
-        <source>Work that has crashed a node is refused: %1. Refusals in total: %2.</source>
-        <comment>crashes.refused</comment>
-        <translation>曾导致节点崩溃的工作已被拒绝：%1。拒绝总数：%2。</translation>
     </message>
     <message>
         <source>Nodes crashed %1 times in the last hour, most recently %2 with %3. %4</source>
@@ -32206,11 +32286,6 @@ IP 地址：%2
         <translation>有副本故障。</translation>
     </message>
     <message>
-        <source>Rules: %1.</source>
-        <comment>chain.rules</comment>
-        <translation>规则：%1。</translation>
-    </message>
-    <message>
         <source>Rules that cannot query %1: %2.</source>
         <comment>chain.rulesFail</comment>
         <translation>无法查询 %1 的规则：%2。</translation>
@@ -32239,11 +32314,6 @@ IP 地址：%2
         <source>Your failover tool promotes a standby. The nodes do not, and treat the database as down until then.</source>
         <comment>chain.standbyPromoted</comment>
         <translation>您的故障转移工具会提升一个备库。节点不会这样做，在此之前会把数据库视为宕机。</translation>
-    </message>
-    <message>
-        <source>Undelivered: %1.</source>
-        <comment>chain.undelivered</comment>
-        <translation>未送达：%1。</translation>
     </message>
     <message>
         <source>lost is &quot;%1&quot;, expected the id of a part</source>
@@ -33214,6 +33284,186 @@ IP 地址：%2
         <source>Not confirmed lately with the current settings.</source>
         <comment>chain.unconfirmed</comment>
         <translation>近期未在当前设置下得到确认。</translation>
+    </message>
+    <message>
+        <source>{actor} chose who is notified of the cluster&apos;s problems</source>
+        <comment>auditAction.choseClusterContactPoint</comment>
+        <translation>{actor} 选择了集群问题的通知对象</translation>
+    </message>
+    <message>
+        <source>One rule queries it.</source>
+        <comment>chain.oneRule</comment>
+        <translation>有一条规则查询它。</translation>
+    </message>
+    <message>
+        <source>One notification is undelivered.</source>
+        <comment>chain.oneUndelivered</comment>
+        <translation>有一条通知未送达。</translation>
+    </message>
+    <message>
+        <source>%1 rules query it.</source>
+        <comment>chain.rules</comment>
+        <translation>有 %1 条规则查询它。</translation>
+    </message>
+    <message>
+        <source>%1 notifications are undelivered.</source>
+        <comment>chain.undelivered</comment>
+        <translation>有 %1 条通知未送达。</translation>
+    </message>
+    <message>
+        <source>Each running node has a current copy of the database and reaches the others that run.</source>
+        <comment>checks.outageReady</comment>
+        <translation>每个运行中的节点都有数据库的最新副本，并能连接其他运行中的节点。</translation>
+    </message>
+    <message>
+        <source>No node evaluates alert rules, because %1 is false.</source>
+        <comment>cluster.evaluationOff</comment>
+        <translation>由于 %1 为 false，没有节点评估告警规则。</translation>
+    </message>
+    <message>
+        <source>Work that has crashed a node is refused: %1.</source>
+        <comment>crashes.refused</comment>
+        <translation>曾导致节点崩溃的工作已被拒绝：%1。</translation>
+    </message>
+    <message>
+        <source>%1 notifications were due, and each was sent once and on time.</source>
+        <comment>haStatus.allOnce</comment>
+        <translation>应发送 %1 条通知，每条都按时发送了一次。</translation>
+    </message>
+    <message>
+        <source>Notifications from before %1 have been deleted.</source>
+        <comment>haStatus.beforeRetention</comment>
+        <translation>%1 之前的通知已被删除。</translation>
+    </message>
+    <message>
+        <source>from is &quot;%1&quot;, expected a time after 1970 and before to</source>
+        <comment>haStatus.emptyPeriod</comment>
+        <translation>from 为 &quot;%1&quot;，应为 1970 年之后且早于 to 的时间</translation>
+    </message>
+    <message>
+        <source>The database lost commits before %1. A notification from then may be missing, and have been repeated.</source>
+        <comment>haStatus.lostCommits</comment>
+        <translation>数据库在 %1 之前丢失了提交。当时的通知可能缺失，并且可能被重复发送。</translation>
+    </message>
+    <message>
+        <source>A node stopped in the outage that ended at %1. Its last attempts are missing until it returns.</source>
+        <comment>haStatus.lostInOutage</comment>
+        <translation>有节点在 %1 结束的故障期间停止。在它恢复之前，其最后的发送尝试没有记录。</translation>
+    </message>
+    <message>
+        <source>Of the notifications that were due (%1), %2 went out once and on time, %3 repeatedly, %4 possibly repeatedly and %5 late, with %6 failed and %7 still waiting.</source>
+        <comment>haStatus.mixed</comment>
+        <translation>在应发送的 %1 条通知中，%2 条按时发送了一次，%3 条重复，%4 条可能重复，%5 条延迟，%6 条失败，%7 条仍在等待。</translation>
+    </message>
+    <message>
+        <source>No notification was due in this period.</source>
+        <comment>haStatus.noneDue</comment>
+        <translation>此时间段内没有应发送的通知。</translation>
+    </message>
+    <message>
+        <source>One notification was due, and it was sent once and on time.</source>
+        <comment>haStatus.oneOnce</comment>
+        <translation>应发送一条通知，已按时发送了一次。</translation>
+    </message>
+    <message>
+        <source>Some alert groups are overdue, and have no notification yet.</source>
+        <comment>haStatus.overdueGroups</comment>
+        <translation>部分告警组已逾期，尚未生成通知。</translation>
+    </message>
+    <message>
+        <source>The database was restored at %1. Notifications between the backup and then are missing, and may have been repeated.</source>
+        <comment>haStatus.restored</comment>
+        <translation>数据库于 %1 恢复。从备份到恢复之间的通知没有记录，并且可能被重复发送。</translation>
+    </message>
+    <message>
+        <source>The organisation is in shadow mode, so it sends nothing.</source>
+        <comment>haStatus.shadowMode</comment>
+        <translation>该组织处于影子模式，因此不发送任何通知。</translation>
+    </message>
+    <message>
+        <source>It may have arrived before a newer notification replaced it.</source>
+        <comment>notifications.replacedInFlight</comment>
+        <translation>它可能在被较新的通知取代之前已经送达。</translation>
+    </message>
+    <message>
+        <source>Another node, which did not know of this one, sent the same notification.</source>
+        <comment>notifications.sentByTwoNodes</comment>
+        <translation>另一个不知道此通知的节点发送了相同的通知。</translation>
+    </message>
+    <message>
+        <source>Choose a contact point for them.</source>
+        <comment>problems.chooseContactPoint</comment>
+        <translation>请为此选择一个联络点。</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s contact point</source>
+        <comment>problems.clusterContactPoint</comment>
+        <translation>集群的联络点</translation>
+    </message>
+    <message>
+        <source>Nobody would be told of the cluster&apos;s own problems.</source>
+        <comment>problems.noContactPoint</comment>
+        <translation>集群自身的问题不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly, and has started again.</source>
+        <comment>problems.nodeFailed</comment>
+        <translation>%1 意外停止，现已重新启动。</translation>
+    </message>
+    <message>
+        <source>Read its crash report, or else the log of its machine.</source>
+        <comment>problems.nodeFailedAdvice</comment>
+        <translation>请查看其崩溃报告，若没有则查看其所在机器的日志。</translation>
+    </message>
+    <message>
+        <source>One problem needs attention.</source>
+        <comment>problems.one</comment>
+        <translation>有一个问题需要处理。</translation>
+    </message>
+    <message>
+        <source>The result of one check is unknown.</source>
+        <comment>problems.oneUnknown</comment>
+        <translation>有一项检查的结果未知。</translation>
+    </message>
+    <message>
+        <source>%1 problems need attention.</source>
+        <comment>problems.several</comment>
+        <translation>有 %1 个问题需要处理。</translation>
+    </message>
+    <message>
+        <source>The results of %1 checks are unknown.</source>
+        <comment>problems.severalUnknown</comment>
+        <translation>有 %1 项检查的结果未知。</translation>
+    </message>
+    <message>
+        <source>name is &quot;%1&quot;, expected a contact point of your current organisation, or &quot;&quot; for nobody</source>
+        <comment>problems.unknownContactPoint</comment>
+        <translation>name 为 &quot;%1&quot;，应为您当前组织的联络点，或表示无人的 &quot;&quot;</translation>
+    </message>
+    <message>
+        <source>The contact point for the cluster&apos;s own problems, %1, is missing or cannot send.</source>
+        <comment>problems.uselessContactPoint</comment>
+        <translation>用于集群自身问题的联络点 %1 不存在或无法发送。</translation>
+    </message>
+    <message>
+        <source>an earlier entry already names the cluster&apos;s contact point</source>
+        <comment>provisioning.secondClusterReceiver</comment>
+        <translation>前面的条目已指定集群的联络点</translation>
+    </message>
+    <message>
+        <source>Firing rules, whose alerts will be resolved</source>
+        <comment>references.firingRules</comment>
+        <translation>正在触发的规则，其告警将被解除</translation>
+    </message>
+    <message>
+        <source>The node may stop evaluating alert rules after the change of %1.</source>
+        <comment>restart.alertingChanges</comment>
+        <translation>更改 %1 后，该节点可能不再评估告警规则。</translation>
+    </message>
+    <message>
+        <source>%1 is notified of the cluster&apos;s own problems: a server administrator must choose another first</source>
+        <comment>routing.usedByCluster</comment>
+        <translation>%1 用于接收集群自身问题的通知：服务器管理员必须先选择另一个</translation>
     </message>
 </context>
 <context>
@@ -34869,6 +35119,10 @@ IP 地址：%2
         <source>No changes are recorded.</source>
         <translation>没有更改记录。</translation>
     </message>
+    <message>
+        <source>Accounts</source>
+        <translation>账户</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AcknowledgeForm</name>
@@ -34953,6 +35207,14 @@ IP 地址：%2
     <message>
         <source>%1 of %2 instances are listed.</source>
         <translation>已列出 %1 个实例，共 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3.</source>
+        <translation>%1 于 %3 保存了版本 %2。</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
     </message>
 </context>
 <context>
@@ -35689,31 +35951,8 @@ IP 地址：%2
         <translation>复制详情</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>This is a production cluster. Type %1 to confirm.</source>
-        <translation>这是生产环境：输入 %1 以继续。</translation>
-    </message>
-    <message>
-        <source>Name to confirm</source>
-        <translation>用于确认的名称</translation>
-    </message>
-    <message>
         <source>Cancelled.</source>
         <translation>已取消。</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::BannerLine</name>
-    <message>
-        <source>Hide the others</source>
-        <translation>隐藏其他消息</translation>
-    </message>
-    <message>
-        <source>Other messages: %1</source>
-        <translation>其他消息：%1</translation>
     </message>
 </context>
 <context>
@@ -35786,8 +36025,8 @@ IP 地址：%2
         <translation>这会影响您自己的账户，您可能会失去访问权限。</translation>
     </message>
     <message>
-        <source>The table lists all of them.</source>
-        <translation>表格列出了全部内容。</translation>
+        <source>… and %L1 more</source>
+        <translation>…以及另外 %L1 项</translation>
     </message>
 </context>
 <context>
@@ -37388,6 +37627,10 @@ IP 地址：%2
         <source>Other objects still use what you are deleting:</source>
         <translation>其他对象仍在使用您要删除的内容：</translation>
     </message>
+    <message>
+        <source>These rules are firing, so their alerts will be resolved: %1.</source>
+        <translation>这些规则正在触发，其告警将被解除：%1。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DetailPane</name>
@@ -37846,9 +38089,112 @@ IP 地址：%2
         <source>Log</source>
         <translation>日志</translation>
     </message>
+</context>
+<context>
+    <name>mdash::console::HaStatusPage</name>
     <message>
-        <source>High availability</source>
-        <translation>高可用</translation>
+        <source>Due</source>
+        <translation>应发送</translation>
+    </message>
+    <message>
+        <source>Once and on time</source>
+        <translation>按时发送一次</translation>
+    </message>
+    <message>
+        <source>Repeated</source>
+        <translation>已重复</translation>
+    </message>
+    <message>
+        <source>Possibly repeated</source>
+        <translation>可能重复</translation>
+    </message>
+    <message>
+        <source>Late</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>Notifications from %1 to %2</source>
+        <translation>%1 至 %2 的通知</translation>
+    </message>
+    <message>
+        <source>HA status</source>
+        <translation>高可用状态</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>已发送</translation>
+    </message>
+    <message>
+        <source>Notifications over time</source>
+        <translation>通知随时间的变化</translation>
+    </message>
+    <message>
+        <source>Nodes that evaluate and send</source>
+        <translation>负责评估和发送的节点</translation>
+    </message>
+    <message>
+        <source>Only a server administrator sees the nodes.</source>
+        <translation>只有服务器管理员能看到节点。</translation>
+    </message>
+    <message>
+        <source>Node losses, failovers and outages</source>
+        <translation>节点丢失、故障转移和故障</translation>
+    </message>
+    <message>
+        <source>No node loss, failover or outage is shown for this period.</source>
+        <translation>此时间段内没有可显示的节点丢失、故障转移或故障。</translation>
+    </message>
+    <message>
+        <source>The graph marks losses of nodes in red, and events of the database in blue.</source>
+        <translation>图表用红色标记节点丢失，用蓝色标记数据库事件。</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>保存为 PDF…</translation>
+    </message>
+    <message>
+        <source>Save the alert HA status</source>
+        <translation>保存告警高可用状态</translation>
+    </message>
+    <message>
+        <source>Alert HA status</source>
+        <translation>告警高可用状态</translation>
+    </message>
+    <message>
+        <source>No data was received.</source>
+        <translation>未收到数据。</translation>
+    </message>
+    <message>
+        <source>Save the alert HA status to %1</source>
+        <translation>将告警高可用状态保存到 %1</translation>
     </message>
 </context>
 <context>
@@ -38058,21 +38404,6 @@ IP 地址：%2
     </message>
 </context>
 <context>
-    <name>mdash::console::Inspector</name>
-    <message>
-        <source>Inspector</source>
-        <translation>检查器</translation>
-    </message>
-    <message>
-        <source>Copy all</source>
-        <translation>全部复制</translation>
-    </message>
-    <message>
-        <source>Select a row to see all its fields.</source>
-        <translation>选择一行以查看其所有字段。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::InstancesPage</name>
     <message>
         <source>Rule</source>
@@ -38211,10 +38542,6 @@ IP 地址：%2
     <message>
         <source>Why the job failed</source>
         <translation>任务失败的原因</translation>
-    </message>
-    <message>
-        <source>Close message</source>
-        <translation>关闭消息</translation>
     </message>
     <message>
         <source>Failed: %1.</source>
@@ -38413,8 +38740,8 @@ IP 地址：%2
         <translation>它将成为下一个许可证，在其生效且当前许可证到期后启用。</translation>
     </message>
     <message>
-        <source>The licence is installed on all nodes.</source>
-        <translation>许可证已安装到所有节点。</translation>
+        <source>The licence is stored. The page shows when each node has accepted it.</source>
+        <translation>许可证已保存。页面会显示各节点何时接受它。</translation>
     </message>
 </context>
 <context>
@@ -38672,10 +38999,6 @@ IP 地址：%2
     <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard 控制台</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>忽略</translation>
     </message>
     <message>
         <source>This window is read-only because of its profile or the --readonly option.</source>
@@ -39298,16 +39621,16 @@ IP 地址：%2
         <translation>待发送</translation>
     </message>
     <message>
-        <source>Show all contact points</source>
-        <translation>显示所有联络点</translation>
-    </message>
-    <message>
         <source>This list comes from the nodes&apos; journals, which begin shortly before the outage. Earlier notifications and the totals need the database.</source>
         <translation>此列表来自各节点的应急日志，这些日志从故障前不久开始。更早的通知和总数需要数据库。</translation>
     </message>
     <message>
         <source>This list lacks the notifications of outage mode until the database has stored them.</source>
         <translation>在数据库存储应急模式的通知之前，此列表不包含这些通知。</translation>
+    </message>
+    <message>
+        <source>Remove this filter</source>
+        <translation>移除此筛选条件</translation>
     </message>
 </context>
 <context>
@@ -39593,10 +39916,6 @@ IP 地址：%2
         <translation>集群事件将显示在这里。</translation>
     </message>
     <message>
-        <source>Cluster warnings</source>
-        <translation>集群警告</translation>
-    </message>
-    <message>
         <source>Reported by %1 on %2.</source>
         <translation>由 %1 于 %2 报告。</translation>
     </message>
@@ -39605,16 +39924,12 @@ IP 地址：%2
         <translation>未收到数据。</translation>
     </message>
     <message>
-        <source>Undelivered notifications: %L1.</source>
-        <translation>未送达的通知：%L1。</translation>
+        <source>The alert HA status is unknown: %1</source>
+        <translation>告警高可用状态未知：%1</translation>
     </message>
     <message>
-        <source>Show crash reports</source>
-        <translation>显示崩溃报告</translation>
-    </message>
-    <message>
-        <source>Saved to %1.</source>
-        <translation>已保存到 %1。</translation>
+        <source>At risk.</source>
+        <translation>存在风险。</translation>
     </message>
 </context>
 <context>
@@ -39736,24 +40051,8 @@ IP 地址：%2
         <translation>未应用的更改</translation>
     </message>
     <message>
-        <source>Changes applied: %1.</source>
-        <translation>已应用的更改：%1。</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>未做任何更改。</translation>
-    </message>
-    <message>
-        <source>Not applied yet…</source>
-        <translation>尚未应用…</translation>
-    </message>
-    <message>
-        <source>Changes left: %1.</source>
-        <translation>剩余更改：%1。</translation>
-    </message>
-    <message>
-        <source>Changes failed: %1.</source>
-        <translation>失败的更改：%1。</translation>
     </message>
     <message>
         <source>Cancelled.</source>
@@ -39770,6 +40069,38 @@ IP 地址：%2
     <message>
         <source>They take effect only when you apply them.</source>
         <translation>应用后才会生效。</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>%L1 changes were applied.</source>
+        <translation>已应用 %L1 项更改。</translation>
+    </message>
+    <message>
+        <source>One change was applied.</source>
+        <translation>已应用一项更改。</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>正在应用…</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are done.</source>
+        <translation>已完成 %L1 项更改，共 %L2 项。</translation>
+    </message>
+    <message>
+        <source>%L1 changes failed.</source>
+        <translation>%L1 项更改失败。</translation>
+    </message>
+    <message>
+        <source>One change failed.</source>
+        <translation>一项更改失败。</translation>
+    </message>
+    <message>
+        <source>“%1” was applied to %2.</source>
+        <translation>已对 %2 应用“%1”。</translation>
     </message>
 </context>
 <context>
@@ -40029,6 +40360,141 @@ IP 地址：%2
     <message>
         <source>Refresh</source>
         <translation>刷新</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ProblemsCard</name>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>有风险</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>Handled elsewhere</source>
+        <translation>已在别处处理</translation>
+    </message>
+    <message>
+        <source>Good</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>%1 marked this as handled elsewhere. %2</source>
+        <translation>%1 已将此项标记为已在别处处理。%2</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Finding</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>处理建议</translation>
+    </message>
+    <message>
+        <source>Show good checks</source>
+        <translation>显示正常的检查</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Set number</source>
+        <translation>设置数量</translation>
+    </message>
+    <message>
+        <source>Set the expected number of nodes</source>
+        <translation>设置预期节点数</translation>
+    </message>
+    <message>
+        <source>Retire stopped nodes</source>
+        <translation>退役已停止的节点</translation>
+    </message>
+    <message>
+        <source>Mark as handled elsewhere</source>
+        <translation>标记为已在别处处理</translation>
+    </message>
+    <message>
+        <source>Show crash reports</source>
+        <translation>显示崩溃报告</translation>
+    </message>
+    <message>
+        <source>Notify of problems…</source>
+        <translation>问题通知…</translation>
+    </message>
+    <message>
+        <source>Notify of problems</source>
+        <translation>问题通知</translation>
+    </message>
+    <message>
+        <source>Where it is handled (optional)</source>
+        <translation>在何处处理（可选）</translation>
+    </message>
+    <message>
+        <source>Expected nodes</source>
+        <translation>预期节点数</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Check here again</source>
+        <translation>恢复在此检查</translation>
+    </message>
+    <message>
+        <source>Nobody is notified of problems that endanger availability or delivery.</source>
+        <translation>危及可用性或通知送达的问题不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>The contact point %1 of %2 is notified of problems that endanger availability or delivery.</source>
+        <translation>危及可用性或通知送达的问题会通知 %2 的联络点 %1。</translation>
+    </message>
+    <message>
+        <source>A provisioning file makes this choice, so change it there.</source>
+        <translation>此选择由预配文件决定，请在该文件中修改。</translation>
+    </message>
+    <message>
+        <source>Choose a contact point of your current organisation.</source>
+        <translation>请选择当前组织的一个联系点。</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>无人</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -40325,6 +40791,32 @@ IP 地址：%2
     <message>
         <source>This type of data source cannot be queried.</source>
         <translation>无法查询此类型的数据源。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Question</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Name to confirm</source>
+        <translation>用于确认的名称</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>This is a production cluster. Type %1 to confirm.</source>
+        <translation>这是生产环境：输入 %1 以继续。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Receipt</name>
+    <message>
+        <source>Close message</source>
+        <translation>关闭消息</translation>
     </message>
 </context>
 <context>
@@ -40757,10 +41249,6 @@ IP 地址：%2
         <translation>请先解决 %1 上的问题。</translation>
     </message>
     <message>
-        <source>Begin the restart of %1</source>
-        <translation>开始重启 %1</translation>
-    </message>
-    <message>
         <source>Restart %1?</source>
         <translation>重启 %1？</translation>
     </message>
@@ -40783,6 +41271,14 @@ IP 地址：%2
     <message>
         <source>Restart anyway</source>
         <translation>仍然重启</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Request the restart of %1</source>
+        <translation>请求重启 %1</translation>
     </message>
 </context>
 <context>
@@ -41748,77 +42244,6 @@ IP 地址：%2
     </message>
 </context>
 <context>
-    <name>mdash::console::SurvivalCard</name>
-    <message>
-        <source>Good</source>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>At risk</source>
-        <translation>有风险</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Handled elsewhere</source>
-        <translation>已在别处处理</translation>
-    </message>
-    <message>
-        <source>Check</source>
-        <translation>检查</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>依据</translation>
-    </message>
-    <message>
-        <source>Would it survive?</source>
-        <translation>集群能否经受故障？</translation>
-    </message>
-    <message>
-        <source>Set number</source>
-        <translation>设置数量</translation>
-    </message>
-    <message>
-        <source>Set the expected number of nodes</source>
-        <translation>设置预期节点数</translation>
-    </message>
-    <message>
-        <source>Retire stopped nodes</source>
-        <translation>退役已停止的节点</translation>
-    </message>
-    <message>
-        <source>Mark as handled elsewhere</source>
-        <translation>标记为已在别处处理</translation>
-    </message>
-    <message>
-        <source>Where it is handled (optional)</source>
-        <translation>在何处处理（可选）</translation>
-    </message>
-    <message>
-        <source>Expected nodes</source>
-        <translation>预期节点数</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>自动</translation>
-    </message>
-    <message>
-        <source>%1 marked this as handled elsewhere. %2</source>
-        <translation>%1 已将此项标记为已在别处处理。%2</translation>
-    </message>
-    <message>
-        <source>Check here again</source>
-        <translation>恢复在此检查</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::TailView</name>
     <message>
         <source>Pause</source>
@@ -42033,6 +42458,10 @@ IP 地址：%2
         <source>Permanently delete %1</source>
         <translation>永久删除 %1</translation>
     </message>
+    <message>
+        <source>%L1 more</source>
+        <translation>另外 %L1 项</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -42213,6 +42642,14 @@ IP 地址：%2
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The file names teams that do not exist:</source>
+        <translation>文件中包含不存在的团队：</translation>
+    </message>
+    <message>
+        <source>Create the teams</source>
+        <translation>创建这些团队</translation>
     </message>
 </context>
 <context>
@@ -42731,6 +43168,10 @@ IP 地址：%2
     <message>
         <source>With a token, only the console enforces this, and the reason is not recorded.</source>
         <translation>使用令牌时，仅由控制台强制执行，且不会记录原因。</translation>
+    </message>
+    <message>
+        <source>Enable write access</source>
+        <translation>启用写入权限</translation>
     </message>
 </context>
 <context>

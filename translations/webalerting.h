@@ -1403,3 +1403,29 @@ qtTrId("alerting.openRule");
 qtTrId("alerting.otherSilence");
 //% "Or pick a time"
 qtTrId("alerting.pickFromCalendar");
+//% "Alert HA status"
+qtTrId("haStatus.title");
+//% "Period"
+qtTrId("haStatus.period");
+//% "Last hour"
+qtTrId("haStatus.hour");
+//% "Last 24 hours"
+qtTrId("haStatus.day");
+//% "Last 7 days"
+qtTrId("haStatus.week");
+//% "Due"
+qtTrId("haStatus.due");
+//% "Once and on time"
+qtTrId("haStatus.once");
+//% "Repeated"
+qtTrId("haStatus.repeated");
+//% "Possibly repeated"
+qtTrId("haStatus.possiblyRepeated");
+//% "Late"
+qtTrId("haStatus.late");
+//% "Failed"
+qtTrId("haStatus.undelivered");
+//% "Waiting"
+qtTrId("haStatus.pending");
+//% "Only one period is shown."
+qtTrId("haStatus.onlyPeriod");

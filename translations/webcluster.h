@@ -64,12 +64,8 @@ qtTrId("cluster.leases", n);
 //: %1, %2: numbers of nodes
 //% "%1 up, %2 down"
 qtTrId("cluster.upGone");
-//% "Would it survive?"
-qtTrId("survival.title");
 //% "Good"
 qtTrId("survival.good");
-//% "At risk"
-qtTrId("survival.bad");
 //% "Handled elsewhere"
 qtTrId("survival.handled");
 //% "%1 marked this as handled elsewhere. %2"
@@ -82,16 +78,9 @@ qtTrId("survival.unmark");
 qtTrId("node.retire");
 //% "The cluster no longer expects %1."
 qtTrId("node.retired");
-//% "Warnings"
-qtTrId("cluster.findings");
-//% "No warnings about the cluster."
-qtTrId("cluster.noFindings");
 //: spoken before a finding
 //% "Critical: "
 qtTrId("cluster.severe");
-//: spoken before a finding
-//% "Warning: "
-qtTrId("cluster.mild");
 //: %1: a length of time
 //% "for %1"
 qtTrId("cluster.sinceFor");
@@ -289,3 +278,33 @@ qtTrId("crashes.liftEffect");
 qtTrId("crashes.liftAct");
 //% "The refusal has ended"
 qtTrId("crashes.lifted");
+//% "At risk."
+qtTrId("cluster.healthAtRisk");
+//% "Problems"
+qtTrId("problems.title");
+//% "Critical"
+qtTrId("problems.critical");
+//% "At risk"
+qtTrId("problems.atRisk");
+//% "Advice"
+qtTrId("problems.advice");
+//% "No problem is known."
+qtTrId("problems.none");
+//% "This list is not current."
+qtTrId("problems.outdated");
+//% "Show good checks"
+qtTrId("problems.showGood");
+//% "Notify of problems"
+qtTrId("problems.notify");
+//% "Contact point"
+qtTrId("problems.contactPoint");
+//% "Nobody"
+qtTrId("problems.nobody");
+//% "The contact point %1 of %2 is notified of problems that endanger availability or delivery."
+qtTrId("problems.notifiedNow");
+//% "Nobody is notified of problems that endanger availability or delivery."
+qtTrId("problems.nobodyNow");
+//% "These are the contact points of your current organisation."
+qtTrId("problems.contactPointHelp");
+//% "A provisioning file makes this choice, so change it there."
+qtTrId("problems.provisioned");

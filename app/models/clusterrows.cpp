@@ -243,25 +243,10 @@ std::vector<Row> eventRows(const EventList &events)
     return rows;
 }
 
-std::vector<Column> warningColumns()
+State stateOfLevel(ProblemLevel level)
 {
-    return {{u"finding"_s, ClusterRows::tr("Warning")}, {u"advice"_s, ClusterRows::tr("What to do")}};
-}
-
-std::vector<Row> warningRows(const ClusterReport &cluster)
-{
-    std::vector<Row> rows;
-    for (const ClusterWarningReport &warning : cluster.warnings) {
-        const bool isRed = warning.level == "red"_L1;
-        const QString message = serverText(warning.text), advice = serverText(warning.advice);
-        const QStringList nodes(warning.nodes.begin(), warning.nodes.end());
-        const bool namesNodes = std::ranges::all_of(nodes, [&](const QString &node) { return message.contains(node); });
-        const QString text =
-            namesNodes || nodes.size() == std::ssize(cluster.nodes) ? message : u"%1: %2"_s.arg(nodes.join(u", "_s), message);
-        rows.push_back(
-            {warning.id, {{text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, text}, {advice, {}, State::None, advice}}});
-    }
-    return rows;
+    constexpr std::array states{State::Down, State::Warning, State::Unknown, State::Info, State::Skipped, State::Ok};
+    return states.at(static_cast<std::size_t>(level));
 }
 
 } // namespace mdash::console

@@ -2,6 +2,7 @@
 
 #include "api/chain.h"
 #include "api/cluster.h"
+#include "api/problems.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {
@@ -30,8 +31,7 @@ class ClusterStatusFeed;
 [[nodiscard]] std::vector<Column> eventColumns();
 [[nodiscard]] std::vector<Row> eventRows(const EventList &events);
 
-[[nodiscard]] std::vector<Column> warningColumns();
-[[nodiscard]] std::vector<Row> warningRows(const ClusterReport &cluster);
+[[nodiscard]] State stateOfLevel(ProblemLevel level);
 [[nodiscard]] QStringList goneNodes(const ClusterReport &cluster);
 
 } // namespace mdash::console

@@ -61,6 +61,9 @@ FilteredRows::FilteredRows(KeyedModel &source, QObject *parent) : QSortFilterPro
         if (!dynamicSortFilter())
             setDynamicSortFilter(true); // this also sorts
     });
+    if (m_collator.locale().language() == QLocale::C) // which cannot compare numbers
+        m_collator.setLocale(QLocale::English);
+    m_collator.setNumericMode(true);
     setRecursiveFilteringEnabled(true);
     setAutoAcceptChildRows(true); // a matching folder shows its contents
     setSortCaseSensitivity(Qt::CaseInsensitive);

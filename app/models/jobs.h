@@ -15,6 +15,9 @@ class Jobs final : public QObject
 public:
     explicit Jobs(QObject *parent = nullptr);
 
+    /// As the messageId of a failure: the visible page reports it, so the window does not.
+    static constexpr QLatin1StringView shownByPage{"job.shownByPage"};
+
     using Number = int;
     struct Job
     {
@@ -34,7 +37,7 @@ public:
     Number start(const QString &title, std::function<void()> cancel = {});
     /// Reports progress. For a cancelled job, reports how much was completed anyway.
     void report(Number job, int done, int total);
-    /// @p result is the message to show, "Done" by default. The window announces another one in a banner. A cancelled job that finishes
+    /// @p result is the message to show, "Done" by default. The window shows another one as a receipt. A cancelled job that finishes
     /// without progress reports was cancelled too late.
     void finish(Number job, const QString &result = {});
     /// @p retry starts a job for the remaining work. It is called at most once, possibly much later, so pass it only if that is safe.

@@ -41,7 +41,6 @@ void ActiveTable::apply(RowsView *view)
             if (const int row = view->currentIndex().row(); first.row() <= row && row <= last.row())
                 Q_EMIT changed();
         });
-        connect(view, &RowsView::inspectionRequested, context, [this] { Q_EMIT inspectionRequested(); });
         // the model may be destroyed before its view
         connect(&view->rows().source(), &QObject::destroyed, context, [this] { m_view.clear(); });
     }

@@ -22,7 +22,6 @@ public:
 Q_SIGNALS:
     /// Emitted when the table, the current row or the row's cells change.
     void changed();
-    void inspectionRequested();
 
 private:
     void apply(RowsView *view);

@@ -32,7 +32,6 @@ std::vector<WindowCommand> windowCommands()
             {u"copy-address"_s, Menu::Edit, Commands::tr("Copy &link"), u"Ctrl+Shift+L"_s, u"share-2"_s},
             {u"refresh"_s, Menu::View, Commands::tr("&Refresh"), u"F5"_s, u"refresh-cw"_s},
             {u"pause"_s, Menu::View, Commands::tr("&Pause"), {}, u"pause"_s, true},
-            {u"inspector"_s, Menu::View, Commands::tr("&Inspector"), u"Ctrl+I"_s},
             {u"jobs"_s, Menu::View, Commands::tr("&Jobs"), u"Ctrl+J"_s},
             {u"log"_s, Menu::View, Commands::tr("&Window log")},
             {u"columns"_s, Menu::View, Commands::tr("Columns and &order…"), {}, u"table-2"_s, true},
@@ -49,8 +48,10 @@ std::vector<WindowCommand> windowCommands()
             {u"previous-tab"_s, Menu::Go, Commands::tr("&Previous tab"), u"Ctrl+Shift+Tab"_s},
             {u"address"_s, Menu::Go, Commands::tr("Go to &link…"), u"Ctrl+L"_s},
             {u"search"_s, Menu::Go, Commands::tr("&Search or run…"), u"Ctrl+K"_s, u"search"_s, true},
+            {u"manual"_s, Menu::Help, Commands::tr("&Manual"), {}, u"file-text"_s},
             {u"keys"_s, Menu::Help, Commands::tr("&Keyboard shortcuts"), u"F1"_s},
-            {u"support-bundle"_s, Menu::Help, Commands::tr("Create a &support bundle…"), {}, u"download"_s}};
+            {u"support-bundle"_s, Menu::Help, Commands::tr("Create a &support bundle…"), {}, u"download"_s, true},
+            {u"about"_s, Menu::Help, Commands::tr("&About")}};
 }
 
 std::vector<FixedKeys> fixedKeys()
@@ -62,8 +63,7 @@ std::vector<FixedKeys> fixedKeys()
             {Commands::tr("Filter the list"), {QKeySequence(u"Ctrl+F"_s)}},
             {Commands::tr("Clear the filter"), {QKeySequence(u"Esc"_s)}},
             {Commands::tr("Select all rows"), {QKeySequence(u"Ctrl+A"_s)}},
-            {Commands::tr("Copy the selected rows"), {QKeySequence(u"Ctrl+C"_s)}},
-            {Commands::tr("Inspect the row"), {QKeySequence(u"Space"_s)}}};
+            {Commands::tr("Copy the selected rows"), {QKeySequence(u"Ctrl+C"_s)}}};
 }
 
 QString bareTitle(QString title)

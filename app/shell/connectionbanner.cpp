@@ -65,8 +65,6 @@ ConnectionBanner::ConnectionBanner(ClusterClient &client, ClusterStatusFeed &sta
     column->setSpacing(0);
     auto *refuse = new QPushButton(tr("Do not allow"), m_plainHttp);
     m_plainHttp->layout()->addWidget(refuse);
-    m_banner->shareLine(Banner::Subject::Window);
-    m_plainHttp->shareLine(Banner::Subject::Window);
     connect(refuse, &QPushButton::clicked, &client, [&client] { client.allowPlainHttp(false); });
     connect(m_plainHttp, &Banner::actionTriggered, &client, [&client] { client.allowPlainHttp(true); });
     connect(&client, &ClusterClient::plainHttpChanged, this, &ConnectionBanner::follow);

@@ -2,6 +2,7 @@
 
 #include "client/clusterclient.h"
 #include "models/errortext.h"
+#include "shell/receipt.h"
 #include "widgets/actionbar.h"
 #include "widgets/banner.h"
 #include "widgets/icons.h"
@@ -12,7 +13,6 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
-#include <QPushButton>
 #include <QTimer>
 
 using namespace Qt::Literals::StringLiterals;
@@ -27,8 +27,8 @@ bool hasJobFailed(const Jobs::Job &job)
 
 } // namespace
 
-JobsDock::JobsDock(Jobs &jobs, Banner &failure, QWidget *parent)
-    : QDockWidget(tr("Jobs"), parent), m_jobs(jobs), m_failure(failure), m_view(new RowsView(jobs.rows(), this)),
+JobsDock::JobsDock(Jobs &jobs, Receipt &receipt, QWidget *parent)
+    : QDockWidget(tr("Jobs"), parent), m_jobs(jobs), m_receipt(receipt), m_view(new RowsView(jobs.rows(), this)),
       m_buttons(new ActionBar(this))
 {
     setObjectName(u"jobs"_s);
@@ -66,23 +66,14 @@ JobsDock::JobsDock(Jobs &jobs, Banner &failure, QWidget *parent)
     });
     setWidget(content);
     connect(&jobs, &Jobs::changed, this, &JobsDock::report);
-    connectFailure();
-}
-
-void JobsDock::connectFailure()
-{
-    auto *dismiss = new QPushButton(tr("Close message"), &m_failure);
-    m_failure.layout()->addWidget(dismiss);
-    m_failure.shareLine(Banner::Subject::LastAction);
-    connect(dismiss, &QPushButton::clicked, &m_failure, &Banner::clear);
-    connect(&m_failure, &Banner::actionTriggered, this, [this] {
+    connect(&receipt, &Receipt::actionTriggered, this, [this] {
         show();
         raise(); // the dock may be tabbed with the log
         m_view->setFocus();
     });
-    connect(this, &QDockWidget::visibilityChanged, &m_failure, [this](bool isShown) {
+    connect(this, &QDockWidget::visibilityChanged, &receipt, [&receipt](bool isShown) {
         if (isShown)
-            m_failure.clear();
+            receipt.hide();
     });
 }
 
@@ -114,21 +105,16 @@ QWidget *JobsDock::createReason()
 void JobsDock::showFailure(const Jobs::Job &job)
 {
     constexpr qsizetype maxReason = 240; // the dock shows all of it
-    m_failures = m_failure.hasMessage() && m_failure.state() != State::Ok ? m_failures + 1 : 1;
+    const auto showsIt = [&](const Banner *banner) {
+        return banner->isVisible() && !m_receipt.isAncestorOf(banner) && banner->accessibleName().contains(job.result.left(maxReason));
+    };
+    if (job.error.messageId == Jobs::shownByPage || std::ranges::any_of(parentWidget()->findChildren<Banner *>(), showsIt))
+        return;
+    m_failures = m_receipt.hasFailure() ? m_failures + 1 : 1;
     m_failedTitle = job.title;
     const QString reason = job.result.size() > maxReason ? QString(job.result.left(maxReason) + u'…') : job.result;
-    m_failure.showMessage(State::Down, tr("Failed: %1.").arg(job.title), reason,
+    m_receipt.showFailure(tr("Failed: %1.").arg(job.title), reason,
                           m_failures == 1 ? tr("Show jobs") : tr("Show jobs (%1 failed)").arg(m_failures));
-}
-
-/// A success does not stay, because it may not remain true.
-void JobsDock::announce(const QString &result)
-{
-    m_failure.showMessage(State::Ok, {}, result);
-    QTimer::singleShot(std::chrono::seconds(30), this, [this, number = ++m_announcements] {
-        if (number == m_announcements && m_failure.state() == State::Ok)
-            m_failure.clear();
-    });
 }
 
 void JobsDock::report()
@@ -138,14 +124,14 @@ void JobsDock::report()
         results.insert(job.number, job.result);
         if (m_results.value(job.number) == job.result)
             continue;
-        const bool needsBanner = hasJobFailed(job) && job.error.messageId != ClusterClient::notSent && visibleRegion().isEmpty();
-        if (needsBanner)
-            showFailure(job);
-        else if (job.isAnnounced && (!m_failure.hasMessage() || m_failure.state() == State::Ok || job.title == m_failedTitle))
-            announce(job.result);
+        const bool isUnseenFailure = hasJobFailed(job) && job.error.messageId != ClusterClient::notSent && visibleRegion().isEmpty();
+        if (isUnseenFailure)
+            QTimer::singleShot(0, this, [this, job] { showFailure(job); }); // after the page has had its turn
+        else if (job.isAnnounced && (!m_receipt.hasFailure() || job.title == m_failedTitle))
+            m_receipt.showSuccess({}, job.result);
         else if (!m_results.contains(job.number) && job.title == m_failedTitle && m_failures == 1) // the user tries again
-            m_failure.clear();
-        Q_EMIT reported(needsBanner && m_failure.isVisible() ? QString() : tr("%1: %2").arg(job.title, job.result));
+            m_receipt.hide();
+        Q_EMIT reported(isUnseenFailure || job.isAnnounced ? QString() : tr("%1: %2").arg(job.title, job.result));
     }
     m_results = results;
 }

@@ -7,7 +7,7 @@
 namespace mdash::console {
 
 class ActionBar;
-class Banner;
+class Receipt;
 class RowsView;
 
 /// Lists the user's changes and their results. A running job can be cancelled if it supports that, and a failed job can be retried if that
@@ -17,8 +17,8 @@ class JobsDock final : public QDockWidget
     Q_OBJECT
 
 public:
-    /// While the dock is not shown, @p failure reports the last failed job.
-    JobsDock(Jobs &jobs, Banner &failure, QWidget *parent);
+    /// While the dock is not shown, @p receipt reports a failed job, unless its page does.
+    JobsDock(Jobs &jobs, Receipt &receipt, QWidget *parent);
 
 Q_SIGNALS:
     /// A job has started, progressed or ended.
@@ -28,19 +28,16 @@ private:
     using Chosen = std::vector<Jobs::Job>;
     using Fits = bool (*)(const Jobs::Job &);
 
-    void announce(const QString &result);
     void report();
-    void connectFailure();
     void showFailure(const Jobs::Job &job);
     [[nodiscard]] QWidget *createReason();
     [[nodiscard]] Chosen chosen(Fits fits) const;
     void addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> action);
 
     Jobs &m_jobs;
-    Banner &m_failure;
-    QString m_failedTitle; // of the job in m_failure
-    int m_failures = 0; // since m_failure appeared
-    int m_announcements = 0;
+    Receipt &m_receipt;
+    QString m_failedTitle; // of the job in m_receipt
+    int m_failures = 0; // since m_receipt appeared
     RowsView *m_view;
     ActionBar *m_buttons;
     QHash<Jobs::Number, QString> m_results; // as last reported

@@ -7,17 +7,17 @@
 #include "shell/clusterbar.h"
 #include "shell/connectionbanner.h"
 #include "shell/connectpanel.h"
-#include "shell/inspector.h"
+#include "shell/help.h"
 #include "shell/jobsdock.h"
 #include "shell/logdock.h"
 #include "shell/navigation.h"
 #include "shell/organisationbutton.h"
+#include "shell/receipt.h"
 #include "shell/shortcutsheet.h"
 #include "shell/statusline.h"
 #include "shell/tablecommands.h"
 #include "shell/taborder.h"
 #include "shell/writebar.h"
-#include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/discardprompt.h"
 #include "widgets/filechoice.h"
@@ -40,9 +40,9 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
                        Preferences &preferences, PageSource pages)
     : m_profile(profile), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs), m_log(client), m_preferences(preferences),
       m_pageRegistry(std::move(pages)), m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_pageRegistry, this)),
-      m_connect(new ConnectPanel(client, profile, this)), m_notice(new Banner(this)), m_failedJob(new Banner(this)),
-      m_status(new StatusLine(this)), m_menus(*this, preferences, m_pageRegistry.source().ids),
-      m_clock(client, statusFeed, m_pageRegistry, *m_tabs, preferences), m_table(*m_tabs), m_search(m_pageRegistry, *m_tabs)
+      m_connect(new ConnectPanel(client, profile, this)), m_receipt(new Receipt(m_tabs)), m_status(new StatusLine(this)),
+      m_menus(*this, preferences, m_pageRegistry.source().ids), m_clock(client, statusFeed, m_pageRegistry, *m_tabs, preferences),
+      m_table(*m_tabs), m_search(m_pageRegistry, *m_tabs)
 {
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     if (guard.policy() == WriteGuard::Policy::Never)
@@ -72,9 +72,6 @@ QDockWidget &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &stat
     column->addWidget(new ConnectionBanner(m_client, statusFeed, this));
     m_tabs->setMinimumHeight(100); // overrides the page's minimum, so that a prompt or a dock does not enlarge the window
     column->addWidget(m_tabs, 1);
-    column->addWidget(m_failedJob);
-    column->addWidget(m_notice);
-    m_notice->shareLine(Banner::Subject::LastAction);
     m_organisation = new OrganisationButton(m_client, m_jobs, *this);
     column->addWidget(m_organisation->banner());
     column->addWidget(new WriteBar(guard, m_jobs, m_profile.name, this));
@@ -118,19 +115,13 @@ void MainWindow::createDocks()
         });
         connect(dock->toggleViewAction(), &QAction::toggled, &toggle, &QAction::setChecked);
     };
-    auto *jobs = new JobsDock(m_jobs, *m_failedJob, this);
+    auto *jobs = new JobsDock(m_jobs, *m_receipt, this);
     auto *log = new LogDock(m_log, m_menus.action(u"support-bundle"_s), this);
     connect(jobs, &JobsDock::reported, m_status, [this](const QString &text) { m_status->showMessage(text, 8'000); });
     add(Qt::BottomDockWidgetArea, jobs);
     add(Qt::BottomDockWidgetArea, log);
     tabifyDockWidget(jobs, log);
-    add(Qt::RightDockWidgetArea, new Inspector(m_table, this));
-    auto *sheet = new ShortcutSheet(m_preferences, *m_tabs, this);
-    add(Qt::RightDockWidgetArea, sheet);
-    m_menus.on(u"keys"_s, [this, sheet] { // below the inspector, the sheet would be only two rows high
-        if (sheet->isVisible())
-            resizeDocks({sheet}, {height() * 2 / 3}, Qt::Vertical);
-    });
+    add(Qt::RightDockWidgetArea, new ShortcutSheet(m_preferences, *m_tabs, this));
 }
 
 void MainWindow::connectWindowCommands(WriteGuard &guard)
@@ -147,6 +138,8 @@ void MainWindow::connectWindowCommands(WriteGuard &guard)
         chooseFileToWrite(this, tr("Create a support bundle"), u"support-bundle.json"_s,
                           [this](const QString &path) { saveSupportBundle(path); });
     });
+    m_menus.on(u"manual"_s, [this] { showManual(*this); });
+    m_menus.on(u"about"_s, [this] { showAbout(*this); });
     m_menus.on(u"refresh"_s, [this] { m_clock.now(); });
     m_menus.action(u"pause"_s).setCheckable(true);
     connect(&m_menus.action(u"pause"_s), &QAction::toggled, &m_clock, &RefreshScheduler::setPaused);
@@ -189,7 +182,6 @@ void MainWindow::connectNavigationCommands()
 // Signals from child widgets use a member as their context, because the children outlive the members.
 void MainWindow::listen(ClusterStatusFeed &statusFeed)
 {
-    connect(m_notice, &Banner::actionTriggered, m_notice, &Banner::clear);
     connect(m_connect, &ConnectPanel::failed, this, &MainWindow::notify);
     connect(m_layouts.get(), &Layouts::failed, this, &MainWindow::notify);
     connect(&m_preferences, &Preferences::saveFailed, this, &MainWindow::notify);
@@ -299,6 +291,8 @@ void MainWindow::visit(const PageUrl &url)
 
 void MainWindow::followNavigation()
 {
+    if (std::exchange(m_followedPage, m_tabs->url().page) != m_tabs->url().page && m_receipt->hasFailure())
+        m_receipt->hide();
     m_navigation->setCurrent(m_tabs->url().page);
     m_menus.action(u"back"_s).setEnabled(m_history.canGoBack());
     m_menus.action(u"forward"_s).setEnabled(m_history.canGoForward());
@@ -344,15 +338,14 @@ void MainWindow::showStatus()
 
 void MainWindow::notify(const QString &message)
 {
-    m_notice->showMessage(State::Warning, {}, message, tr("Dismiss"));
+    m_receipt->showFailure({}, message);
 }
 
 void MainWindow::saveSupportBundle(const QString &path)
 {
     if (const auto written = writeAtomically(path, supportBundle(m_profile, m_client, m_statusFeed, m_log, m_jobs)); !written)
         return notify(written.error().detail);
-    m_notice->showMessage(State::Ok, tr("Saved."), tr("%1 contains names and addresses, but no password, token or key.").arg(path),
-                          tr("Dismiss"));
+    m_receipt->showSuccess(tr("Saved."), tr("%1 contains names and addresses, but no password, token or key.").arg(path));
 }
 
 void MainWindow::showEvent(QShowEvent *event)

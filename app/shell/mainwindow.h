@@ -17,10 +17,10 @@
 
 namespace mdash::console {
 
-class Banner;
 class ConnectPanel;
 class Navigation;
 class OrganisationButton;
+class Receipt;
 class StatusLine;
 
 /// The window around the pages, with navigation, cluster status and jobs. It does not depend on any specific page.
@@ -88,7 +88,8 @@ private:
     Navigation *m_navigation;
     PageTabs *m_tabs;
     ConnectPanel *m_connect;
-    Banner *m_notice, *m_failedJob;
+    Receipt *m_receipt;
+    QString m_followedPage;
     OrganisationButton *m_organisation = nullptr;
     StatusLine *m_status;
     WindowMenus m_menus;

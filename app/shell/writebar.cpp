@@ -5,7 +5,7 @@
 #include "widgets/buttons.h"
 
 #include <QBoxLayout>
-#include <QKeyEvent>
+#include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -15,8 +15,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget *parent)
-    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_banner(new Banner(this)), m_enabled(new Banner(this)),
-      m_prompt(new QWidget(this)), m_reason(new QLineEdit(m_prompt))
+    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_enabled(new Banner(this)),
+      m_prompt(new QDialog(this)), m_banner(new Banner(m_prompt)), m_reason(new QLineEdit(m_prompt))
 {
     m_reason->setObjectName(u"reason"_s);
     m_reason->setMaxLength(WriteGuard::maxReasonLength);
@@ -25,20 +25,19 @@ WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget
     label->setBuddy(m_reason);
     auto *open = primary(new QPushButton(tr("Enable write access for 15 minutes"), m_prompt));
     auto *cancel = new QPushButton(tr("Cancel"), m_prompt);
-    auto *row = new QHBoxLayout(m_prompt);
-    row->setContentsMargins(10, 8, 10, 0);
-    for (QWidget *part : std::initializer_list<QWidget *>{label, m_reason, cancel, open})
-        row->addWidget(part);
-    setTabOrder(cancel, open);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
-    layout->addWidget(m_enabled);
-    m_enabled->shareLine(Banner::Subject::Window);
-    layout->addWidget(m_banner);
-    layout->addWidget(m_prompt);
+    auto *column = new QVBoxLayout(m_prompt);
+    column->addWidget(m_banner);
+    column->addWidget(label);
+    column->addWidget(m_reason);
+    column->addLayout(buttonRow(open, cancel));
+    open->setDefault(true);
+    m_prompt->setWindowTitle(tr("Enable write access"));
+    m_prompt->setWindowModality(Qt::WindowModal);
+    m_prompt->setMinimumWidth(fontMetrics().averageCharWidth() * 80);
+    (new QVBoxLayout(this))->addWidget(m_enabled);
+    layout()->setContentsMargins({});
     connect(open, &QPushButton::clicked, this, [this] { m_guard.open(m_reason->text()); });
-    connect(m_reason, &QLineEdit::returnPressed, open, &QPushButton::click);
+    connect(m_prompt, &QDialog::rejected, &guard, &WriteGuard::decline);
     connect(cancel, &QPushButton::clicked, &guard, &WriteGuard::decline);
     connect(m_enabled, &Banner::actionTriggered, &guard, &WriteGuard::close);
     connect(&guard, &WriteGuard::changed, this, &WriteBar::follow);
@@ -60,8 +59,7 @@ QString WriteBar::prompt() const
 void WriteBar::follow()
 {
     const bool begins = m_guard.isFetching() && m_prompt->isHidden();
-    m_prompt->setVisible(m_guard.isFetching());
-    setVisible(m_guard.isFetching() || m_guard.isOpen());
+    setVisible(m_guard.isOpen());
     const QString keeper = m_guard.isAlone() ? tr("With a token, only the console enforces this, and the reason is not recorded.")
                                              : tr("The reason is recorded in the audit log with each change.");
     if (!m_guard.problem().isEmpty()) {
@@ -77,18 +75,11 @@ void WriteBar::follow()
         m_enabled->showMessage(State::Info, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
                                tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
     }
+    m_prompt->setVisible(m_guard.isFetching());
     if (begins) {
         m_reason->setFocus();
         m_reason->selectAll();
     }
-}
-
-void WriteBar::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_Escape && m_guard.isFetching())
-        m_guard.decline();
-    else
-        QWidget::keyPressEvent(event);
 }
 
 } // namespace mdash::console

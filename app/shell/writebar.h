@@ -5,23 +5,20 @@
 
 #include <QWidget>
 
+class QDialog;
 class QLineEdit;
 
 namespace mdash::console {
 
 class Banner;
 
-/// Bar above the page that asks for the reason to change a production cluster, and shows until when write access is enabled. Hidden
-/// otherwise.
+/// Asks in a dialog for the reason to change a production cluster, and then shows until when write access is enabled.
 class WriteBar final : public QWidget
 {
     Q_OBJECT
 
 public:
     WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget *parent = nullptr);
-
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void follow();
@@ -30,8 +27,9 @@ private:
     WriteGuard &m_guard;
     const Jobs &m_jobs;
     QString m_cluster;
-    Banner *m_banner, *m_enabled;
-    QWidget *m_prompt;
+    Banner *m_enabled;
+    QDialog *m_prompt;
+    Banner *m_banner;
     QLineEdit *m_reason;
 };
 

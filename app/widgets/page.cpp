@@ -33,7 +33,6 @@ Page::Page(PagePlacement place, QWidget *parent)
     m_body->setSpacing(10);
     m_body->addLayout(header);
     m_body->addWidget(m_banner);
-    m_banner->shareLine(Banner::Subject::Page);
     connect(m_banner, &Banner::actionTriggered, this, &Page::refresh);
 }
 

@@ -6,15 +6,15 @@
 
 namespace mdash::console {
 
-void placeBelowContent(QWidget &question)
+void placeBelowContent(QWidget &notice)
 {
-    auto *column = question.parentWidget() ? qobject_cast<QVBoxLayout *>(question.parentWidget()->layout()) : nullptr;
-    const int position = column ? column->indexOf(&question) : -1;
+    auto *column = notice.parentWidget() ? qobject_cast<QVBoxLayout *>(notice.parentWidget()->layout()) : nullptr;
+    const int position = column ? column->indexOf(&notice) : -1;
     if (position < 0)
         return;
     constexpr int farthest = 600; // px
-    const QWidget *parent = question.parentWidget(), *focus = QApplication::focusWidget();
-    const bool isByKeyboard = focus && question.window()->testAttribute(Qt::WA_KeyboardFocusChange) && !parent->underMouse();
+    const QWidget *parent = notice.parentWidget(), *focus = QApplication::focusWidget();
+    const bool isByKeyboard = focus && notice.window()->testAttribute(Qt::WA_KeyboardFocusChange) && !parent->underMouse();
     const int origin = parent->mapFromGlobal(isByKeyboard ? focus->mapToGlobal(QPoint()) : QCursor::pos()).y();
     for (int last = column->count() - 1; last >= 0; --last) {
         QLayoutItem *content = column->itemAt(last);

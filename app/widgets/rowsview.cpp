@@ -11,7 +11,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QMetaMethod>
 #include <QScrollBar>
 #include <QShortcut>
 
@@ -274,19 +273,7 @@ void RowsView::keyPressEvent(QKeyEvent *event)
         return copy(RowsFormat::Cells);
     if (event->matches(QKeySequence::MoveToNextLine) && currentIndex().isValid() && !selectionModel()->hasSelection())
         return setCurrentIndex(currentIndex()); // Qt would skip the first row, and never select an only one
-    if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier)
-        Q_EMIT inspectionRequested();
     QTreeView::keyPressEvent(event);
-}
-
-void RowsView::mouseDoubleClickEvent(QMouseEvent *event)
-{
-    const QModelIndex row = indexAt(event->position().toPoint()).siblingAtColumn(0);
-    const bool isUnhandled =
-        row.isValid() && !m_rows->hasChildren(row) && !isSignalConnected(QMetaMethod::fromSignal(&RowsView::activated));
-    QTreeView::mouseDoubleClickEvent(event);
-    if (isUnhandled)
-        Q_EMIT inspectionRequested();
 }
 
 void RowsView::contextMenuEvent(QContextMenuEvent *event)

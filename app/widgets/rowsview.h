@@ -41,7 +41,7 @@ public:
     void setEmptyText(const QString &text, const QString &iconName = QStringLiteral("inbox"));
     /// Adds a context menu entry. Does not take ownership.
     void addRowAction(QAction *action);
-    /// Sets the action for double-click and Enter. Without one, a double-click opens the inspector.
+    /// Sets the action for double-click and Enter.
     void setDefaultAction(QAction *action);
 
     /// Down in @p search, or in its focus proxy, then moves the focus to the rows.
@@ -50,14 +50,11 @@ public:
 
 Q_SIGNALS:
     void selectionMoved();
-    /// Emitted for Space, or for a double-click that nothing else handles.
-    void inspectionRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void mouseDoubleClickEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 

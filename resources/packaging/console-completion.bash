@@ -3,7 +3,7 @@ _metrics_dashboard_console() {
     case $3 in
     --password-file | --token-file | --code-file | --screenshot | --profile | --connect | --user | --size | --language) return ;;
     --page) words="overview nodes users teams sessions service-accounts organisations dashboards data-sources reports alerting/rules alerting/instances
-                   alerting/silences alerting/contact-points alerting/policies alerting/ha authentication licence live audit
+                   alerting/silences alerting/contact-points alerting/policies alerting/ha alerting/status authentication licence live audit
                    database maintenance settings" ;;
     --theme) words="light dark contrast" ;;
     --code) words="-" ;;

@@ -1,6 +1,6 @@
 #compdef metrics-dashboard-console
 local pages="overview nodes users teams sessions service-accounts organisations dashboards data-sources reports alerting/rules alerting/instances"
-pages+=" alerting/silences alerting/contact-points alerting/policies alerting/ha authentication licence live audit database maintenance settings"
+pages+=" alerting/silences alerting/contact-points alerting/policies alerting/ha alerting/status authentication licence live audit database maintenance settings"
 _arguments '(--connect)--profile[cluster profile to open]:name:' '(--profile)--connect[URL of a node]:url:_urls' \
     '--readonly[open clusters read-only]' '--tray[monitor from the system tray]' '--user[username]:name:' \
     {--password-file,--token-file,--code-file}'[read the credential from a file]:file:_files' '--code[read a sign-in code from standard input]:dash:(-)' \

@@ -77,6 +77,7 @@ def test_contact_points_and_policies(scenario, tmp_path):
 def test_ha_explains_simulates_tests_and_exports(cluster, scenario, tmp_path):
     [message] = scenario.call("GET", "/api/alerting/notifications", rule="cpu")["notifications"]
     cluster.sql(f"UPDATE alert_outbox SET state = 'unknown' WHERE nkey = '{message['nkey']}'")
+    run("aFigureOfTheHaStatusOpensItsNotifications", scenario.node, tmp_path)
     run("ha", scenario.node, tmp_path)
     run("theOverviewPredictsTheLossOfSelectedNodes_byMouseAndByKeyboard", scenario.node, tmp_path)
     run("aLongColumnOfTheChainKeepsWhatFailsAndWhatIsSelected", scenario.node, tmp_path)

@@ -164,13 +164,13 @@ private Q_SLOTS:
 
         on.select(u"Users"_s, {u"admin"_s, u"ana"_s, u"kim"_s});
         on.action(u"Set role: Editor"_s).trigger();
-        WAIT_TO_SEE(on.page, u"kim|Role in Main Org.: Viewer → Editor|Not applied yet.|"_s);
+        WAIT_TO_SEE(on.page, u"<li>kim: Role in Main Org.: Viewer → Editor."_s);
         saveScreenshots(on.window, u"access-question"_s);
         press(on.page, u"Cancel"_s);
         QVERIFY(!visibleText(on.page).contains(u"Editor"_s));
         on.action(u"Set role: Editor"_s).trigger();
         on.confirm(u"Apply 3 changes"_s);
-        WAIT_TO_SEE(on.page, u"Changes failed: 1.</b> Changes applied: 2."_s); // the last admin keeps the role
+        WAIT_TO_SEE(on.page, u"One change failed.</b> 2 changes were applied."_s); // the last admin keeps the role
         WAIT_TO_SEE(on.page, u"kim@example.org|Editor|Active|"_s);
         saveScreenshots(on.window, u"access-plan"_s);
         press(on.page, u"Undo"_s);
@@ -219,7 +219,7 @@ private Q_SLOTS:
             part<QAction>(*button.menu(), [&entry](const QAction &each) { return each.text() == entry; }).trigger();
         };
         choose(u"Staging (Admin)"_s);
-        WAIT_TO_SEE(window, u"and lose these unsaved changes?</b> Organisations: New organisation"_s);
+        WAIT_TO_SEE(window, u"and lose these unsaved changes?</b><p>Organisations: New organisation"_s);
         press(window, u"Discard and switch"_s); // which deletes on.page
         QCOMPARE(button.text(), u"Staging"_s);
         QTRY_COMPARE_WITH_TIMEOUT(window.page(u"teams"_s)->progress(), Page::Progress::Ready, hangLimit);
@@ -279,7 +279,7 @@ private Q_SLOTS:
         QTRY_VERIFY(on.field<QComboBox>(u"Team"_s).count() > 0);
         on.field<QComboBox>(u"Team"_s).setCurrentText(u"sre"_s);
         press(on.page, u"Add to the team"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> noor: Add to the team sre"_s);
+        WAIT_TO_SEE(on.page, u"Done.</b> “Add to the team sre” was applied to noor."_s);
         on.openTab(u"Permissions"_s);
         on.fill({{u"Find a folder or dashboard"_s, u"latency"_s}});
         WAIT_TO_SEE(on.page, u"Permission on Production / Latency: Admin."_s);
@@ -308,7 +308,9 @@ private Q_SLOTS:
         const QString file = on.console.folder.filePath(u"users.csv"_s);
         QVERIFY(writeAtomically(file, "Login;Teams\numa;nope\n"));
         on.users().importFrom(file);
-        WAIT_TO_SEE(on.page, u"Line 2: There is no team"_s);
+        WAIT_TO_SEE(on.page, u"There is no team “nope”."_s);
+        press(on.page, u"Create the teams"_s);
+        WAIT_TO_SEE(on.page, u"New: 1. Changed: 0."_s);
 
         QVERIFY(writeAtomically(file, "Login;Name\nsoren;S\xF8ren\n")); // as Excel saves it
         on.users().importFrom(file);
@@ -424,7 +426,7 @@ private Q_SLOTS:
         on.fill({{u"Name to confirm"_s, u"2"_s}});
         WAIT_TO_SEE(on.window, u"Your change has not been applied yet"_s);
         enter(on.window, u"reason"_s, u"Tidying up"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> Changes applied: 2."_s);
+        WAIT_TO_SEE(on.page, u"Done.</b> 2 changes were applied."_s);
     }
 
     void changesInTheAuditLogAreReverted()
@@ -537,7 +539,7 @@ private Q_SLOTS:
         on.select(u"Teams"_s, {u"one"_s, u"two"_s, u"three"_s});
         press(on.page, u"Delete…"_s);
         on.confirm(u"Apply 3 changes"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> Changes applied: 3."_s);
+        WAIT_TO_SEE(on.page, u"Done.</b> 3 changes were applied."_s);
     }
 
     void aTokenIsCreatedWhileTheNodeDies()

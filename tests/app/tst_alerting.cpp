@@ -190,6 +190,8 @@ private Q_SLOTS:
         saveScreenshots(console.window, u"alert-conflict"_s);
         press(page, u"Overwrite"_s);
         WAIT_TO_SEE(page, u"|Mine|"_s);
+        showTab(page, u"Versions"_s);
+        WAIT_UNTIL(part<QPlainTextEdit>(page, u"Versions"_s).toPlainText().contains(u"  - \"Memory\"\n  + \"Mine\""_s));
     }
 
     void instancesOfAllRules()
@@ -509,8 +511,7 @@ private Q_SLOTS:
 
     void theOverviewPredictsTheLossOfSelectedNodes_byMouseAndByKeyboard()
     {
-        const Opened console(u"alerting/ha"_s);
-        action(console.page(u"ha"_s), u"High availability"_s).trigger();
+        const Opened console(u"overview"_s);
         auto &map = part<ClusterMap>(console.window, [](const ClusterMap &) { return true; });
         QTRY_VERIFY_WITH_TIMEOUT(map.accessibleName().contains(u"node-3: Evaluates and sends."_s), hangLimit);
         QVERIFY2(map.accessibleName().contains(QRegularExpression(uR"(PROM: [^,]*\(single point of failure\))"_s)),
@@ -546,6 +547,16 @@ private Q_SLOTS:
         };
         QCOMPARE(titles({}).join(u'|'), u"0|1|30|40|46 more"_s);
         QCOMPARE(titles({ChainPart::Kind::Source}).size(), 51);
+    }
+
+    void aFigureOfTheHaStatusOpensItsNotifications()
+    {
+        const Opened console(u"alerting/status"_s);
+        WAIT_TO_SEE(console.page(u"status"_s), u"with 1 failed and 0 still waiting"_s);
+        saveScreenshots(console.window, u"alert-status"_s);
+        press(console.page(u"status"_s), u"1\nFailed"_s);
+        WAIT_TO_SEE(console.window, u"|<b>CPU</b> & more|ops|Webhook|Delivery unknown|"_s);
+        QCOMPARE(part<RowsView>(console.page(u"ha"_s), u"Notifications"_s).model()->rowCount(), 1);
     }
 
     void ha()

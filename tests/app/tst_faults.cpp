@@ -64,12 +64,6 @@ QString mapText(const MainWindow &window)
     return window.findChild<ClusterMap *>()->accessibleName();
 }
 
-QString unfoldedText(const QWidget &widget)
-{
-    showOtherMessages(*widget.window());
-    return visibleText(widget);
-}
-
 bool hasGreen(QWidget &widget)
 {
     const QImage image = widget.grab().toImage().convertToFormat(QImage::Format_RGB32);
@@ -170,7 +164,7 @@ private Q_SLOTS:
                                                       .withinMs = 45'000,
                                                       .failovers = {}};
         QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"notifications: 1 (Tenant)."_s},
-                                                             .texts = {{u"overview"_s, u"Undelivered notifications: 1."_s}},
+                                                             .texts = {{u"overview"_s, u"Failed or overdue notifications: 1 ("_s}},
                                                              .precedesWindow = true};
         QTest::newRow("database-down") << Fault{
             .window = {u"The primary database server 127.0.0.1:"_s, allUnready, u"Database unavailable"_s},
@@ -208,7 +202,7 @@ private Q_SLOTS:
                                                    .badges = {{u"Data sources"_s, State::Warning}},
                                                    .precedesWindow = true};
         QTest::newRow("receiver-dead") << Fault{.window = {u"3 of 3 up"_s},
-                                                .texts = {{u"overview"_s, u"Undelivered notifications: 1."_s}},
+                                                .texts = {{u"overview"_s, u"Failed or overdue notifications: 1 ("_s}},
                                                 .badges = {{u"Notifications"_s, State::Warning}}};
         QTest::newRow("node-killed") << Fault{.window = {u"2 of 3 up"_s}, // the console's own node, long before its heartbeat is missed
                                               .texts = {{u"overview"_s, u"Degraded."_s}},
@@ -249,7 +243,7 @@ private Q_SLOTS:
         for (Page *page : window.pageRegistry().pages()) {
             const QString id = page->place().id;
             expectPage(window, *page, fault.denied.contains(id) ? Shown::Denied : fault.pages);
-            QTRY_VERIFY2_WITH_TIMEOUT(unfoldedText(*page).contains(fault.texts.value(id)), qPrintable(visibleText(*page)), timeoutMs);
+            QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*page).contains(fault.texts.value(id)), qPrintable(visibleText(*page)), timeoutMs);
             if (qEnvironmentVariable("MDASH_PICTURE_PAGES").split(u',').contains(id))
                 saveScreenshots(window, name + u'-' + id.section(u'/', -1));
         }
@@ -278,7 +272,7 @@ private Q_SLOTS:
         QVERIFY(request(u"heal before the question"_s));
         const UserConsole console(u"operator"_s, m_settings.path(), withoutPlainHttp);
         MainWindow &window = console.cluster.window();
-        QTRY_VERIFY_WITH_TIMEOUT(unfoldedText(window).contains(u"The console cannot fail over."_s), hangLimit);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(window).contains(u"The console cannot fail over."_s), hangLimit);
         window.go(u"nodes"_s);
         auto &tabs = *window.page(u"nodes"_s)->findChild<QTabWidget *>();
         for (int tab = 0; tab < tabs.count(); ++tab) {

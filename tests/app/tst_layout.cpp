@@ -1,4 +1,4 @@
-// The console in German at 1280 × 720, with thousands of objects, warnings and a failed job. test_layout.py provides the cluster.
+// The console in German at 1280 × 720, with thousands of objects and warnings. test_layout.py provides the cluster.
 #include "clipping.h"
 #include "pagelist.h"
 #include "shell/uilanguage.h"
@@ -23,9 +23,6 @@ private Q_SLOTS:
         prepareApplication();
         m_console.emplace(Profile{.name = u"one"_s, .nodes = {nodeUrl()}, .caFile = qEnvironmentVariable("MDASH_AUTHORITY")});
         window().resize(screen);
-        Jobs &jobs = m_console->cluster->jobs();
-        jobs.fail(jobs.start(u"Sicherung in /media/backup/metrics-dashboard.backup speichern"_s),
-                  {ErrorCode::Internal, u"Auf dem Gerät ist kein Speicherplatz mehr verfügbar."_s});
     }
 
     void cleanupTestCase() { m_console.reset(); }
@@ -68,16 +65,22 @@ private Q_SLOTS:
         }
     }
 
-    void theOtherBannersAreAClickAway()
+    void aFailedJobHidesNoState_andStaysOnItsPage()
     {
         open(u"overview"_s);
-        WAIT_TO_SEE(window(), u"Beeinträchtigt."_s); // the failed job gives way
-        QTRY_COMPARE(shownBanners(), 1);
-        press(window(), u"Weitere Meldungen: 1"_s);
-        QCOMPARE(shownBanners(), 2);
-        press(window(), u"Meldung schließen"_s);
-        QCOMPARE(shownBanners(), 1);
+        Jobs &jobs = m_console->cluster->jobs();
+        jobs.fail(jobs.start(u"Sicherung speichern"_s), {ErrorCode::Internal, u"Kein Speicherplatz mehr."_s});
+        WAIT_TO_SEE(window(), u"Kein Speicherplatz mehr."_s);
         WAIT_TO_SEE(window(), u"Beeinträchtigt."_s);
+        saveScreenshots(window(), u"small-receipt"_s);
+        open(u"nodes"_s);
+        QVERIFY(!visibleText(window()).contains(u"Kein Speicherplatz mehr."_s));
+    }
+
+    void theFirstProblemIsVisibleWithoutScrolling()
+    {
+        const RowsView &list = part<RowsView>(open(u"overview"_s), u"Probleme"_s);
+        QTRY_VERIFY(list.viewport()->visibleRegion().boundingRect().contains(list.visualRect(list.model()->index(0, 0))));
     }
 
     void aMoveSearchesTheFolders_andSaysWhoGainsAccess()
@@ -153,9 +156,10 @@ private:
     {
         QStringList faults = cutPartsOf(window());
         const int rows = list.viewport()->visibleRegion().boundingRect().height() / heightOfRows(list.fontMetrics());
-        if (const int all = list.model()->rowCount(); rows < (all > 0 ? std::min(all, 8) : 8))
+        const int wanted = window().url().page == u"overview" || window().url().page == u"alerting/status" ? 4 : 8; // below a picture
+        if (const int all = list.model()->rowCount(); rows < (all > 0 ? std::min(all, wanted) : wanted))
             faults.append(u"%1 shows %2 rows"_s.arg(list.accessibleName()).arg(rows));
-        if (shownBanners() != 1)
+        if (shownBanners() > 1)
             faults.append(u"%1 banners are shown"_s.arg(shownBanners()));
         if (window().size() != screen)
             faults.append(u"the window has grown"_s);

@@ -19,30 +19,39 @@ private Q_SLOTS:
         const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"overview"_s);
         QWidget &window = console.cluster->window();
         WAIT_TO_SEE(window, u"No standby is connected"_s);
-        RowsView &checks = part<RowsView>(window, u"Would it survive?"_s);
-        QVERIFY(checks.selectKey(u"node"_s));
+        RowsView &checks = part<RowsView>(window, u"Problems"_s);
+        press(window, u"Show good checks"_s);
+        QVERIFY(checks.selectKey(u"nodes"_s));
         part<QSpinBox>(window, u"Expected nodes"_s).setValue(3);
         press(window, u"Set number"_s);
-        WAIT_TO_SEE(window, u"Ready nodes: 2. Expected: 3. Start or resume"_s);
+        WAIT_TO_SEE(window, u"Ready nodes: 2. Expected: 3.|Start or resume"_s);
         saveScreenshots(window, u"survival"_s);
         press(window, u"Retire stopped nodes"_s);
         WAIT_TO_SEE(window, u"admin retired node-3"_s);
         QVERIFY(checks.selectKey(u"standbys"_s));
         enter(window, u"Where it is handled (optional)"_s, u"<b>Managed</b>"_s);
         WAIT_TO_SEE(window, u"admin marked this as handled elsewhere. <b>Managed</b>"_s);
+
+        WAIT_TO_SEE(window, u"Nobody would be told"_s);
+        press(window, u"Notify of problems…"_s);
+        WAIT_TO_SEE(window, u"Nobody is notified of problems"_s);
+        part<QComboBox>(shown<QDialog>(), u"Contact point"_s).setCurrentIndex(1);
+        saveScreenshots(shown<QDialog>(), u"notify"_s);
+        press(shown<QDialog>(), u"Save"_s);
+        WAIT_TO_SEE(window, u"grafana-default-email, is missing or cannot send"_s);
     }
 
     void aBackupIsSavedAndVerified()
     {
         const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"database"_s);
         QWidget &window = console.cluster->window();
-        WAIT_TO_SEE(window, u"Last backup|Unknown|"_s);
+        WAIT_TO_SEE(window, u"Unknown|Last backup|"_s);
         QTRY_COMPARE(part<Page>(window, &Page::isVisible).progress(), Page::Progress::Ready);
         press(window, u"Back up…"_s);
         auto &dialog = shown<QFileDialog>();
         part<QLineEdit>(dialog, &QLineEdit::isVisible).setText(qEnvironmentVariable("MDASH_BACKUP"));
         static_cast<QDialog &>(dialog).accept();
-        WAIT_TO_SEE(window, u"Last backup|Good|"_s);
+        WAIT_TO_SEE(window, u"Good|Last backup|"_s);
         QVERIFY(QFile::exists(qEnvironmentVariable("MDASH_BACKUP")));
         saveScreenshots(window, u"database"_s);
     }
@@ -66,6 +75,7 @@ private Q_SLOTS:
             WAIT_TO_SEE(window, u"node-2"_s);
             press(window, u"Rolling restart…"_s);
             WAIT_TO_SEE(window, u"No setting changes."_s);
+            QCOMPARE(visibleText(window).count(u"No setting changes."_s), 1);
             saveScreenshots(window, u"restart-plan"_s);
             press(window, u"Restart now"_s);
             WAIT_TO_SEE(window, u"of 2 nodes restarted"_s);

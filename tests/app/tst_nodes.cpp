@@ -95,7 +95,7 @@ private Q_SLOTS:
         press(page, u"Drain…"_s);
         WAIT_TO_SEE(page, u"Drain &lt;b&gt;two?"_s);
         saveScreenshots(window, u"nodes-all"_s);
-        QTest::keyClick(&page, Qt::Key_Escape);
+        QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Escape);
         QVERIFY(!visibleText(page).contains(u"Drain &lt;b&gt;two?"_s));
         press(page, u"Drain…"_s);
         press(page, u"Drain node"_s);
@@ -149,7 +149,8 @@ private Q_SLOTS:
         const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"overview"_s);
         MainWindow &window = console.cluster->window();
         window.resize(1280, 720);
-        auto &link = part<QAbstractButton>(window, [](const QAbstractButton &each) { return each.text() == u"Show crash reports"; });
+        auto &link = part<QAbstractButton>(*window.page(u"overview"_s),
+                                           [](const QAbstractButton &each) { return each.text() == u"Show crash reports"; });
         QTRY_VERIFY(link.isVisible());
         saveScreenshots(window, u"crashes-warning"_s);
         link.click();
@@ -184,9 +185,9 @@ private Q_SLOTS:
         QCOMPARE(running.model()->index(0, 3).data().toString(), u"<i>older"_s);
         running.setCurrentIndex(running.model()->index(0, 0));
         press(page, u"Stop queries…"_s);
-        WAIT_TO_SEE(page, u"Type 1 to confirm"_s);
+        WAIT_TO_SEE(page, u"Stop the selected queries (1)?"_s);
         saveScreenshots(window, u"live-question"_s);
-        enter(page, u"Name to confirm"_s, u"1"_s);
+        press(page, u"Stop queries"_s);
         WAIT_LONG_TO_SEE(page, u"|Query|Cancelled after "_s);
         QCOMPARE(running.model()->rowCount(), 1);
         QVERIFY(running.selectedKeys().isEmpty());

@@ -62,15 +62,6 @@ inline void press(const QWidget &window, const QString &text)
     }).click();
 }
 
-/// Shows the banners that give way to a more important one.
-inline void showOtherMessages(const QWidget &window)
-{
-    for (QAbstractButton *button : window.findChildren<QAbstractButton *>(u"other-messages"_s)) {
-        if (button->isVisible() && button->text().startsWith(u"Other messages"))
-            button->click();
-    }
-}
-
 inline void enter(const QWidget &window, const QString &field, const QString &text)
 {
     auto &edit = part<QLineEdit>(window, field);

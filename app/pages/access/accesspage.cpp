@@ -26,8 +26,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page(std::move(place), parent), m_client(client), m_jobs(jobs), m_path(listing.path), m_rows(listing.columns), m_plan(client, jobs),
-      m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
+    : Page(std::move(place), parent), m_client(client), m_jobs(jobs), m_path(listing.path), m_rows(listing.columns),
+      m_plan(client, jobs, this), m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
       m_rowActions(new RowActions(*m_view, *this, [this](QAction *action) { m_bar->add(action); })),
       m_pane(new DetailPane(tr("Select one row to see its details."), this)), m_lists(new QTabWidget(this)), m_tabs(new QTabWidget(this)),
       m_side(new QVBoxLayout(new QWidget(this)))
@@ -58,7 +58,7 @@ AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClien
     m_lists->setTabBarAutoHide(true);
     m_lists->setFocusProxy(nullptr); // otherwise Tab would stop at the hidden tab bar
     m_lists->setFocusPolicy(Qt::NoFocus);
-    m_lists->addTab(first->parentWidget(), Page::place().title);
+    m_lists->addTab(first->parentWidget(), tr("Accounts")); // only the users have a second list, which shows the tabs
     auto *prompt = new Banner(this);
     body().addWidget(prompt);
     body().addWidget(m_lists, 1);

@@ -3,6 +3,7 @@
 #include "models/dependants.h"
 
 #include <QSet>
+#include <QWidget>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -58,6 +59,12 @@ void ChangePlan::setResult(const AccessChanges &changes)
     const bool isBulk = changes.size() > (std::ranges::all_of(changes, &AccessChange::isUrgent) ? maxUrgentUnconfirmed : 1);
     const bool isRisky = std::ranges::any_of(changes, [this](const AccessChange &each) { return each.destroys || isOwn(each); });
     add(changes, isBulk || isRisky ? Stage::AwaitingConfirmation : Stage::Queued);
+}
+
+bool ChangePlan::isShown() const
+{
+    const auto *page = qobject_cast<const QWidget *>(parent());
+    return page && page->isVisible();
 }
 
 bool ChangePlan::isOwn(const AccessChange &change) const
@@ -150,7 +157,7 @@ ChangePlan::Counts ChangePlan::counts() const
 
 std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
 {
-    constexpr qsizetype maxNamed = 3;
+    constexpr qsizetype maxNamed = 100;
     QStringList messages, destroyed;
     const AccessChange *last = nullptr;
     QString warning;
@@ -172,17 +179,17 @@ std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
         return last ? std::optional(Confirmation{last->title() + u'?', (warning + last->impact).trimmed(), last->what, destroyed.value(0)})
                     : std::nullopt;
     if (count > maxNamed)
-        messages.append(tr("The table lists all of them."));
+        messages.append(tr("… and %L1 more").arg(count - maxNamed));
     return Confirmation{tr("Apply %1 changes?").arg(count), warning + messages.join(u'\n'), tr("Apply %1 changes").arg(count),
                         destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
 }
 
-QString ChangePlan::lastTitle() const
+AccessChange ChangePlan::lastChange() const
 {
     const auto last = std::find_if(m_entries.rbegin(), m_entries.rend(), [](const auto &each) {
         return each.second.stage != Stage::Planned && each.second.stage != Stage::AwaitingConfirmation;
     });
-    return last == m_entries.rend() ? QString() : last->second.change.title();
+    return last == m_entries.rend() ? AccessChange() : last->second.change;
 }
 
 QStringList ChangePlan::warnings() const
@@ -270,7 +277,8 @@ void ChangePlan::end()
     else if (m_failures.isEmpty())
         m_jobs.finish(m_job);
     else
-        m_jobs.fail(m_job, {ErrorCode::Unprocessable, m_failures.mid(0, maxNamed).join(u' '), {}, {}});
+        m_jobs.fail(m_job,
+                    {ErrorCode::Unprocessable, m_failures.mid(0, maxNamed).join(u' '), isShown() ? Jobs::shownByPage : QString(), {}});
     m_job = 0;
     m_applied = 0;
     m_failures.clear();
@@ -320,7 +328,7 @@ void ChangePlan::publish()
     std::vector<Row> shown;
     for (const auto &[number, entry] : m_entries) {
         const AccessChange &change = entry.change;
-        if (entry.stage != Stage::Planned && entry.stage != Stage::AwaitingConfirmation && entry.stage != Stage::Failed)
+        if (entry.stage != Stage::Planned && entry.stage != Stage::Failed)
             continue;
         const QString open = (tr("Not applied yet.") + u' ' + change.impact).simplified();
         const Cell status =

@@ -48,13 +48,13 @@ public:
     void dismiss() { drop({Stage::Done, Stage::Failed, Stage::Cancelled}); }
     void remove(const QStringList &keys);
 
-    /// The changes that are pending, await confirmation or have failed.
+    /// The changes that are pending or have failed.
     [[nodiscard]] KeyedModel &rows() { return m_rows; }
     [[nodiscard]] Counts counts() const;
     /// Returns nullopt if no change awaits confirmation, or while their impact is still being fetched.
     [[nodiscard]] std::optional<Confirmation> prompt() const;
-    /// Title of the most recently started change.
-    [[nodiscard]] QString lastTitle() const;
+    /// The most recently started one.
+    [[nodiscard]] AccessChange lastChange() const;
     /// Titles of the applied changes that the server has warned about. Each ends with its warning.
     [[nodiscard]] QStringList warnings() const;
 
@@ -74,6 +74,7 @@ private:
     };
 
     void add(const AccessChanges &changes, Stage stage);
+    [[nodiscard]] bool isShown() const;
     [[nodiscard]] bool isOwn(const AccessChange &change) const;
     void drop(std::initializer_list<Stage> stages);
     void queue(Stage from);

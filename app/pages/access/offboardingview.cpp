@@ -45,7 +45,6 @@ OffboardingView::OffboardingView(ClusterClient &client, const People &people, QW
     middle->addWidget(m_form, 1);
     body().addWidget(m_account);
     body().addWidget(m_problem);
-    m_account->shareLine(Banner::Subject::OpenTask);
     body().addWidget(bar);
     body().addLayout(middle, 1);
     body().addWidget(m_showsUnknown);

@@ -8,7 +8,7 @@
 #include "widgets/rowsview.h"
 
 #include <QAction>
-#include <QPushButton>
+#include <QProgressBar>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -16,7 +16,7 @@ namespace mdash::console {
 
 PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page, Banner &prompt)
     : QWidget(&page), m_plan(plan), m_prompt(prompt), m_view(new RowsView(plan.rows(), this)), m_result(new Banner(this)),
-      m_pending(new Banner(this)),
+      m_pending(new Banner(this)), m_progress(new QProgressBar(this)),
       m_apply(primary(changesCluster(page.addAction(icon(u"check"_s), tr("Apply changes"), &plan, &ChangePlan::apply)))),
       m_retry(changesCluster(page.addAction(icon(u"refresh-cw"_s), tr("Retry"), &plan, &ChangePlan::retry))),
       m_undo(changesCluster(page.addAction(icon(u"undo-2"_s), tr("Undo"), &plan, &ChangePlan::undo))),
@@ -35,6 +35,8 @@ PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page, Banner &prompt)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     m_resultLine = addLine(m_result, {m_undo, m_retry, m_stop, m_close});
+    m_progress->setAccessibleName(tr("Progress"));
+    m_result->layout()->addWidget(m_progress);
     m_pendingLine = addLine(m_pending, {m_drop, m_discard, m_apply});
     layout->addWidget(m_view);
     connect(&prompt, &Banner::actionTriggered, &plan, &ChangePlan::confirm);
@@ -69,26 +71,32 @@ void PlanPanel::showConfirmation()
         m_prompt.confirm(prompt->title, prompt->impact, prompt->actionText);
     else
         m_prompt.confirmDestructive(prompt->title, prompt->impact, prompt->actionText, prompt->name);
-    if (auto *cancel = m_prompt.findChild<QPushButton *>(); cancel && !m_prompt.isAncestorOf(window()->focusWidget()))
-        cancel->setFocus();
 }
 
 void PlanPanel::showResult(const ChangePlan::Counts &counts)
 {
     constexpr qsizetype maxWarnings = 3;
-    const QString only = counts.underWay + counts.done + counts.failed + counts.cancelled == 1 ? m_plan.lastTitle() : QString();
-    const QString applied = counts.done > 0 ? tr("Changes applied: %1.").arg(counts.done) : tr("Nothing was changed.");
+    const int all = counts.underWay + counts.done + counts.failed + counts.cancelled;
+    const AccessChange only = m_plan.lastChange();
+    const QString applied = counts.done > 1    ? tr("%L1 changes were applied.").arg(counts.done)
+                            : counts.done == 1 ? tr("One change was applied.")
+                                               : tr("Nothing was changed.");
+    m_progress->setRange(0, all);
+    m_progress->setValue(all - counts.underWay);
+    m_progress->setVisible(counts.underWay > 0 && all > 1);
     if (counts.underWay > 0)
-        m_result->showMessage(State::Info, tr("Not applied yet…"), only.isEmpty() ? tr("Changes left: %1.").arg(counts.underWay) : only);
+        m_result->showMessage(State::Info, tr("Applying…"),
+                              all == 1 ? only.title() : tr("%L1 of %L2 changes are done.").arg(all - counts.underWay).arg(all));
     else if (counts.failed > 0)
-        m_result->showMessage(State::Down, tr("Changes failed: %1.").arg(counts.failed), counts.done > 0 ? applied : QString());
+        m_result->showMessage(State::Down, counts.failed > 1 ? tr("%L1 changes failed.").arg(counts.failed) : tr("One change failed."),
+                              counts.done > 0 ? applied : QString());
     else if (counts.cancelled > 0)
         m_result->showMessage(State::Skipped, tr("Cancelled."), applied);
     else if (const QStringList warnings = m_plan.warnings(); !warnings.isEmpty())
         m_result->showMessage(State::Warning, applied,
                               warnings.mid(0, maxWarnings).join(u'\n') + (warnings.size() > maxWarnings ? u"\n…"_s : QString()));
     else
-        m_result->showMessage(State::Ok, tr("Done."), only.isEmpty() ? applied : only);
+        m_result->showMessage(State::Ok, tr("Done."), all > 1 ? applied : tr("“%1” was applied to %2.").arg(only.what, only.about));
 }
 
 void PlanPanel::follow()
@@ -108,7 +116,7 @@ void PlanPanel::follow()
     m_undo->setVisible(isIdle && counts.undoable > 0);
     m_stop->setVisible(!isIdle);
     m_close->setVisible(isIdle && hasResult);
-    const bool hasTable = counts.planned + counts.failed > 0 || counts.requested > 1;
+    const bool hasTable = counts.planned + counts.failed > 0;
     m_resultLine->setVisible(hasResult);
     m_pendingLine->setVisible(counts.planned > 0);
     m_view->setVisible(hasTable);

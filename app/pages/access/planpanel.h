@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+class QProgressBar;
+
 namespace mdash::console {
 
 class Banner;
@@ -29,6 +31,7 @@ private:
     Banner &m_prompt;
     RowsView *m_view;
     Banner *m_result, *m_pending;
+    QProgressBar *m_progress;
     QWidget *m_resultLine = nullptr, *m_pendingLine = nullptr;
     std::optional<ChangePlan::Confirmation> m_requested;
     QAction *m_apply, *m_retry, *m_undo, *m_stop, *m_drop, *m_discard, *m_close;

@@ -119,8 +119,8 @@ AccessChange userCreation(const UserRow &wanted, const QString &password, qint64
 {
     const QString login = wanted.login.isEmpty() ? wanted.email : wanted.login;
     const QString lookup = u"/api/users/lookup?loginOrEmail="_s + queryValueOf(login);
-    const QJsonObject body{
-        {u"login"_s, login}, {u"name"_s, wanted.name}, {u"email"_s, wanted.email}, {u"password"_s, password}, {u"orgId"_s, orgId}};
+    QJsonObject body{{u"login"_s, login}, {u"name"_s, wanted.name}, {u"email"_s, wanted.email}, {u"orgId"_s, orgId}};
+    password.isEmpty() ? body.insert(u"withoutPassword", true) : body.insert(u"password", password);
     AccessChange change{lookup,
                         login,
                         AccessTexts::tr("Add user"),

@@ -4,20 +4,12 @@
 #include "pages/access/teamchanges.h"
 #include "pages/access/userchanges.h"
 
-#include <QRandomGenerator>
 #include <QSet>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
-
-QString unknownPassword()
-{
-    std::array<quint32, 6> bits{};
-    QRandomGenerator::system()->fillRange(bits.data(), static_cast<qsizetype>(bits.size()));
-    return QString::fromLatin1(QByteArray(reinterpret_cast<const char *>(bits.data()), sizeof(bits)).toBase64());
-}
 
 UserRow withListedProfile(UserRow user, const ListedUser &listed)
 {
@@ -82,6 +74,10 @@ public:
     void add(const ListedUser &user)
     {
         const UserRow *known = accountOf(user);
+        for (const QString &team : user.teams) {
+            if (!m_teams.contains(team.toLower()) && !m_plan.missingTeams.contains(team, Qt::CaseInsensitive))
+                m_plan.missingTeams.append(team);
+        }
         Outcome outcome;
         if (const QString problem = problemOf(user, known); !problem.isEmpty()) {
             m_plan.problems.append(AccessTexts::tr("Line %1: %2").arg(QString::number(user.line), problem));
@@ -121,7 +117,7 @@ private:
             return user.problem;
         for (const QString &team : user.teams) {
             if (!m_teams.contains(team.toLower()))
-                return AccessTexts::tr("There is no team “%1”. Add it first.").arg(team);
+                return AccessTexts::tr("There is no team “%1”.").arg(team);
         }
         if (!user.email.isEmpty() && !isEmailAddress(user.email) && !(known && known->email == user.email))
             return AccessTexts::tr("“%1” is not a valid e-mail address.").arg(user.email);
@@ -167,8 +163,7 @@ private:
         for (const QString &name : user.teams)
             teams.push_back(m_teams.value(name.toLower()));
         const auto id = std::make_shared<qint64>();
-        AccessChange change =
-            userCreation(wanted, user.password.isEmpty() ? unknownPassword() : user.password, m_target.organisation.id, teams, id);
+        AccessChange change = userCreation(wanted, user.password, m_target.organisation.id, teams, id);
         const std::optional<Cell> withheld = withholdInvitation(wanted, user);
         if (!withheld)
             change.steps.push_back(accountInvitation(change.about, user.email, id).steps.front());

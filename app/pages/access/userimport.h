@@ -23,6 +23,7 @@ struct UserImportPlan
     std::vector<Row> rows; // one for each user in the file
     AccessChanges changes;
     QStringList problems; // nothing may be applied while there are any
+    QStringList missingTeams;
     int added = 0, changed = 0, invited = 0;
     int uninvited = 0; // users who need an invitation and are not mailed one
 };

@@ -3,6 +3,7 @@
 #include "models/offthread.h"
 #include "models/texts.h"
 #include "pages/access/pagination.h"
+#include "pages/access/teamchanges.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/card.h"
@@ -39,9 +40,14 @@ UserImportView::UserImportView(ClusterClient &client, QWidget *parent)
     auto *bar = new FilterBar(*view, tr("Filter users"), this);
     bar->takeFindKey();
     body().addWidget(m_summary);
-    m_summary->shareLine(Banner::Subject::OpenTask);
     body().addWidget(bar);
     body().addWidget(view, 1);
+    connect(m_summary, &Banner::actionTriggered, this, [this] {
+        AccessChanges creations;
+        for (const QString &name : std::as_const(m_plan.missingTeams))
+            creations.push_back(teamCreation(name, {}));
+        Q_EMIT requested(creations);
+    });
 }
 
 /// Excel saves CSV in the code page of the system's language, and the file does not say which.
@@ -212,6 +218,9 @@ void UserImportView::showPlan()
     m_rows.setRows(m_plan.rows);
     if (!m_table.mapping.contains(UserField::Login) && !m_table.mapping.contains(UserField::Email))
         return m_summary->showMessage(State::Warning, {}, tr("Choose the column with the login or the e-mail address."));
+    if (!m_plan.missingTeams.isEmpty())
+        return m_summary->showMessage(State::Warning, tr("The file names teams that do not exist:"),
+                                      m_plan.missingTeams.join(u", "_s).left(300), tr("Create the teams"));
     if (!m_plan.problems.isEmpty())
         return m_summary->showMessage(State::Down, tr("Lines to correct: %1.").arg(m_plan.problems.size()), m_plan.problems.front());
     const QString counts = tr("Users in the file: %1. New: %2. Changed: %3. Invitations to send: %4."), notice = invitationNotice();

@@ -26,6 +26,8 @@ public:
 Q_SIGNALS:
     /// @p notice says who gets no invitation and why. It may be empty.
     void accepted(const mdash::console::AccessChanges &changes, const QString &notice);
+    /// The view stays open, and is reloaded afterwards.
+    void requested(const mdash::console::AccessChanges &changes);
 
 private:
     void addEncoding();

@@ -29,7 +29,6 @@ UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_fileNote(new Banner(this)), m_import(new UserImportView(client, this)), m_offboarding(new OffboardingView(client, m_people, this))
 {
     addAboveList(m_fileNote);
-    m_fileNote->shareLine(Banner::Subject::LastAction);
     addEditAction();
     addPasswordAction();
     addOffboardingAction();
@@ -148,6 +147,7 @@ void UsersPage::addFileActions()
                   [this] { chooseFileToWrite(this, tr("Export users"), u"users.csv"_s, [this](const QString &path) { exportTo(path); }); });
     connect(m_fileNote, &Banner::actionTriggered, m_fileNote, &Banner::clear);
     addTaskView(m_import);
+    connect(m_import, &UserImportView::requested, &plan(), &ChangePlan::setResult);
     connect(m_import, &UserImportView::accepted, this, [this](const AccessChanges &changes, const QString &notice) {
         if (!notice.isEmpty())
             m_fileNote->showMessage(State::Warning, {}, notice, tr("Close"));

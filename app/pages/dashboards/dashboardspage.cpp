@@ -50,7 +50,6 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
         body().addWidget(part, 1);
     m_import->hide();
     m_trash->hide();
-    m_drafts->shareLine(Banner::Subject::LastAction);
     connectParts();
     connectDrafts();
     onSelection();

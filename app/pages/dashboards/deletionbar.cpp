@@ -49,7 +49,6 @@ void DeletionBar::prompt(const std::vector<ContentHit> &toDelete, const std::vec
     m_warning.clear();
     m_banner->showMessage(State::Info, {}, tr("Checking what depends on %1…").arg(titlesText(m_toDelete)));
     m_close->setText(tr("Cancel"));
-    m_close->show();
     show();
     m_close->setFocus();
     fetchContent(0);
@@ -108,6 +107,10 @@ void DeletionBar::showImpact()
         if (inside.count > 0)
             messages.append(message.arg(dependantNames(inside).join(u", "_s)));
     }
+    if (const auto firing = std::ranges::find(others, u"firingRules"_s, &Dependants::kind); firing != others.end()) {
+        messages.append(tr("These rules are firing, so their alerts will be resolved: %1.").arg(dependantNames(*firing).join(u", "_s)));
+        others.erase(firing);
+    }
     if (!others.empty())
         messages.append(tr("Other objects still use what you are deleting:"));
     const QString uses = (dependantsText(others) + u'\n' + m_warning).trimmed();
@@ -116,7 +119,7 @@ void DeletionBar::showImpact()
     m_action = [this] { run(); };
     m_banner->confirmDestructive(tr("Delete %1?").arg(titlesText(m_toDelete)), messages.join(u'\n'), tr("Delete"),
                                  m_toDelete.size() == 1 ? m_toDelete.front().title : QString::number(m_toDelete.size()));
-    m_close->hide();
+    hide();
 }
 
 /// The server rejects deleting a folder that had no alert rules at confirmation time but has some now.
@@ -141,7 +144,6 @@ void DeletionBar::run()
                      return;
                  deleted.empty() ? m_banner->showMessage(State::Down, {}, results.front().error().detail) : showUndo(deleted, hits);
                  m_close->setText(tr("Close"));
-                 m_close->show();
                  show();
              });
 }

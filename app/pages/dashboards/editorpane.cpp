@@ -62,7 +62,6 @@ EditorPane::EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsF
             tr("The editor supports at most 2 MiB. To change a larger dashboard, export it, edit the file and import it."));
     });
     connect(m_error, &Banner::actionTriggered, this, [this] { m_editor->goToLine(m_editor->markedLine()); });
-    m_phase->shareLine(Banner::Subject::OpenTask);
     connect(m_phase, &Banner::actionTriggered, m_editor, qOverload<>(&QWidget::setFocus)); // its button disappears
     connect(m_phase, &Banner::actionTriggered, this, &EditorPane::resolve);
     showDraft();

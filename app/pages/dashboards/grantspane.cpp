@@ -130,7 +130,7 @@ QLayout *GrantsPane::createForm()
     connect(m_remove, &QPushButton::clicked, this, [this] {
         const QString name = m_view->selectedValues().value(0).toStringList().value(1);
         m_prompt->confirmDestructive(tr("Revoke the permission of %1 on %2?").arg(name, m_object.title),
-                                     tr("Permissions from other entries and from parent folders remain."), tr("Revoke"), name);
+                                     tr("Permissions from other entries and from parent folders remain."), tr("Revoke"), {});
     });
     return row;
 }

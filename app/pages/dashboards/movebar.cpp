@@ -5,9 +5,9 @@
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
-#include "widgets/banner.h"
 #include "widgets/folderchoice.h"
 #include "widgets/formlabels.h"
+#include "widgets/question.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -45,7 +45,8 @@ QString accessChangeText(const MovePreview &preview)
 } // namespace
 
 MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_question(new Banner(this)), m_folder(searchableChoice(this))
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_question(new Question(this, Question::Place::Form)),
+      m_folder(searchableChoice(this))
 {
     m_folder->setAccessibleName(tr("Destination folder"));
     m_folder->lineEdit()->setPlaceholderText(tr("Type to search the folders"));
@@ -55,8 +56,8 @@ MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addRow(m_question);
     connect(m_folder, &QComboBox::currentTextChanged, this, &MoveBar::preview);
     connect(m_folder, &QComboBox::activated, this, &MoveBar::preview); // two folders can have the same title
-    connect(m_question, &Banner::cancelled, this, &QWidget::hide);
-    connect(m_question, &Banner::actionTriggered, this, &MoveBar::confirm);
+    connect(m_question, &QDialog::rejected, this, &QWidget::hide);
+    connect(m_question, &QDialog::accepted, this, &MoveBar::confirm);
     hide();
 }
 
@@ -79,7 +80,7 @@ std::optional<QString> MoveBar::destination() const
 
 void MoveBar::ask(const QString &impact, bool mayMove)
 {
-    m_question->confirm(tr("Move %1?").arg(titlesText(m_moved)), impact, mayMove ? tr("Move") : QString());
+    m_question->ask(tr("Move %1?").arg(titlesText(m_moved)), impact, mayMove ? tr("Move") : QString());
 }
 
 void MoveBar::preview()

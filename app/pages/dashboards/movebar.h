@@ -10,7 +10,7 @@ class QComboBox;
 
 namespace mdash::console {
 
-class Banner;
+class Question;
 
 /// Prompts for a destination folder, says whose access would change, and moves dashboards and folders there.
 class MoveBar final : public QWidget
@@ -39,7 +39,7 @@ private:
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    Banner *m_question;
+    Question *m_question;
     QComboBox *m_folder;
     std::vector<ContentHit> m_moved;
     RequestScope m_requests;

@@ -180,6 +180,8 @@ QString TrashPane::effectText() const
     QStringList text{tr("Permissions, versions, annotations and stars are restored too.")};
     if (!links.isEmpty())
         text.append(tr("Public links that are restored: %1.").arg(links.join(u", "_s)));
+    if (constexpr qsizetype maxNamed = 10; rules.size() > maxNamed)
+        rules = rules.first(maxNamed) << tr("%L1 more").arg(rules.size() - maxNamed);
     if (!rules.isEmpty())
         text.append(tr("Alert rules that are restored: %1.").arg(rules.join(u", "_s)));
     return text.join(u'\n');

@@ -8,33 +8,17 @@
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
-#include "widgets/survivalcard.h"
+#include "widgets/problemscard.h"
 
 #include <QAction>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
-namespace {
-
-/// Makes each check of the database a group of its own. A node on SQLite has none, and its summary says why.
-SurvivalReport databaseChecksOf(SurvivalReport report)
-{
-    const std::vector<SurvivalGroup> groups = std::exchange(report.groups, {});
-    const auto database = std::ranges::find(groups, u"database"_s, &SurvivalGroup::id);
-    if (database == groups.end())
-        return report;
-    report.state = database->state;
-    report.summary = {};
-    for (const SurvivalCheck &check : database->checks)
-        report.groups.push_back({check.id, check.title, {check}, check.state, check.evidence});
-    return report;
-}
-
-} // namespace
 
 DatabaseSafety::DatabaseSafety(ClusterClient &client, const ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_hosts(new FactList(this)), m_checks(new SurvivalCard(client, statusFeed, jobs, this)),
+    : QWidget(parent), m_client(client), m_hosts(new FactList(this)),
+      m_checks(new ProblemsCard(client, statusFeed, jobs, this, u"database"_s)),
       m_backupHint(hintLabel(
           tr("Backups hold password hashes. To download them here, set [database] backup_api_enabled = true on all nodes."), this)),
       m_backUp(changesCluster(parent->addAction(icon(u"download"_s), tr("Back up…"))))
@@ -46,7 +30,7 @@ DatabaseSafety::DatabaseSafety(ClusterClient &client, const ClusterStatusFeed &s
     column->addWidget(m_backupHint);
     column->addStretch(1);
     m_backupHint->hide();
-    connect(m_checks, &SurvivalCard::changeStored, this, &DatabaseSafety::refresh);
+    connect(m_checks, &ProblemsCard::changeStored, this, &DatabaseSafety::refresh);
     connect(m_backUp, &QAction::triggered, this, [this, &jobs] {
         const QString name = u"metrics-dashboard-%1.backup"_s.arg(QDate::currentDate().toString(Qt::ISODate));
         chooseFileToWrite(this, tr("Save a backup"), name, [this, &jobs](const QString &path) { downloadBackup(m_client, jobs, path); });
@@ -55,8 +39,7 @@ DatabaseSafety::DatabaseSafety(ClusterClient &client, const ClusterStatusFeed &s
 
 void DatabaseSafety::refresh()
 {
-    m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this,
-                                   [this](const Result<SurvivalReport> &report) { m_checks->showReport(report.map(databaseChecksOf)); });
+    m_client.fetch<ProblemList>({.path = u"/api/cluster/problems"_s}, this, std::bind_front(&ProblemsCard::showList, m_checks));
     m_client.fetch<ChainReport>({.path = u"/api/cluster/chain"_s}, this, [this](const Result<ChainReport> &chain) {
         std::vector<Fact> hosts;
         for (const ChainReport report = chain.value_or(ChainReport()); const ChainPart &part : report.parts) {

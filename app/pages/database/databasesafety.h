@@ -8,7 +8,7 @@
 namespace mdash::console {
 
 class FactList;
-class SurvivalCard;
+class ProblemsCard;
 
 /// The checks of the database's standbys and backups, and the action that makes a backup.
 class DatabaseSafety final : public QWidget
@@ -24,7 +24,7 @@ public:
 private:
     ClusterClient &m_client;
     FactList *m_hosts;
-    SurvivalCard *m_checks;
+    ProblemsCard *m_checks;
     QLabel *m_backupHint;
     QAction *m_backUp;
 };

@@ -140,7 +140,7 @@ void LicenceInstallForm::install()
             m_jobs.fail(job, response.error());
             return m_outcome->showMessage(State::Warning, {}, response.error().detail, tr("Check again"));
         }
-        m_jobs.finish(job, tr("The licence is installed on all nodes."));
+        m_jobs.finish(job, tr("The licence is stored. The page shows when each node has accepted it."));
         if (sent == token())
             m_token->clear();
         Q_EMIT installed();

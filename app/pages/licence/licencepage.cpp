@@ -58,7 +58,6 @@ LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_usage(new LicenceUsageView(this))
 {
     body().addWidget(m_state);
-    m_state->shareLine(Banner::Subject::Page);
     body().addWidget(m_prompt);
     body().addWidget(createCards(), 1);
     addPageAction(addAction(icon(u"download"_s), tr("Save request file…"), this, &LicencePage::chooseRequestFile));

@@ -54,7 +54,6 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     splitter->setHandleWidth(10);
     splitter->setSizes({180, 380});
     body().addWidget(m_notice);
-    m_notice->shareLine(Banner::Subject::Page);
     body().addWidget(splitter, 1);
     connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &index) {
         if (const QStringList link = index.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())

@@ -10,7 +10,6 @@
 #include "widgets/rowsview.h"
 
 #include <QAction>
-#include <QKeyEvent>
 #include <QLabel>
 
 using namespace Qt::Literals::StringLiterals;
@@ -104,15 +103,7 @@ void RunningQueriesView::confirmCancel()
         return;
     const QString count = QString::number(m_confirming.size());
     m_prompt->confirmDestructive(tr("Stop the selected queries (%1)?").arg(count),
-                                 tr("Panels and alert rules that wait for them get an error."), tr("Stop queries"), count);
-}
-
-void RunningQueriesView::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() != Qt::Key_Escape || m_prompt->isHidden())
-        return QWidget::keyPressEvent(event);
-    m_prompt->clear();
-    m_view->setFocus();
+                                 tr("Panels and alert rules that wait for them get an error."), tr("Stop queries"), {});
 }
 
 void RunningQueriesView::cancel()

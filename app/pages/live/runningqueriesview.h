@@ -28,9 +28,6 @@ Q_SIGNALS:
     /// Emitted once for each finished slow query. The first load also reports those in the nodes' history.
     void ended(const mdash::QueryReport &query, const QString &node);
 
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
-
 private:
     void showQueries(const ClusterQueries &queries);
     void reportFinished(const ClusterQueries &queries);

@@ -18,7 +18,6 @@
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
-#include <QKeyEvent>
 #include <QRegularExpression>
 #include <QTabBar>
 #include <QTabWidget>
@@ -244,15 +243,8 @@ void NodesPage::confirmDrain()
             ? tr("Load balancers stop sending it requests. Its live connections and alert rules move to other nodes. Nodes that stay ready: %1.")
                   .arg(others)
             : tr("No other node is ready: load balancers will have no node to send requests to, and no node will record alerts.");
-    m_prompt->confirmDestructive(tr("Drain %1?").arg(node->name), impact, tr("Drain node"), node->name);
-}
-
-void NodesPage::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() != Qt::Key_Escape || m_prompt->isHidden())
-        return Page::keyPressEvent(event);
-    m_prompt->clear();
-    m_view->setFocus();
+    m_prompt->confirmDestructive(tr("Drain %1?").arg(node->name), impact, tr("Drain node"),
+                                 others > 0 && node->ifLost.isEmpty() ? QString() : node->name);
 }
 
 /// %1 in @p title is replaced by the node's name.

@@ -28,9 +28,6 @@ public:
     /// Starts a job that saves the diagnostics of the selected node.
     void saveDiagnostics(const QString &path);
 
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
-
 private:
     void createActions(FilterBar &bar);
     void createRestartActions(FilterBar &bar);

@@ -2,9 +2,9 @@
 
 #include "languages/servertexts.h"
 #include "models/writerequests.h"
-#include "widgets/banner.h"
 #include "widgets/card.h"
 #include "widgets/factlist.h"
+#include "widgets/question.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -37,12 +37,12 @@ QString settingChangeText(const PlannedSetting &setting)
     return u"%1: %2 → %3"_s.arg(setting.name, shown(setting.before), shown(setting.after));
 }
 
-void addPlanFacts(std::vector<Fact> &facts, const NodeRestartPlan &node)
+std::vector<Cell> planLinesOf(const NodeRestartPlan &node)
 {
-    QString label = node.name;
+    std::vector<Cell> lines;
     const auto add = [&](const QString &text, State state) {
         if (!text.isEmpty())
-            facts.push_back({std::exchange(label, {}), {text, {}, state}});
+            lines.push_back({text, {}, state});
     };
     add(serverText(node.refusal), State::Down);
     for (const UserText &risk : node.risks)
@@ -58,12 +58,31 @@ void addPlanFacts(std::vector<Fact> &facts, const NodeRestartPlan &node)
         add(serverText(note), State::Unknown);
     if (!node.publicUrl.isEmpty() && node.refusal.isEmpty())
         add(RestartPrompt::tr("Afterwards, it must respond through %1.").arg(node.publicUrl), State::Planned);
+    return lines;
+}
+
+/// Nodes with the same plan share its lines.
+std::vector<Fact> planFactsOf(const RestartPlan &plan)
+{
+    std::vector<std::pair<std::vector<Cell>, QStringList>> alike;
+    for (const NodeRestartPlan &node : plan.nodes) {
+        const std::vector<Cell> lines = planLinesOf(node);
+        const auto same = std::ranges::find_if(alike, [&](const auto &each) { return each.first == lines; });
+        (same == alike.end() ? alike.emplace_back(lines, QStringList()) : *same).second.append(node.name);
+    }
+    std::vector<Fact> facts;
+    for (const auto &[lines, names] : alike) {
+        QString label = alike.size() == 1 && names.size() > 1 ? RestartPrompt::tr("All nodes") : names.join(u", "_s);
+        for (const Cell &line : lines)
+            facts.push_back({std::exchange(label, {}), line});
+    }
+    return facts;
 }
 
 } // namespace
 
 RestartPrompt::RestartPrompt(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_facts(new FactList(this)), m_question(new Banner(this))
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_facts(new FactList(this)), m_question(new Question(this, Question::Place::Form))
 {
     auto *card = new Card(tr("Restart plan"), this);
     card->body().addWidget(m_facts);
@@ -75,8 +94,8 @@ RestartPrompt::RestartPrompt(ClusterClient &client, Jobs &jobs, QWidget *parent)
     column->setContentsMargins({});
     column->addWidget(m_question);
     column->addWidget(area, 1);
-    connect(m_question, &Banner::cancelled, this, &RestartPrompt::dismiss);
-    connect(m_question, &Banner::actionTriggered, this, [this] { m_planId.isEmpty() ? open(m_nodeId) : start(); });
+    connect(m_question, &QDialog::rejected, this, &RestartPrompt::dismiss);
+    connect(m_question, &QDialog::accepted, this, [this] { m_planId.isEmpty() ? open(m_nodeId) : start(); });
     hide();
 }
 
@@ -87,7 +106,7 @@ void RestartPrompt::open(const QString &nodeId)
     m_facts->setFacts({});
     Q_EMIT openChanged(true);
     show();
-    m_question->confirm(tr("Checking the installed programs and their settings…"), {}, {});
+    m_question->ask(tr("Checking the installed programs and their settings…"), {}, {});
     m_client.fetch<RestartPlan>({.path = restartPathOf(nodeId) + "/plan"_L1, .deadline = restartCheckDeadline}, m_request.restart(),
                                 std::bind_front(&RestartPrompt::showPlan, this));
 }
@@ -95,29 +114,27 @@ void RestartPrompt::open(const QString &nodeId)
 void RestartPrompt::showPlan(const Result<RestartPlan> &plan)
 {
     if (!plan)
-        return m_question->confirm(tr("The restart cannot start."), plan.error().detail, tr("Check again"));
-    std::vector<Fact> facts;
+        return m_question->ask(tr("The restart cannot start."), plan.error().detail, tr("Check again"));
     QStringList all, refused, risky;
     for (const NodeRestartPlan &node : plan->nodes) {
-        addPlanFacts(facts, node);
         all.append(node.name);
         if (!node.refusal.isEmpty())
             refused.append(node.name);
         if (!node.risks.isEmpty())
             risky.append(node.name);
     }
-    m_facts->setFacts(std::move(facts));
+    m_facts->setFacts(planFactsOf(*plan));
     if (!refused.isEmpty())
-        return m_question->confirm(tr("The restart cannot start."), tr("Correct the problem on %1 first.").arg(refused.join(u", "_s)),
-                                   tr("Check again"));
+        return m_question->ask(tr("The restart cannot start."), tr("Correct the problem on %1 first.").arg(refused.join(u", "_s)),
+                               tr("Check again"));
     m_planId = plan->id;
-    m_title = tr("Begin the restart of %1").arg(all.join(u", "_s));
+    m_title = tr("Request the restart of %1").arg(all.join(u", "_s));
     const QString question = all.size() == 1 ? tr("Restart %1?").arg(all.front()) : tr("Restart all nodes, one at a time?");
     if (risky.isEmpty())
-        m_question->confirm(question, tr("The job stops at the first failure, and goes on if you close the console."), tr("Restart now"));
+        m_question->ask(question, tr("The job stops at the first failure, and goes on if you close the console."), tr("Restart now"));
     else
-        m_question->confirmDestructive(question, tr("The plan warns of downtime for %1.").arg(risky.join(u", "_s)), tr("Restart anyway"),
-                                       risky.front());
+        m_question->askDestructive(question, tr("The plan warns of downtime for %1.").arg(risky.join(u", "_s)), tr("Restart anyway"),
+                                   risky.front());
 }
 
 void RestartPrompt::start()

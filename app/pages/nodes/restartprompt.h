@@ -9,8 +9,8 @@
 
 namespace mdash::console {
 
-class Banner;
 class FactList;
+class Question;
 
 /// Shows the plan of a restart, and starts it once the user agrees. Hidden otherwise.
 class RestartPrompt final : public QWidget
@@ -35,7 +35,7 @@ private:
     ClusterClient &m_client;
     Jobs &m_jobs;
     FactList *m_facts;
-    Banner *m_question;
+    Question *m_question;
     QString m_nodeId, m_title;
     QString m_planId; // empty unless the restart can start
     RequestScope m_request;

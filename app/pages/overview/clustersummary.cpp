@@ -120,7 +120,7 @@ void ClusterSummary::refresh()
     fetch<SessionPage>(u"/api/admin/sessions?perpage=1"_s, m_sessions, sessionsSummary);
 }
 
-void ClusterSummary::refreshNotifications(const Result<SurvivalReport> &checks)
+void ClusterSummary::refreshNotifications(const Result<ProblemList> &checks)
 {
     fetch<DeliveryStatus>(u"/api/alerting/delivery-status?brief=true"_s, m_notifications, [this, checks](const DeliveryStatus &status) {
         m_undelivered = status.problems();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/survival.h"
+#include "api/problems.h"
 #include "client/clusterclient.h"
 #include "models/keyedmodel.h"
 #include "widgets/card.h"
@@ -28,7 +28,7 @@ public:
 
     void refresh();
     /// @p checks has the counts of the other organisations.
-    void refreshNotifications(const Result<SurvivalReport> &checks);
+    void refreshNotifications(const Result<ProblemList> &checks);
     void showDatabase(const Cell &database);
     /// Whether each request has succeeded or failed once.
     [[nodiscard]] bool hasResponses() const;

@@ -6,16 +6,16 @@
 #include "pages/overview/availabilityview.h"
 #include "pages/overview/clustermap.h"
 #include "pages/overview/clustersummary.h"
+#include "pages/overview/hastatuspage.h"
 #include "pages/overview/lastdayview.h"
-#include "pages/overview/linkbutton.h"
 #include "pages/overview/printablereport.h"
 #include "widgets/banner.h"
 #include "widgets/databasehostscard.h"
 #include "widgets/filechoice.h"
 #include "widgets/icons.h"
 #include "widgets/nodecharts.h"
+#include "widgets/problemscard.h"
 #include "widgets/rowsview.h"
-#include "widgets/survivalcard.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -27,10 +27,9 @@ namespace mdash::console {
 OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
     : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
       m_health(new Banner(this)), m_availability(new AvailabilityView(client, statusFeed, this)), m_lastDay(new LastDayView(client, this)),
-      m_summary(new ClusterSummary(client, this)), m_survival(new SurvivalCard(client, statusFeed, jobs, this)),
-      m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)), m_nodes(nodeColumns()), m_warnings(warningColumns()),
-      m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)), m_warningsView(new RowsView(m_warnings, this)),
-      m_eventsView(new RowsView(m_events, this)), m_crashesLink(new LinkButton(tr("Show crash reports"), this))
+      m_summary(new ClusterSummary(client, this)), m_problems(new ProblemsCard(client, statusFeed, jobs, this)),
+      m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)), m_nodes(nodeColumns()), m_events(eventColumns()),
+      m_nodesView(new RowsView(m_nodes, this)), m_eventsView(new RowsView(m_events, this))
 {
     m_nodesView->setWideColumn(0);
     m_nodesView->setAccessibleName(tr("Nodes"));
@@ -38,31 +37,24 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed,
     m_eventsView->setAccessibleName(tr("Events"));
     m_eventsView->setEmptyText(tr("Cluster events will appear here."));
     m_eventsView->sortByColumn(0, Qt::DescendingOrder);
-    m_warningsView->showInFull();
-    m_warningsView->setAccessibleName(tr("Cluster warnings"));
     m_nodesView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_eventsView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_eventsView->setMinimumHeight(m_eventsView->sizeHint().height());
-    m_warningsView->hide();
-    m_crashesLink->hide();
     addPdfAction();
     body().addWidget(m_health);
-    m_health->shareLine(Banner::Subject::Page);
     body().addWidget(createContent(), 1);
     connect(&statusFeed, &ClusterStatusFeed::changed, this, &OverviewPage::follow);
     connect(m_charts, &NodeCharts::failed, this, &OverviewPage::recordResponse);
     connect(m_charts, &NodeCharts::responseReceived, this, &OverviewPage::recordResponse);
     connect(m_summary, &ClusterSummary::responseReceived, this, [this] {
-        showHealth();
-        showWarnings();
         if (progress() == Progress::Loading)
             recordResponse();
     });
     connect(m_summary, &ClusterSummary::pageRequested, this, [this](const QString &id) {
         Q_EMIT pageRequested(id, id == "alerting/ha"_L1 && m_summary->undelivered() > 0 ? u"problems"_s : QString());
     });
-    connect(m_survival, &SurvivalCard::changeStored, this, &OverviewPage::refresh);
-    connect(m_crashesLink, &LinkButton::clicked, this, [this] { Q_EMIT pageRequested(u"nodes"_s, u"tab:crashes"_s); });
+    connect(m_problems, &ProblemsCard::changeStored, this, &OverviewPage::refresh);
+    connect(m_problems, &ProblemsCard::crashesRequested, this, [this] { Q_EMIT pageRequested(u"nodes"_s, u"tab:crashes"_s); });
     followNodes();
 }
 
@@ -78,10 +70,8 @@ QWidget *OverviewPage::createContent()
     m_availability->addDetail(m_lastDay->table());
     column->addWidget(new DatabaseHostsCard(m_statusFeed, this));
     column->addWidget(m_availability);
-    column->addWidget(m_warningsView);
-    column->addWidget(m_crashesLink);
+    column->addWidget(m_problems);
     column->addLayout(top);
-    column->addWidget(m_survival);
     column->addWidget(m_charts);
     column->addWidget(m_nodesView);
     column->addWidget(m_eventsView, 1);
@@ -104,21 +94,16 @@ void OverviewPage::savePdf(const QString &path)
     report.addText(respondedAt() > 0 ? tr("Reported by %1 on %2.").arg(m_client.state().nodeName, time) : tr("No data was received."));
     report.addText(m_health->accessibleName());
     report.addImage(m_availability->map());
+    report.addTable(m_problems->view()->accessibleName(), m_problems->view()->rows());
     report.addImage(*m_lastDay);
     report.addImage(*m_summary);
     report.addImage(*m_charts);
-    if (const RowsView *checks = m_survival->view(); !checks->isHidden())
-        report.addTable(checks->accessibleName(), checks->rows());
-    for (const RowsView *view :
-         std::initializer_list<const RowsView *>{&m_availability->parts(), m_nodesView, m_warningsView, m_eventsView})
+    for (const RowsView *view : std::initializer_list<const RowsView *>{&m_availability->parts(), m_nodesView, m_eventsView})
         report.addTable(view->accessibleName(), view->rows());
-    const auto end = [jobs = QPointer(&m_jobs), path,
-                      job = m_jobs.start(tr("Save the overview to %1").arg(path))](const Result<void> &saved) {
-        if (jobs)
-            saved ? jobs->finish(job, tr("Saved to %1.").arg(path)) : jobs->fail(job, saved.error());
-    };
-    QThreadPool::globalInstance()->start([report, path, end] {
-        QMetaObject::invokeMethod(QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
+    m_client.fetch<HaStatus>({.path = u"/api/alerting/ha-status"_s}, this, [this, report, path](const Result<HaStatus> &status) {
+        PrintableReport whole = report;
+        status ? addHaStatus(whole, *status) : whole.addText(tr("The alert HA status is unknown: %1").arg(status.error().detail));
+        whole.saveAsJob(m_jobs, tr("Save the overview to %1").arg(path), path);
     });
 }
 
@@ -149,9 +134,11 @@ void OverviewPage::refresh()
     m_availability->refresh();
     m_charts->refresh();
     m_summary->refresh();
-    m_client.fetch<SurvivalReport>({.path = u"/api/cluster/checks"_s}, this, [this](const Result<SurvivalReport> &report) {
-        m_survival->showReport(report);
-        m_summary->refreshNotifications(report);
+    m_client.fetch<ProblemList>({.path = u"/api/cluster/problems"_s}, this, [this](const Result<ProblemList> &list) {
+        m_list = list ? std::optional(*list) : std::nullopt;
+        showHealth();
+        m_problems->showList(list);
+        m_summary->refreshNotifications(list);
     });
     m_client.fetch<EventList>({.path = u"/api/cluster/events?limit=50"_s}, this, [this](const Result<EventList> &events) {
         showOutcome(*m_eventsView, events);
@@ -185,12 +172,11 @@ void OverviewPage::showHealth()
     if (!m_statusFeed.isCurrent())
         return m_health->clear();
     const State state = stateOfHealth(m_statusFeed.cluster()->health);
-    const QString word = state == State::Ok ? tr("Up.") : state == State::Degraded ? tr("Degraded.") : tr("Down.");
-    const QString message = serverText(m_statusFeed.cluster()->message.text);
-    if (m_summary->undelivered() == 0)
-        return m_health->showMessage(state, word, message);
-    m_health->showMessage(state == State::Ok ? State::Warning : state, word,
-                          message + u' ' + tr("Undelivered notifications: %L1.").arg(m_summary->undelivered()));
+    const State ofList = m_list ? stateOfLevel(m_list->level) : State::Unknown;
+    const bool isAtRisk = ofList == State::Warning || ofList == State::Down;
+    const QString word = state == State::Down ? tr("Down.") : state != State::Ok ? tr("Degraded.") : isAtRisk ? tr("At risk.") : tr("Up.");
+    const QString message = serverText(m_statusFeed.cluster()->message.text) + u' ' + (m_list ? serverText(m_list->summary) : QString());
+    m_health->showMessage(state == State::Ok ? ofList : state, word, message.trimmed());
 }
 
 void OverviewPage::showCluster(const ClusterReport &cluster)
@@ -198,20 +184,7 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
     m_nodes.setRows(nodeRows(cluster));
     if (!m_pendingSelection.isEmpty())
         showObject(std::exchange(m_pendingSelection, {}));
-    showWarnings();
-    m_crashesLink->setVisible(std::ranges::any_of(cluster.warnings, [](const ClusterWarningReport &warning) {
-        return warning.kind == "repeated-crashes"_L1 || warning.kind == "work-refused"_L1;
-    }));
     m_charts->showNodes(cluster);
-}
-
-void OverviewPage::showWarnings()
-{
-    std::vector<Row> warnings = warningRows(m_statusFeed.cluster().value_or(ClusterReport()));
-    if (m_summary->undelivered() > 0) // the banner reports them, and a check has the advice
-        std::erase_if(warnings, [](const Row &row) { return row.key == "notifications-undelivered"_L1; });
-    m_warnings.setRows(warnings);
-    m_warningsView->setVisible(!warnings.empty());
 }
 
 } // namespace mdash::console

@@ -1,10 +1,9 @@
 #pragma once
 
+#include "api/problems.h"
 #include "client/clusterstatusfeed.h"
 #include "models/jobs.h"
 #include "widgets/page.h"
-
-class QAbstractButton;
 
 namespace mdash::console {
 
@@ -12,10 +11,10 @@ class AvailabilityView;
 class ClusterSummary;
 class LastDayView;
 class NodeCharts;
+class ProblemsCard;
 class RowsView;
-class SurvivalCard;
 
-/// Cluster overview: health message, the chain and its last day, summary, survival checks, metrics, and recent events.
+/// Cluster overview: headline, the chain, the problems, the last day, summary, metrics, and recent events.
 class OverviewPage final : public Page
 {
     Q_OBJECT
@@ -36,7 +35,6 @@ private:
     void recordResponse();
     void followNodes();
     void showHealth();
-    void showWarnings();
     void showCluster(const ClusterReport &cluster);
 
     ClusterClient &m_client;
@@ -46,11 +44,11 @@ private:
     AvailabilityView *m_availability;
     LastDayView *m_lastDay;
     ClusterSummary *m_summary;
-    SurvivalCard *m_survival;
+    ProblemsCard *m_problems;
+    std::optional<ProblemList> m_list; // empty after a failure
     NodeCharts *m_charts;
-    KeyedModel m_nodes, m_warnings, m_events;
-    RowsView *m_nodesView, *m_warningsView, *m_eventsView;
-    QAbstractButton *m_crashesLink;
+    KeyedModel m_nodes, m_events;
+    RowsView *m_nodesView, *m_eventsView;
     QString m_pendingSelection; // name of the node to select once it is listed
 };
 

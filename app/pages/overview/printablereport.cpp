@@ -4,8 +4,11 @@
 #include "widgets/colours.h"
 
 #include <QBuffer>
+#include <QCoreApplication>
 #include <QPdfWriter>
+#include <QPointer>
 #include <QTextDocument>
+#include <QThreadPool>
 #include <QWidget>
 
 using namespace Qt::Literals::StringLiterals;
@@ -57,6 +60,18 @@ void PrintableReport::addTable(const QString &heading, const QAbstractItemModel 
         m_html += "</tr>"_L1;
     }
     m_html += "</table>"_L1;
+}
+
+void PrintableReport::saveAsJob(Jobs &jobs, const QString &title, const QString &path) const
+{
+    const auto end = [jobs = QPointer(&jobs), path, job = jobs.start(title)](const Result<void> &saved) {
+        if (jobs)
+            saved ? jobs->finish(job, QCoreApplication::translate("PrintableReport", "Saved to %1.").arg(path))
+                  : jobs->fail(job, saved.error());
+    };
+    QThreadPool::globalInstance()->start([report = *this, path, end] {
+        QMetaObject::invokeMethod(QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
+    });
 }
 
 Result<void> PrintableReport::savePdf(const QString &path) const

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/error.h"
+#include "models/jobs.h"
 
 #include <QImage>
 
@@ -9,7 +9,7 @@ class QWidget;
 
 namespace mdash::console {
 
-/// A printable sequence of texts, images and complete tables. This is a value type: fill it on the GUI thread and save it on any thread.
+/// A printable sequence of texts, images and complete tables.
 class PrintableReport
 {
 public:
@@ -20,10 +20,12 @@ public:
     void addImage(QWidget &widget);
     /// Skips the table if it has no rows.
     void addTable(const QString &heading, const QAbstractItemModel &rows);
-    /// Saves in A4 format. The error message names @p path.
-    [[nodiscard]] Result<void> savePdf(const QString &path) const;
+    /// Saves a PDF in A4 format on another thread.
+    void saveAsJob(Jobs &jobs, const QString &title, const QString &path) const;
 
 private:
+    [[nodiscard]] Result<void> savePdf(const QString &path) const;
+
     QString m_title, m_html;
     QList<QImage> m_images;
 };

@@ -34,7 +34,6 @@ ReportsPage::ReportsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
 {
     m_list = createList();
     body().addWidget(m_status);
-    m_status->shareLine(Banner::Subject::Page);
     body().addWidget(m_prompt);
     body().addWidget(m_list, 1);
     connect(m_status, &Banner::actionTriggered, this, [this] { Q_EMIT pageRequested(u"licence"_s, {}); });

@@ -56,6 +56,7 @@ private Q_SLOTS:
         runBatch(client, jobs, this, u"Rename at https://kim:in-the-address@example.org"_s, {create, create, rename}, {});
         QTRY_COMPARE_WITH_TIMEOUT(jobs.running(), 0, timeoutMs);
         QVERIFY(jobs.all().back().state == State::Down && !jobs.all().back().retry); // repeating "create" is not known to be safe
+        WAIT_TO_SEE(window, u"Failed: Rename at"_s);
         press(window, u"Show jobs"_s);
         const WriteRequest remove{u"late"_s, ApiCall::submit("DELETE", u"/api/folders/late"_s)};
         runBatch(client, jobs, this, u"Rename"_s, {remove, rename, create}, {});

@@ -66,7 +66,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(*m_window, u"your own account"_s);
         QCoreApplication::processEvents();
         QCOMPARE(list.mapTo(m_window, QPoint()), before);
-        QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
+        QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Escape);
         QCOMPARE(m_window->focusWidget(), &list);
     }
 

@@ -93,8 +93,11 @@ private Q_SLOTS:
         }
         for (QDockWidget *dock : window.findChildren<QDockWidget *>())
             dock->show();
+        faults += keyboardFaultsFrom(navigation);
         console.cluster->guard().fetch();
-        faults += keyboardFaultsFrom(navigation) + namelessIn(window);
+        QVERIFY(QTest::qWaitForWindowActive(QApplication::activeModalWidget()));
+        faults += keyboardFaultsFrom(part<QLineEdit>(window, u"reason"_s)) + namelessIn(window);
+        console.cluster->guard().decline();
 
         Q_EMIT window.clustersRequested();
         auto &list = shown<ClustersWindow>();

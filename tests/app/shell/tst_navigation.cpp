@@ -47,10 +47,6 @@ private Q_SLOTS:
         QVERIFY(!window.page(u"settings"_s)->isAncestorOf(&inTab));
         QTRY_COMPARE_WITH_TIMEOUT(inTab.selectedKeys(), QStringList{setting.object}, timeoutMs);
         inTab.setFocus();
-        QTest::keyClick(&inTab, Qt::Key_Space);
-        QVERIFY(part<QTextEdit>(window, u"Inspector"_s).toPlainText().contains(marked));
-        press(window, u"Copy all"_s);
-        QVERIFY(QApplication::clipboard()->text().contains(u"Value: "_s + marked));
         run(window, u">copy as json"_s);
         QCOMPARE(QJsonDocument::fromJson(QApplication::clipboard()->text().toUtf8())[0][u"value"].toString(), marked);
         saveScreenshots(window, u"tabs"_s);

@@ -37,7 +37,7 @@ private Q_SLOTS:
         QTest::mousePress(header.viewport(), Qt::LeftButton, {}, edge);
         QTest::mouseMove(header.viewport(), edge + QPoint(40, 0));
         QTest::mouseRelease(header.viewport(), Qt::LeftButton, {}, edge + QPoint(40, 0));
-        keys(window, "Ctrl+I");
+        keys(window, "Ctrl+J");
         run(window, u"mdash://lab/settings?filter=smtp"_s);
         for (const QString &typed : {u"compact"_s, u"zone: utc"_s, u"interval: 30"_s, u"save layout"_s})
             run(window, typed);
@@ -53,7 +53,7 @@ private Q_SLOTS:
         const auto arrangement = [&next] {
             const RowsView &view = shownTable(next);
             return std::tuple(view.isColumnHidden(3), view.header()->sortIndicatorSection(), next.url().filter,
-                              part<QTextEdit>(next, u"Inspector"_s).isVisible());
+                              part<RowsView>(next, u"Jobs"_s).isVisible());
         };
         QCOMPARE(arrangement(), std::tuple(true, 1, u"smtp"_s, true));
         QCOMPARE(shownTable(next).columnWidth(0), edge.x() + 41);

@@ -30,7 +30,7 @@ private Q_SLOTS:
         QVERIFY(!part<RowsView>(window, u"Jobs"_s).isVisible());
         QCOMPARE(window.statusBar()->currentMessage(), u"Disable kim: Done"_s);
         jobs.fail(jobs.start(u"Enable kim"_s), {ErrorCode::Conflict, u"No."_s});
-        QVERIFY(visibleText(window).contains(u"<b>Failed: Enable kim.</b> No."_s));
+        WAIT_TO_SEE(window, u"<b>Failed: Enable kim.</b> No."_s);
         press(window, u"Show jobs"_s);
         QVERIFY(part<RowsView>(window, u"Jobs"_s).isVisible());
 
@@ -100,9 +100,9 @@ private Q_SLOTS:
             const auto fetch = [&banner](const QString &name) {
                 banner.confirmDestructive(u"Delete?"_s, u"2 use it."_s, u"Delete"_s, name);
             };
-            auto &actionButton = *banner.findChildren<QPushButton *>().last();
 
             fetch(marked);
+            auto &actionButton = part<QPushButton>(banner, [](const QPushButton &each) { return each.text() == u"Delete"; });
             actionButton.click();
             QCOMPARE(actions, environment == Environment::Production ? 0 : 1);
             if (environment != Environment::Production)
@@ -120,7 +120,7 @@ private Q_SLOTS:
             fetch(u"another"_s);
             QVERIFY(!actionButton.isEnabled());
             banner.showMessage(State::Info, {}, u"Deleted."_s, u"Undo"_s);
-            QVERIFY(actionButton.isEnabled() && part<QLineEdit>(banner, field).isHidden());
+            QVERIFY(!actionButton.isVisible());
         }
     }
 };

@@ -9,8 +9,10 @@
 #include "widgets/rowsview.h"
 #include "widgets/statelabel.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QContextMenuEvent>
+#include <QDialog>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QMenu>
@@ -167,25 +169,24 @@ private Q_SLOTS:
         Banner banner;
         const QSignalSpy actionTriggered(&banner, &Banner::actionTriggered), cancelled(&banner, &Banner::cancelled);
         banner.confirmDestructive(u"Delete Ops?"_s, u"3 dashboards are deleted."_s, u"Delete"_s, u"Ops"_s);
-        QTest::keyClick(&banner, Qt::Key_Escape);
-        QVERIFY(banner.isHidden());
+        auto *dialog = banner.findChild<QDialog *>();
+        QVERIFY(dialog->isWindow() && dialog->isModal());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(dialog->isHidden());
         QCOMPARE(cancelled.size(), 1);
         QCOMPARE(actionTriggered.size(), 0);
     }
 
     void aNewConfirmationFocusesCancel_anUpdateLeavesTheFocus()
     {
-        QWidget window;
-        QLineEdit field(&window);
-        Banner banner(&window);
-        field.setFocus();
-
+        Banner banner;
         banner.confirm(u"Send now?"_s, u"To 3 addresses."_s, u"Send"_s);
-        QCOMPARE(window.focusWidget()->property("text").toString(), u"Cancel"_s);
+        const auto *dialog = banner.findChild<QDialog *>();
+        QCOMPARE(dialog->focusWidget()->property("text").toString(), u"Cancel"_s);
 
-        field.setFocus();
+        dialog->findChildren<QAbstractButton *>().last()->setFocus();
         banner.confirm(u"Send now?"_s, u"To 4 addresses."_s, u"Send"_s);
-        QCOMPARE(window.focusWidget(), &field);
+        QCOMPARE(dialog->focusWidget()->property("text").toString(), u"Send"_s);
     }
 };
 

@@ -17,7 +17,6 @@ AlertingNotice::AlertingNotice(QWidget *parent) : QWidget(parent), m_banner(new 
     layout->addWidget(m_banner, 1);
     layout->addWidget(m_close);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);
-    connect(m_banner, &Banner::cancelled, this, &QWidget::hide);
     connect(m_banner, &Banner::actionTriggered, this, [this] {
         hide();
         if (const auto run = std::exchange(m_run, {}))
@@ -29,9 +28,7 @@ AlertingNotice::AlertingNotice(QWidget *parent) : QWidget(parent), m_banner(new 
 void AlertingNotice::confirm(const QString &impact, const QString &actionText, std::function<void()> run)
 {
     m_run = std::move(run);
-    m_close->hide();
-    placeBelowContent(*this);
-    show();
+    hide();
     m_banner->confirm({}, impact, actionText);
 }
 
@@ -39,17 +36,13 @@ void AlertingNotice::confirmDestructive(const QString &prompt, const QString &im
                                         std::function<void()> run)
 {
     m_run = std::move(run);
-    m_close->hide();
-    m_banner->clear(); // also clears a name typed for an earlier confirmation
-    placeBelowContent(*this);
-    show();
+    hide();
     m_banner->confirmDestructive(prompt, impact, actionText, name);
 }
 
 void AlertingNotice::showMessage(State state, const QString &message, const QString &actionText, std::function<void()> run)
 {
     m_run = std::move(run);
-    m_close->show();
     placeBelowContent(*this);
     show();
     m_banner->showMessage(state, {}, message, actionText);

@@ -44,7 +44,6 @@ HaPage::HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs,
     m_tabs->addTab(m_ownersView, tr("Rule groups"));
     m_tabs->addTab(m_test, tr("Test from each node"));
     body().addWidget(m_summary);
-    m_summary->shareLine(Banner::Subject::Page);
     body().addWidget(m_notice);
     body().addWidget(m_tabs, 1);
     setFreshness(*m_ownersView, Freshness::Loading);
@@ -65,7 +64,6 @@ void HaPage::createActions()
         m_tabs->setCurrentWidget(m_history);
         m_history->focusSearch();
     })->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    addPageAction(addAction(icon(u"network"_s), tr("High availability"), this, [this] { Q_EMIT pageRequested(u"overview"_s, {}); }));
     addAction(icon(u"send"_s), tr("Test a contact point from each node"), this, [this] { m_tabs->setCurrentWidget(m_test); });
     QAction *save = addAction(icon(u"download"_s), tr("Export incident…"), this, [this] {
         chooseFileToWrite(this, tr("Export incident"), u"incident.json"_s,
@@ -158,7 +156,10 @@ void HaPage::showFiltered(const QString &filter)
 void HaPage::showObject(const QString &idempotencyKey)
 {
     m_tabs->setCurrentWidget(m_history);
-    if (idempotencyKey == problemsObject || idempotencyKey.startsWith(problemsOfPrefix))
+    if (const QStringList parts = idempotencyKey.split(u':'); parts.size() == 5 && parts.front() == "figure"_L1)
+        m_history->showFigure(u"%1&from=%2&to=%3"_s.arg(inAlertingPath(parts[1]), inAlertingPath(parts[2]), inAlertingPath(parts[3])),
+                              parts[4]);
+    else if (idempotencyKey == problemsObject || idempotencyKey.startsWith(problemsOfPrefix))
         m_history->showProblems(idempotencyKey.mid(problemsOfPrefix.size()));
     else
         m_history->showMessage(idempotencyKey);

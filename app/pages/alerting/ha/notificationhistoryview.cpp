@@ -52,14 +52,14 @@ NotificationHistoryView::NotificationHistoryView(ClusterClient &client, Jobs &jo
     m_newer->setEnabled(false);
     m_older->setEnabled(false);
     m_receiverFilter->hide();
-    m_receiverFilter->setToolTip(tr("Show all contact points"));
-    connect(m_receiverFilter, &QPushButton::clicked, this, [this] { setReceiver({}); });
+    m_receiverFilter->setToolTip(tr("Remove this filter"));
+    connect(m_receiverFilter, &QPushButton::clicked, this, [this] { narrowTo({}, {}, {}); });
     connect(m_detailView, &NotificationDetailView::responseReceived, this, &NotificationHistoryView::loaded);
     connect(m_search, &NotificationSearch::changed, this, [this] {
         m_explained.clear();
         turnTo({});
     });
-    connect(m_state, &QComboBox::currentIndexChanged, this, [this] { turnTo({}); });
+    connect(m_state, &QComboBox::currentIndexChanged, this, [this] { m_figure.isEmpty() ? turnTo({}) : narrowTo({}, {}, {}); });
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         m_explained = m_view->selectedKeys().value(0);
         m_detailView->explain(m_explained);
@@ -106,23 +106,32 @@ void NotificationHistoryView::setTotals(const std::optional<DeliveryStatus> &tot
 void NotificationHistoryView::showProblems(const QString &receiver)
 {
     m_search->reset();
-    setReceiver(receiver);
+    narrowTo(receiver, {}, receiver);
     m_state->setCurrentIndex(problemsChoice);
 }
 
-void NotificationHistoryView::setReceiver(const QString &receiver)
+void NotificationHistoryView::showFigure(const QString &filter, const QString &title)
 {
-    if (std::exchange(m_receiver, receiver) == receiver)
+    m_search->reset();
+    m_state->setCurrentIndex(0);
+    narrowTo({}, filter, title);
+}
+
+void NotificationHistoryView::narrowTo(const QString &receiver, const QString &figure, const QString &title)
+{
+    if (receiver == m_receiver && figure == m_figure)
         return;
-    m_receiverFilter->setText(plainCaption(fontMetrics().elidedText(receiver, Qt::ElideMiddle, 140)));
-    m_receiverFilter->setVisible(!receiver.isEmpty());
+    m_receiver = receiver;
+    m_figure = figure;
+    m_receiverFilter->setText(plainCaption(fontMetrics().elidedText(title, Qt::ElideMiddle, 140)));
+    m_receiverFilter->setVisible(!title.isEmpty());
     m_explained.clear();
     turnTo({});
 }
 
 QString NotificationHistoryView::query() const
 {
-    const QString state = m_state->currentData().toString(), cursor = m_cursors.value(m_cursors.size() - 1);
+    const QString state = m_figure.isEmpty() ? m_state->currentData().toString() : m_figure, cursor = m_cursors.value(m_cursors.size() - 1);
     const QString search = m_search->query().value_or(QString());
     if (search.isEmpty() && state.isEmpty() && cursor.isEmpty() && m_receiver.isEmpty())
         return {};

@@ -31,6 +31,8 @@ public:
     void setTotals(const std::optional<DeliveryStatus> &totals);
     /// Shows only overdue and failed notifications. An empty @p receiver means all contact points.
     void showProblems(const QString &receiver);
+    /// Shows only the notifications behind a figure of the HA status. @p filter is its state and its period, as in a URL.
+    void showFigure(const QString &filter, const QString &title);
     /// Shows the details of a notification, even if it is not on the current page.
     void showMessage(const QString &idempotencyKey);
     [[nodiscard]] NotificationDetailView &detailView() { return *m_detailView; }
@@ -45,7 +47,7 @@ private:
     [[nodiscard]] QBoxLayout *createBar();
     [[nodiscard]] QString query() const;
     void turnTo(const QStringList &cursors);
-    void setReceiver(const QString &receiver);
+    void narrowTo(const QString &receiver, const QString &figure, const QString &title);
     void showSearchProblem(const QString &problem);
     void showPage(const NotificationList &page, bool isFromCopy);
 
@@ -54,12 +56,12 @@ private:
     NotificationSearch *m_search;
     Banner *m_searchProblem;
     QComboBox *m_state;
-    QPushButton *m_receiverFilter; // shows and removes the filter by contact point
+    QPushButton *m_receiverFilter; // shows and removes the filter by contact point or figure
     RowsView *m_view;
     NotificationDetailView *m_detailView;
     QAction *m_newer, *m_older;
     QStringList m_cursors; // cursors from the second page up to the current one
-    QString m_next, m_explained, m_receiver;
+    QString m_next, m_explained, m_receiver, m_figure;
     bool m_wasFilled = false;
 };
 

@@ -135,7 +135,6 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     });
     body().addWidget(bar);
     body().addWidget(m_cut);
-    m_cut->shareLine(Banner::Subject::Page);
     body().addWidget(listAndDetail(m_view, detailOrForms(m_detail, {m_silence, m_acknowledgement})), 1);
     connect(m_view, &RowsView::selectionMoved, this, &InstancesPage::showSelected);
     connect(m_silence, &SilenceForm::created, this, &InstancesPage::refresh);

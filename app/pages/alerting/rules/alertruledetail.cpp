@@ -1,5 +1,6 @@
 #include "pages/alerting/rules/alertruledetail.h"
 
+#include "models/texts.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/common/matcherfields.h"
@@ -16,22 +17,50 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+QPlainTextEdit *ruleTextView(const QString &name, QWidget *parent)
+{
+    auto *view = new QPlainTextEdit(parent);
+    view->setReadOnly(true);
+    view->setTabChangesFocus(true);
+    view->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    view->setAccessibleName(name);
+    return view;
+}
+
+QString ruleVersionsText(const RuleVersionList &list)
+{
+    QStringList lines;
+    for (const RuleVersion &each : list.versions) {
+        lines << AlertRuleDetail::tr("%1 saved version %2 at %3.")
+                     .arg(each.updatedBy, QString::number(each.version), timeText(each.updatedAt));
+        for (const RuleChange &change : each.changes) {
+            lines << u"  "_s + QString::fromStdString(change.path);
+            for (const auto &[sign, value] : {std::pair(u"  - "_s, change.before.text), std::pair(u"  + "_s, change.after.text)}) {
+                if (value != "null")
+                    lines << sign + QString::fromStdString(value);
+            }
+        }
+        lines << QString();
+    }
+    return lines.join(u'\n');
+}
+
+} // namespace
 
 AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
     : QWidget(parent), m_client(client), m_instances(alertInstanceColumns()), m_reasons(alertReasonColumns()),
       m_queries(alertQueryColumns()), m_pane(new DetailPane(tr("Select one rule to see its instances and history."), this)),
       m_note(new Banner(this)), m_cut(new Banner(this)), m_tabs(alertingTabs(this)),
       m_instancesView(alertingTable(m_instances, tr("Instances"), 1, tr("The rule has no instances."), this)),
-      m_history(new AlertRuleHistory(this)), m_yaml(new QPlainTextEdit(this)), m_graph(new RuleGraph(client, this))
+      m_history(new AlertRuleHistory(this)), m_versions(ruleTextView(tr("Versions"), this)), m_yaml(ruleTextView(tr("YAML"), this)),
+      m_graph(new RuleGraph(client, this))
 {
     RowsView *reasons = alertingTable(m_reasons, tr("Notifications"), 2, tr("No alert of this rule is firing."), this);
     m_instancesView->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_yaml->setReadOnly(true);
-    m_yaml->setTabChangesFocus(true);
-    m_yaml->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_yaml->setAccessibleName(tr("YAML"));
-    for (QWidget *tab :
-         std::initializer_list<QWidget *>{m_instancesView, m_history, reasons, alertingTable(m_queries, tr("Query"), 3, {}, this), m_yaml})
+    for (QWidget *tab : std::initializer_list<QWidget *>{m_instancesView, m_history, reasons,
+                                                         alertingTable(m_queries, tr("Query"), 3, {}, this), m_versions, m_yaml})
         m_tabs->addTab(tab, tab->accessibleName());
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
@@ -57,6 +86,7 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const AlertRuleFacts &
             model->setRows({});
         m_history->showChanges({});
         m_listed.clear();
+        m_versions->clear();
         m_yaml->clear();
         m_cut->clear();
         for (int tab = 0; tab < m_tabs->count(); ++tab)
@@ -111,6 +141,11 @@ void AlertRuleDetail::load()
     case Query:
         return fetch<RuleForm>(alertRulePath(m_rule.uid),
                                [this](const RuleForm &form) { m_queries.setRows(alertQueryRows(form.rule, m_sourceNames)); });
+    case Versions:
+        return fetch<RuleVersionList>(alertRulePath(m_rule.uid) + "/versions"_L1, [this](const RuleVersionList &list) {
+            if (const QString text = ruleVersionsText(list); text != textAsTyped(*m_versions))
+                m_versions->setPlainText(text);
+        });
     default: return loadYaml();
     }
 }

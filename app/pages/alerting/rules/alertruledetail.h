@@ -15,7 +15,7 @@ class Banner;
 class RowsView;
 class RuleGraph;
 
-/// Details of one rule: its instances, state history, notifications, queries and YAML. Loads only the visible tab.
+/// Details of one rule: its instances, state history, notifications, queries, versions and YAML. Loads only the visible tab.
 class AlertRuleDetail final : public QWidget
 {
     Q_OBJECT
@@ -34,7 +34,7 @@ Q_SIGNALS:
     void messageRequested(const QString &idempotencyKey);
 
 private:
-    enum Tab { Instances, History, Reasons, Query, Yaml };
+    enum Tab { Instances, History, Reasons, Query, Versions, Yaml };
 
     /// Returns null unless one instance is selected and its tab is visible.
     [[nodiscard]] const ListedInstance *instance() const;
@@ -57,7 +57,7 @@ private:
     QTabWidget *m_tabs;
     RowsView *m_instancesView;
     AlertRuleHistory *m_history;
-    QPlainTextEdit *m_yaml;
+    QPlainTextEdit *m_versions, *m_yaml;
     RuleGraph *m_graph;
 };
 

@@ -275,8 +275,7 @@ void SilencesPage::confirmExpire()
     const QString impact =
         m_isQuietKnown ? tr("Firing alerts whose notifications resume, unless something else suppresses them: %1.").arg(m_held.rowCount())
                        : tr("Notifications for matching alerts resume. The number of firing alerts is unknown.");
-    m_notice->confirmDestructive(tr("Expire the silence of %1?").arg(firstOfAll(names)), impact, tr("Expire now"),
-                                 QString::number(names.size()), // silences have no name, so the user types the count
+    m_notice->confirmDestructive(tr("Expire the silence of %1?").arg(firstOfAll(names)), impact, tr("Expire now"), {},
                                  [this, requests] { submit(tr("Expire silences"), requests); });
 }
 
