@@ -10,7 +10,7 @@ from provisioned import hook, reload, write_files
 from receiver import Receiver
 
 ALERT = "MetricsDashboardAtRisk"
-POINT = "/api/cluster/contact-point"
+POINT, CONFIG = "/api/cluster/contact-point", "/api/alertmanager/grafana/config/api/v1/alerts"
 
 
 def problems_of(node):
@@ -62,6 +62,11 @@ def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_se
         assert olga("PUT", POINT, json={"name": "sre"}).status_code == 403
         scenario.call("PUT", POINT, {"name": "sre"})
         assert "nobody-told" not in problems_of(other)
+        config = olga("GET", CONFIG).json()
+        hooks = {each["name"]: each["grafana_managed_receiver_configs"][0] for each in config["alertmanager_config"]["receivers"]}
+        for name, status in (("team", 202), ("sre", 403)):
+            hooks[name]["settings"]["url"] += "/olga"
+            assert olga("POST", CONFIG, json=config).status_code == status
 
         wait_for_check(node, "outage-mode", "good")
         other.kill()
@@ -81,6 +86,7 @@ def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_se
         cluster.sql("UPDATE cluster_history SET happened_at = happened_at - 120000")
         without_waits(cluster, lambda: len(receiver.requests()) > 1)
         assert [each["body"]["status"] for each in receiver.requests()] == ["firing", "resolved"]
+        assert ALERT not in olga("GET", "/api/alerting/groups").text
         assert problems_of(node)["node-failed:node-2"]["level"] == "advice"
 
 
@@ -93,6 +99,7 @@ def test_outage_mode_neither_resolves_nor_repeats_a_problem_and_an_editor_cannot
     without_waits(outage.cluster, lambda: outage.statuses(ALERT))
     outage.begin_outage()
     outage.settle(node)
+    assert [ALERT in ask(node, each, "GET", "/api/alerting/notifications?allow=outage").text for each in (admin, outage.token)] == [True, False]
     assert ask(node, outage.token, "POST", f"{V2}/silences", silence_of(ALERT)).status_code == 403
     assert ask(node, admin, "POST", f"{V2}/silences", silence_of(ALERT)).ok
     outage.end_outage()

@@ -7,6 +7,7 @@
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/routing/alertoriginstore.h"
+#include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/rules/metriccheck.h"
 #include "features/datasources/queries/tokenforwarding.h"
@@ -89,6 +90,7 @@ Result<void> AlertImportService::importNotifications(const Principal &caller, Im
             return fail(ErrorCode::Conflict,
                         userText("import.concurrentChange",
                                  u"someone else changed the contact points or policies during the import: import again"_s));
+        TRY(ClusterReceiverStore(m_deps.database).checkEdit(caller, document, merged));
         document = merged;
         return AlertOriginStore(m_deps.database).addMarks(caller.orgId, marks);
     });

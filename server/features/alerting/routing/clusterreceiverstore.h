@@ -6,6 +6,9 @@
 
 namespace mdash {
 
+struct NotificationDocument;
+struct Principal;
+
 /// The contact point that is notified of the cluster's own problems.
 struct ClusterReceiver
 {
@@ -24,6 +27,10 @@ public:
     [[nodiscard]] Result<std::optional<ClusterReceiver>> find();
     /// An empty name means nobody.
     Result<void> set(const ClusterReceiver &receiver);
+    /// In the transaction that renames the contact point.
+    Result<void> rename(OrgId orgId, const QString &name);
+    /// Whoever can edit the chosen contact point or its fallbacks could read or drop the cluster's alerts, so only its administrators may.
+    Result<void> checkEdit(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after);
 
 private:
     Database &m_database;

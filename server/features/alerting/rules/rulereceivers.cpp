@@ -150,7 +150,7 @@ Result<void> followClusterReceiver(Database &database, OrgId orgId, const NameSu
     NotificationPolicy route{.receiver = chosen->name};
     const auto isRenamed = successors.rename(route, false);
     if (isRenamed)
-        return *isRenamed ? store.set({orgId, route.receiver}) : Result<void>();
+        return *isRenamed ? store.rename(orgId, route.receiver) : Result<void>();
     return fail(ErrorCode::Conflict,
                 userText("routing.usedByCluster",
                          u"%1 is notified of the cluster's own problems: a server administrator must choose another first"_s,
@@ -232,6 +232,7 @@ Result<void> RuleReceivers::rejectRemoval(const Principal &caller, const Error &
 
 Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after)
 {
+    TRY(ClusterReceiverStore(m_database).checkEdit(caller, before, after));
     const NameSuccessors successors(before, after);
     if (successors.points.isEmpty() && successors.reusedPoints.isEmpty() && successors.muteTimings.isEmpty() &&
         successors.deletedTrees.isEmpty())
