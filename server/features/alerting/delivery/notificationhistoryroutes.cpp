@@ -110,7 +110,7 @@ Result<Response> NotificationHistoryRoutes::list(const Request &request, const P
         page.next.reset();
         for (const NotificationEntry &entry : found) {
             // The copy lacks the rules of notifications from before the outage, so it cannot tell who may read them.
-            const bool lacksRules = filter.isOnCopy && visible.uids && rules[entry.idempotencyKey].uids.isEmpty();
+            const bool lacksRules = filter.isOnCopy && !visible.hasAll() && rules[entry.idempotencyKey].uids.isEmpty();
             if (!lacksRules && isReadableNotification(rules[entry.idempotencyKey], visible))
                 page.notifications.push_back(entry);
             filter.beforeTime = fromEpochMillis(entry.decidedAt);
@@ -137,7 +137,7 @@ Result<NotificationHistory::Found> NotificationHistoryRoutes::found(const Reques
     const auto visible = TRY(m_visibleRules(caller, ruleUidsOf(named)));
     const NotificationHistory::Rules listed = named.empty() ? NotificationHistory::Rules() : named.begin()->second;
     // The copy has neither the rules nor the attempts of an earlier notification, but the journal has the last attempts.
-    const bool isIncomplete = caller.staleFor && listed.uids.isEmpty() && (visible.uids || message->entry.attempts == 0);
+    const bool isIncomplete = caller.staleFor && listed.uids.isEmpty() && (!visible.hasAll() || message->entry.attempts == 0);
     if (isIncomplete || !isReadableNotification(listed, visible))
         return missing;
     if (rules)
@@ -231,7 +231,10 @@ Result<Response> NotificationHistoryRoutes::groups(const Request &, const Princi
     NotificationGroupList list;
     for (NotificationHistory::Group &group : groups) {
         // A group without alerts is still hidden from restricted callers, because its labels come from rules.
-        if (isReadableNotification(group.rules, visible) && (!group.rules.uids.isEmpty() || !visible.uids))
+        const auto name = group.group.labels.find(u"alertname"_s);
+        const bool isOfCluster = name != group.group.labels.end() && name->second.toStdString() == clusterAlertName;
+        if (isReadableNotification(group.rules, visible) &&
+            (!group.rules.uids.isEmpty() || (isOfCluster ? visible.hasAll() : !visible.uids)))
             list.groups.push_back(std::move(group.group));
     }
     return Response::json(jsonOf(list));
