@@ -35,10 +35,9 @@ bool isBack(const ClusterNode &lost, const ClusterState &state)
     });
 }
 
-/// A node that is lost matters for a day: by then it is no accident.
 bool isMissed(const ClusterNode &node, const ClusterState &state)
 {
-    return node.isLost && node.heartbeatAt > state.now - dayMs && !isBack(node, state);
+    return node.isLost && !isBack(node, state);
 }
 
 void addClocks(std::vector<Finding> &findings, const ClusterState &state)

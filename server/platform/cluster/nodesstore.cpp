@@ -262,7 +262,8 @@ Result<bool> NodesStore::closeFinding(const QString &id, const QString &node)
 
 Result<qint64> NodesStore::removeGone(qint64 most)
 {
-    const QString isGone = u"heartbeat_at < SCANNOW - ? AND NOT EXISTS (SELECT 1 FROM cluster_finding WHERE id = 'no-redundancy')"_s;
+    const QString isGone =
+        u"heartbeat_at < SCANNOW - ? AND NOT EXISTS (SELECT 1 FROM cluster_finding WHERE id IN ('no-redundancy', 'node-lost'))"_s;
     const auto removed = pruneRows(m_database, {u"cluster_node"_s, isGone, {goneKeptFor}, {u"node_id"_s}}, most);
     if (!removed)
         return removed;

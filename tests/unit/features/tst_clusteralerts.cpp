@@ -91,12 +91,13 @@ class tst_ClusterAlerts : public QObject
 private Q_SLOTS:
     void aKilledNodeIsOneAlert_alsoAfterItHasStartedAgain()
     {
-        for (const Millis downtime : {Millis(1min), Millis(20min)}) {
+        for (const Millis downtime : {Millis(1min), Millis(20min), Millis(26h)}) {
             WatchedCluster cluster;
             cluster.pass(1min);
             const qint64 killedAt = cluster.facts.cluster.now;
             cluster.setState(1, NodeState::Gone, true);
             cluster.pass(downtime);
+            QCOMPARE(cluster.notified.size(), 1);
             cluster.recover(1, killedAt);
             cluster.pass(1h);
             QCOMPARE(cluster.notified, firedAndResolved(u"node-failed:b"_s));

@@ -249,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(findings[0].text.contains(u"7 minutes"_s));
     }
 
-    void lostNodes_matterForADay()
+    void lostNodes_matterUntilTheyReturnOrAreRetired()
     {
         const ClusterState state = clusterOf({node(u"a"_s), lost(node(u"b"_s), hour)});
         const auto findings = findingsOf(state);
@@ -260,8 +260,8 @@ private Q_SLOTS:
         QCOMPARE(health.names, QStringList{u"b"_s});
 
         const ClusterState later = clusterOf({node(u"a"_s), lost(node(u"b"_s), 25 * hour)});
-        QVERIFY(findingsOf(later).empty());
-        QCOMPARE(healthOf(later, {}).level, ClusterHealth::Level::Ok);
+        QCOMPARE(findingsOf(later), findings);
+        QCOMPARE(healthOf(later, {}).level, ClusterHealth::Level::Degraded);
     }
 
     void lostNodes_areNotMissedWhenTheirNameIsBack()

@@ -296,8 +296,7 @@ CheckVerdict judgeBackup(const SurvivalFacts &facts)
     if (!last)
         return {CheckState::Unknown, userText("checks.noBackup", u"No backup by the backup command or the console is recorded."_s), advice};
     const Millis age = ageOf(*last);
-    const UserText evidence =
-        userText("checks.backupAge", u"%1 made the last backup %2 h %3 min ago."_s, last->startedBy, age / 1h, age % 1h / 1min);
+    const UserText evidence = userText("checks.ageOfBackup", u"The last backup is %1 h %2 min old."_s, age / 1h, age % 1h / 1min);
     return age > oldestCurrentBackup ? CheckVerdict{CheckState::Bad, evidence, advice} : CheckVerdict{CheckState::Good, evidence};
 }
 

@@ -115,7 +115,7 @@ void addNodeFailures(std::vector<JudgedProblem> &problems, const ProblemFacts &f
         if (!down.contains(node))
             problems.push_back({{nodeFailedKind + u':' + node,
                                  isRecent ? ProblemLevel::Warning : ProblemLevel::Advice,
-                                 userText("problems.nodeFailed", u"%1 stopped unexpectedly, and has started again."_s, node),
+                                 userText("problems.nodeFailed", u"%1 stopped unexpectedly within the last hour."_s, node),
                                  userText("problems.nodeFailedAdvice", u"Read its crash report, or else the log of its machine."_s),
                                  {},
                                  {},
@@ -190,7 +190,7 @@ ProblemList problemListOf(const ProblemFacts &facts)
 {
     ProblemList list{.level = ProblemLevel::Good, .expectedNodes = facts.cluster.expectedNodes, .undelivered = facts.undelivered};
     for (const JudgedProblem &problem : problemsOf(facts)) {
-        if (problem.isRestated)
+        if (problem.isRestated && facts.nodes.size() > 1) // that only one is left is news
             continue;
         (problem.level == ProblemLevel::Good ? list.good : list.problems).push_back(static_cast<const ClusterProblem &>(problem));
         if (problem.level <= ProblemLevel::Unknown)
