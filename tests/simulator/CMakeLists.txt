@@ -11,7 +11,7 @@ add_executable(mdash-simulator ${sources})
 set_target_properties(mdash-simulator PROPERTIES UNITY_BUILD OFF)
 add_dependencies(unit-tests mdash-simulator)
 target_include_directories(mdash-simulator PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(mdash-simulator PRIVATE mdash_options mdash_outage PkgConfig::sqlite3)
+target_link_libraries(mdash-simulator PRIVATE mdash_options mdash_maintenance mdash_outage PkgConfig::sqlite3)
 set_source_files_properties(${sources} PROPERTIES COMPILE_DEFINITIONS SQLITE_ENABLE_PREUPDATE_HOOK)
 target_precompile_headers(mdash-simulator REUSE_FROM mdash_base) # optimised, unlike other tests
 

@@ -1,6 +1,7 @@
 #include "simulator/alertingfeatures.h"
 
 #include "features/alerting/evaluation/ownprogress.h"
+#include "features/maintenance/problems/clusteralerts.h"
 #include "simulator/databaseserver.h"
 
 namespace mdash::simulator {
@@ -108,6 +109,8 @@ AlertingFeatures::AlertingFeatures(World &world, Host host) : m_world(world), m_
         m_storing.push_back(std::make_unique<Fiber>(m_world.scheduler, m_host.isFrozen, [this] { store(); }));
     for (int i = 0; i < (control.isOnCopy() ? 1 : 3); ++i)
         m_workers.push_back(std::make_unique<Worker>(*this));
+    if (!control.isOnCopy() && !m_world.schedule.problem.changes.empty())
+        m_reporting = std::make_unique<Fiber>(m_world.scheduler, m_host.isFrozen, [this] { reportProblem(); });
 }
 
 AlertingFeatures::~AlertingFeatures() = default;
@@ -166,6 +169,17 @@ void AlertingFeatures::notify()
     for (;;) {
         const bool isMore = m_notifier->poll(!isDraining).value_or(false);
         m_world.scheduler.wait(isMore ? 1ms : m_notifier->takeIdleTime());
+    }
+}
+
+void AlertingFeatures::reportProblem()
+{
+    Services services(connect(Purpose::Requests));
+    for (ClusterAlerts alerts(services.database, services.context.configs);; m_world.scheduler.sleep(10s)) {
+        const JudgedProblem problem{{.id = u"backup"_s, .notifies = m_world.schedule.problem.valueAt(m_world.now()) % 2 == 1}, 30s};
+        const auto readAt = services.database.selectOne(u"SELECT DBNOW"_s, {}, [](const Row &row) { return row.integer(0); });
+        for (const OrgId orgId : readAt ? alerts.organisations().value_or(std::vector<OrgId>()) : std::vector<OrgId>())
+            static_cast<void>(alerts.store(orgId, {problem}, fromEpochMillis(**readAt)));
     }
 }
 

@@ -71,6 +71,7 @@ private:
     void keep();
     void store();
     void notify();
+    void reportProblem();
     void work(Worker &worker);
 
     World &m_world;
@@ -97,6 +98,7 @@ private:
     std::vector<std::unique_ptr<Worker>> m_workers;
     Fiber m_coordinating{m_world.scheduler, m_host.isFrozen, [this] { keep(); }};
     std::vector<std::unique_ptr<Fiber>> m_storing;
+    std::unique_ptr<Fiber> m_reporting;
     Fiber m_evaluating{m_world.scheduler, m_host.isFrozen, [this] { evaluate(); }};
     Fiber m_notifying{m_world.scheduler, m_host.isFrozen, [this] { notify(); }};
 };

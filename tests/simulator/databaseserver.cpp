@@ -1,5 +1,6 @@
 #include "simulator/databaseserver.h"
 
+#include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/identity/people/organisationsstore.h"
 #include "features/operations/dbmigration/tablecatalogue.h"
@@ -330,6 +331,8 @@ void DatabaseServer::addRules()
             Team::define(document);
         return Result<void>();
     }));
+    if (!m_world.schedule.problem.changes.empty())
+        must(ClusterReceiverStore(*m_admin).set({mainOrg, u"pager"_s}));
     must(m_admin->transact([&](Transaction &transaction) {
         AlertRulesStore store(*m_admin);
         const qint64 change = must(store.nextChange(transaction, mainOrg));

@@ -101,6 +101,8 @@ void readLine(Schedule &schedule, const QString &line)
         (key == u"expect" ? schedule.expected : schedule.forbidden).append(values.join(u' '));
     else if (key == u"without")
         std::tie(schedule.safeguard, schedule.violationWithout) = std::pair(values.value(0), values.mid(1).join(u' '));
+    else if (key == schedule.problem.name)
+        std::ranges::transform(values, std::back_inserter(schedule.problem.changes), secondsIn);
     else if (const auto signal = std::ranges::find(schedule.series, key, &Signal::name); signal != schedule.series.end())
         std::ranges::transform(values, std::back_inserter(signal->changes), secondsIn);
     else if (const auto ofTeam = std::ranges::find(schedule.teamSeries, key, &Signal::name); ofTeam != schedule.teamSeries.end())
@@ -169,6 +171,8 @@ QString Schedule::text() const
         lines.append(u"sharded"_s);
     std::vector<Signal> all = series;
     std::ranges::copy_if(teamSeries, std::back_inserter(all), [this](const Signal &) { return hasTeam(); });
+    if (!problem.changes.empty())
+        all.push_back(problem);
     for (const Signal &signal : all) {
         lines.append(signal.name);
         for (const Millis change : signal.changes)

@@ -130,6 +130,7 @@ struct Schedule
                                {u"pending"_s, u"near"_s, Signal::Kind::Rule, 20s},
                                {u"silenced"_s, u"near"_s, Signal::Kind::SilencedRule},
                                {u"posted"_s, {}, Signal::Kind::Posted}};
+    Signal problem{u"problem"_s, {}}; // of the cluster itself
     std::vector<Fault> faults{};
     std::vector<Signal> teamSeries{{u"routed"_s, u"pair"_s, Signal::Kind::Rule, 30s}, {u"direct"_s, u"pair"_s}};
     std::vector<TeamEvent> teamEvents{};
