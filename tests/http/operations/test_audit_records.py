@@ -189,6 +189,7 @@ def test_an_event_is_worded_as_its_route_declares(api):
         (f"DELETE /api/org/users/{user}", None, "removed night-shift from the organisation Main Org."),
         (*save, "created Latency"),
         (*save, "saved Latency as version 2"),
+        (save[0], save[1] | {"folderUid": "outer"}, "moved Latency to another folder"),
         ("POST /api/folders/inner/move", {"parentUid": "outer"}, "moved Inner into the folder Outer"),
         ("POST /api/folders/inner/move", {"parentUid": ""}, "moved Inner to the top level"),
         ("DELETE /api/folders/inner", None, "deleted Inner"),

@@ -170,8 +170,9 @@ Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &cal
                     .and_then([&] { return write(caller, command, draft, *seq); });
     if (done && m_alerts && (draft.hasAlerts || (draft.existing && draft.existing->hasAlerts)))
         done = m_alerts->follow(transaction, caller.orgId, draft.entry, command.model, caller.login);
+    const bool isMoved = draft.existing && draft.existing->entry.folderUid != draft.entry.folderUid;
     for (DashboardObserver *observer : m_observers)
-        done = done.and_then([&] { return observer->saved(transaction, caller, draft.entry, draft.model); });
+        done = done.and_then([&] { return observer->saved(transaction, caller, draft.entry, draft.model, isMoved); });
     if (done && command.beforeCommit)
         done = command.beforeCommit(transaction, draft.entry);
     if (!done)

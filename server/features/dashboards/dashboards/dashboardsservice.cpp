@@ -167,7 +167,7 @@ Result<UserTextList> DashboardsService::followRestored(Transaction &transaction,
     TRY(m_alerts && hasPanelAlerts(model) ? m_alerts->follow(transaction, caller.orgId, entry, json, caller.login) : Result<void>());
     UserTextList warnings;
     for (DashboardObserver *observer : m_observers) {
-        TRY(observer->saved(transaction, caller, entry, model));
+        TRY(observer->saved(transaction, caller, entry, model, false));
         warnings += TRY(observer->restored(caller, model));
     }
     return warnings;

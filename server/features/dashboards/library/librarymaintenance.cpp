@@ -9,7 +9,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<void> LibraryMaintenance::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model)
+Result<void> LibraryMaintenance::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model,
+                                       bool)
 {
     QStringList uids = libraryUidsIn(model);
     TRY((uids.isEmpty() || caller.role == OrgRole::Admin ? Result<void>() : dropHidden(caller, dashboard, uids)));

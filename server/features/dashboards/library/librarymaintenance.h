@@ -17,7 +17,7 @@ public:
         : m_store(store), m_folders(folders), m_permissions(permissions)
     {}
 
-    Result<void> saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model) override;
+    Result<void> saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model, bool) override;
     Result<UserTextList> restored(const Principal &caller, const JsonValue &model) override;
     /// Imports the panels in an export's `__elements` into the folder of @p dashboard. Skips uids that already exist.
     Result<void> imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements);

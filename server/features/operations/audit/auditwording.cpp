@@ -49,7 +49,8 @@ std::optional<AuditWording> firstFitting(const AuditWordings &wordings, const Au
 AuditWordings fieldWordingsOf(const QString &kind)
 {
     if (kind == "dashboard"_L1)
-        return {{userText("auditAction.savedVersion", u"{actor} saved {object} as version {new}"_s), "version", {}}};
+        return {{userText("auditAction.movedDashboard", u"{actor} moved {object} to another folder"_s), "moved", "true"},
+                {userText("auditAction.savedVersion", u"{actor} saved {object} as version {new}"_s), "version", {}}};
     const UserText renamed = userText("auditAction.renamed", u"{actor} renamed {object} to {new}"_s);
     return {{userText("auditAction.paused", u"{actor} paused {object}"_s), "isPaused", "true"},
             {userText("auditAction.resumed", u"{actor} resumed {object}"_s), "isPaused", "false"},

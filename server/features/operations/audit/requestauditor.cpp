@@ -122,7 +122,7 @@ std::optional<QString> submittedLogin(const Route &route, const Request &request
 }
 
 /// Records only a summary. The dashboard versions hold the rest.
-void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
+void describeSave(AuditEvent &event, const DashboardEntry &dashboard, bool isMoved)
 {
     event.object = dashboard.uid;
     event.objectName = dashboard.title;
@@ -130,6 +130,8 @@ void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
         event.before = RawJson{R"({"version":)" + std::to_string(dashboard.version - 1) + '}'};
     event.after = RawJson{jsonBody([&](JsonWriter &json) {
         json.beginObject().member("version", dashboard.version).member("title", dashboard.title);
+        if (isMoved)
+            json.member("moved", true);
         json.member("folderUid", dashboard.folderUid).endObject();
     })};
 }
@@ -165,10 +167,10 @@ Reply RequestAuditor::serve(const Route &route, const Request &request, const Pr
     });
 }
 
-Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &)
+Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &, bool isMoved)
 {
     if (m_current && m_current->recorded != Write::Recorded::WithItsCommit && m_current->object.kind == "dashboard") {
-        describeSave(m_current->event, dashboard);
+        describeSave(m_current->event, dashboard, isMoved);
         return {};
     }
     if (m_current && m_current->object.recording == AuditRecording::TrashItem)
@@ -180,7 +182,7 @@ Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const
     event.kind = u"dashboard"_s;
     event.orgId = caller.orgId.value;
     event.status = 200;
-    describeSave(event, dashboard);
+    describeSave(event, dashboard, isMoved);
     return m_store.insertWithCommit(event);
 }
 

@@ -24,7 +24,8 @@ public:
     void readStatesBy(const Router &router) { m_router = &router; }
 
     [[nodiscard]] Reply serve(const Route &route, const Request &request, const Principal &caller, const Handler &result) override;
-    Result<void> saved(Transaction &transaction, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model) override;
+    Result<void> saved(Transaction &transaction, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model,
+                       bool isMoved) override;
 
 private:
     struct Write;
