@@ -440,9 +440,9 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         return reportFatal({mdash::ErrorCode::InvalidInput, *problem, {}, {}});
     if (command.kind == Kind::Help)
         return print(command.helpText);
-    if (command.kind == Kind::Version)
-        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion),
-                                                        QString::fromUtf8(mdash::productCommit)));
+    if (command.kind == Kind::Version) // a build outside a Git checkout has no commit
+        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion), QString::fromUtf8(mdash::productCommit))
+                         .remove(" (unknown)"_L1));
     if (command.kind == Kind::ConfigDefaults)
         return print(mdash::SettingKeys::embeddedDefaults());
     if (command.kind == Kind::ConfigDocs) {
