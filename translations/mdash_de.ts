@@ -17648,6 +17648,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>Replica</source>
+        <translation>Replikat</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -29209,11 +29213,6 @@ Browser: %3</translation>
         <translation>Führen Sie den Befehl backup täglich aus. Wenn Sie die Werkzeuge der Datenbank verwenden, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
     </message>
     <message>
-        <source>%1 made the last backup %2 h %3 min ago.</source>
-        <comment>checks.backupAge</comment>
-        <translation>%1 hat die letzte Sicherung vor %2 h %3 min erstellt.</translation>
-    </message>
-    <message>
         <source>Renew the certificate of the load balancer.</source>
         <comment>checks.certificateAdvice</comment>
         <translation>Erneuern Sie das Zertifikat des Load Balancers.</translation>
@@ -33474,11 +33473,6 @@ Browser: %3</translation>
         <translation>Niemand würde von Problemen des Clusters selbst erfahren.</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly, and has started again.</source>
-        <comment>problems.nodeFailed</comment>
-        <translation>%1 wurde unerwartet beendet und ist wieder gestartet.</translation>
-    </message>
-    <message>
         <source>Read its crash report, or else the log of its machine.</source>
         <comment>problems.nodeFailedAdvice</comment>
         <translation>Lesen Sie seinen Absturzbericht oder sonst das Protokoll seines Rechners.</translation>
@@ -33532,6 +33526,26 @@ Browser: %3</translation>
         <source>%1 is notified of the cluster&apos;s own problems: a server administrator must choose another first</source>
         <comment>routing.usedByCluster</comment>
         <translation>%1 wird über Probleme des Clusters benachrichtigt: Ein Server-Administrator muss zuerst einen anderen wählen</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} to another folder</source>
+        <comment>auditAction.movedDashboard</comment>
+        <translation>{actor} hat {object} in einen anderen Ordner verschoben</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 h %2 min old.</source>
+        <comment>checks.ageOfBackup</comment>
+        <translation>Die letzte Sicherung ist %1 h %2 min alt.</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly within the last hour.</source>
+        <comment>problems.nodeFailed</comment>
+        <translation>%1 wurde in der letzten Stunde unerwartet beendet.</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change it</source>
+        <comment>routing.guardedByCluster</comment>
+        <translation>der Kontaktpunkt „%1“ erhält die Alarme des Clusters selbst, daher kann ihn nur ein Serveradministrator ändern</translation>
     </message>
 </context>
 <context>
@@ -37648,10 +37662,6 @@ Browser: %3</translation>
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
-        <translation>Gelöscht: %1. Rückgängig stellt Dashboards und Ordner mit ihren Berechtigungen, öffentlichen Links und Alarmregeln wieder her.</translation>
-    </message>
-    <message>
         <source>Checking what depends on %1…</source>
         <translation>Abhängigkeiten von %1 werden geprüft…</translation>
     </message>
@@ -37698,6 +37708,18 @@ Browser: %3</translation>
     <message>
         <source>These rules are firing, so their alerts will be resolved: %1.</source>
         <translation>Diese Regeln sind ausgelöst, ihre Alarme werden also aufgehoben: %1.</translation>
+    </message>
+    <message>
+        <source>“%1” was deleted.</source>
+        <translation>„%1“ wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>%L1 items were deleted.</source>
+        <translation>%L1 Einträge wurden gelöscht.</translation>
+    </message>
+    <message>
+        <source>Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
+        <translation>„Rückgängig“ stellt Dashboards und Ordner mit ihren Berechtigungen, öffentlichen Links und Alarmregeln wieder her.</translation>
     </message>
 </context>
 <context>
@@ -38537,6 +38559,10 @@ Browser: %3</translation>
         <source>Acknowledge…</source>
         <translation>Quittieren…</translation>
     </message>
+    <message>
+        <source>Problems of the cluster</source>
+        <translation>Probleme des Clusters</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
@@ -38810,6 +38836,10 @@ Browser: %3</translation>
     <message>
         <source>The licence is stored. The page shows when each node has accepted it.</source>
         <translation>Die Lizenz ist gespeichert. Die Seite zeigt, wann jeder Knoten sie angenommen hat.</translation>
+    </message>
+    <message>
+        <source>This becomes the next licence, but leaves a gap from %1 to %2.</source>
+        <translation>Dies wird die nächste Lizenz, lässt aber eine Lücke von %1 bis %2.</translation>
     </message>
 </context>
 <context>

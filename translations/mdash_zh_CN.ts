@@ -17580,6 +17580,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Replica</source>
+        <translation>副本</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -29141,11 +29145,6 @@ IP 地址：%2
         <translation>请每天运行 backup 命令。如果使用数据库自带的工具，请将此检查标记为已在别处处理。</translation>
     </message>
     <message>
-        <source>%1 made the last backup %2 h %3 min ago.</source>
-        <comment>checks.backupAge</comment>
-        <translation>%1 在 %2 小时 %3 分钟前进行了最近一次备份。</translation>
-    </message>
-    <message>
         <source>Renew the certificate of the load balancer.</source>
         <comment>checks.certificateAdvice</comment>
         <translation>请更新负载均衡器的证书。</translation>
@@ -33406,11 +33405,6 @@ IP 地址：%2
         <translation>集群自身的问题不会通知任何人。</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly, and has started again.</source>
-        <comment>problems.nodeFailed</comment>
-        <translation>%1 意外停止，现已重新启动。</translation>
-    </message>
-    <message>
         <source>Read its crash report, or else the log of its machine.</source>
         <comment>problems.nodeFailedAdvice</comment>
         <translation>请查看其崩溃报告，若没有则查看其所在机器的日志。</translation>
@@ -33464,6 +33458,26 @@ IP 地址：%2
         <source>%1 is notified of the cluster&apos;s own problems: a server administrator must choose another first</source>
         <comment>routing.usedByCluster</comment>
         <translation>%1 用于接收集群自身问题的通知：服务器管理员必须先选择另一个</translation>
+    </message>
+    <message>
+        <source>{actor} moved {object} to another folder</source>
+        <comment>auditAction.movedDashboard</comment>
+        <translation>{actor} 将 {object} 移动到了另一个文件夹</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 h %2 min old.</source>
+        <comment>checks.ageOfBackup</comment>
+        <translation>上次备份距今 %1 小时 %2 分钟。</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly within the last hour.</source>
+        <comment>problems.nodeFailed</comment>
+        <translation>%1 在过去一小时内意外停止过。</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change it</source>
+        <comment>routing.guardedByCluster</comment>
+        <translation>联系点“%1”接收集群自身的告警，因此只有服务器管理员可以更改它</translation>
     </message>
 </context>
 <context>
@@ -37580,10 +37594,6 @@ IP 地址：%2
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
-        <translation>已删除：%1。撤销会还原仪表板和文件夹及其权限、公开链接和告警规则。</translation>
-    </message>
-    <message>
         <source>Checking what depends on %1…</source>
         <translation>正在检查哪些内容依赖 %1…</translation>
     </message>
@@ -37630,6 +37640,18 @@ IP 地址：%2
     <message>
         <source>These rules are firing, so their alerts will be resolved: %1.</source>
         <translation>这些规则正在触发，其告警将被解除：%1。</translation>
+    </message>
+    <message>
+        <source>“%1” was deleted.</source>
+        <translation>已删除“%1”。</translation>
+    </message>
+    <message>
+        <source>%L1 items were deleted.</source>
+        <translation>已删除 %L1 项。</translation>
+    </message>
+    <message>
+        <source>Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
+        <translation>撤销会恢复仪表板和文件夹及其权限、公开链接和告警规则。</translation>
     </message>
 </context>
 <context>
@@ -38469,6 +38491,10 @@ IP 地址：%2
         <source>Acknowledge…</source>
         <translation>认领…</translation>
     </message>
+    <message>
+        <source>Problems of the cluster</source>
+        <translation>集群的问题</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
@@ -38742,6 +38768,10 @@ IP 地址：%2
     <message>
         <source>The licence is stored. The page shows when each node has accepted it.</source>
         <translation>许可证已保存。页面会显示各节点何时接受它。</translation>
+    </message>
+    <message>
+        <source>This becomes the next licence, but leaves a gap from %1 to %2.</source>
+        <translation>这将成为下一个许可证，但从 %1 到 %2 会有空档。</translation>
     </message>
 </context>
 <context>

@@ -131,7 +131,7 @@ void JobsDock::report()
             m_receipt.showSuccess({}, job.result);
         else if (!m_results.contains(job.number) && job.title == m_failedTitle && m_failures == 1) // the user tries again
             m_receipt.hide();
-        Q_EMIT reported(isUnseenFailure || job.isAnnounced ? QString() : tr("%1: %2").arg(job.title, job.result));
+        Q_EMIT reported(job.state == State::Info && job.hasProgress ? tr("%1: %2").arg(job.title, job.result) : QString());
     }
     m_results = results;
 }

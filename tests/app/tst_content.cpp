@@ -402,7 +402,7 @@ private Q_SLOTS:
         press(console.page, u"Delete…"_s);
         WAIT_TO_SEE(console.page, u"Dashboards that are also deleted: 2."_s);
         press(console.page, u"Delete"_s);
-        WAIT_TO_SEE(console.page, u"Deleted: 1."_s);
+        WAIT_TO_SEE(console.page, u"” was deleted."_s);
         console.trigger(u"Recently deleted"_s);
         WAIT_TO_SEE(console.page, u"\nDragged|"_s);
         QVERIFY(part<RowsView>(console.page, u"Recently deleted"_s).selectKey(u"dash-db/dragged"_s));
@@ -467,7 +467,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"Playlists: Wall."_s);
         saveScreenshots(console.window, u"dashboard-delete"_s);
         press(console.page, u"Delete"_s);
-        WAIT_TO_SEE(console.page, u"Deleted: 1."_s);
+        WAIT_TO_SEE(console.page, u"” was deleted."_s);
         QTRY_VERIFY(!tree.selectedKeys().contains(u"dashboard/hosts"_s));
         press(console.page, u"Undo"_s);
         console.page.showObject(u"hosts"_s);

@@ -159,10 +159,10 @@ void DeletionBar::showUndo(const std::vector<ContentHit> &deleted, const std::ve
             }
         });
     };
-    m_banner->showMessage(
-        State::Info, {},
-        tr("Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.").arg(deleted.size()),
-        tr("Undo"));
+    m_banner->showMessage(State::Info,
+                          deleted.size() == 1 ? tr("“%1” was deleted.").arg(deleted.front().title)
+                                              : tr("%L1 items were deleted.").arg(deleted.size()),
+                          tr("Undo restores dashboards and folders with their permissions, public links and alert rules."), tr("Undo"));
 }
 
 } // namespace mdash::console

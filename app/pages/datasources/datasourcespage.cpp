@@ -191,7 +191,7 @@ void DataSourcesPage::showSelected()
     const ListedSource source = selected();
     const bool isOne = !source.uid.isEmpty();
     const SourceUsageEntry users = m_usage.of(source.uid);
-    m_connectivity->setFacts(sourceHealthFacts(m_health.of(source.uid)));
+    m_connectivity->setFacts(sourceHealthFacts(source, m_health.of(source.uid)));
     m_usageRows.setRows(sourceUsageRows(users));
     setFreshness(*m_usageView, Freshness::Loading);
     if (users.report)

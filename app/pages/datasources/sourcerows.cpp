@@ -11,6 +11,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
+QString sourceAddressText(QString url)
+{
+    static const QRegularExpression credentials(u"[^/]*@|[?#].*"_s);
+    return url.remove(credentials);
+}
+
 struct SourceTexts
 {
     Q_DECLARE_TR_FUNCTIONS(DataSources)
@@ -107,8 +113,7 @@ std::vector<Column> sourceColumns()
 
 Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health)
 {
-    static const QRegularExpression credentials(u"[^/]*@|[?#].*"_s);
-    const QString url = QString(source.url).remove(credentials);
+    const QString url = sourceAddressText(source.url);
     const SourceHealthAtNode load = wholeLoadOf(health);
     const QString span = SourceTexts::tr("Queries in the 15 minutes before %1.").arg(timeText(health.at));
     return {source.uid,
@@ -126,7 +131,7 @@ State sourceState(const SourceHealthEntry &health)
     return sourceHealthCell(health).state;
 }
 
-std::vector<Fact> sourceHealthFacts(const SourceHealthEntry &health)
+std::vector<Fact> sourceHealthFacts(const ListedSource &source, const SourceHealthEntry &health)
 {
     if (!health.report)
         return {{SourceTexts::tr("All nodes"), {SourceTexts::tr("Testing the connection. This takes up to 12 s."), {}, State::Unknown}}};
@@ -142,6 +147,9 @@ std::vector<Fact> sourceHealthFacts(const SourceHealthEntry &health)
                                        .arg(numberText(node.queries), numberText(node.errors), latencyCell(node).text);
         facts.push_back({node.name, result});
     }
+    const auto settings = JsonDocument::parse(source.jsonData.text);
+    for (const JsonValue &replica : settings ? settings->root()["replicas"].elements() : std::vector<JsonValue>())
+        facts.push_back({SourceTexts::tr("Replica"), {sourceAddressText(replica.text()), {}}});
     facts.push_back({SourceTexts::tr("Last test"), {timeText(health.at), {}}});
     return facts;
 }

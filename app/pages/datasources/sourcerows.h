@@ -11,7 +11,7 @@ namespace mdash::console {
 [[nodiscard]] State sourceState(const SourceHealthEntry &health);
 
 /// Returns the full test result and the query load of each node.
-[[nodiscard]] std::vector<Fact> sourceHealthFacts(const SourceHealthEntry &health);
+[[nodiscard]] std::vector<Fact> sourceHealthFacts(const ListedSource &source, const SourceHealthEntry &health);
 
 [[nodiscard]] std::vector<Column> sourceUsageColumns();
 /// Each row's value is a QStringList of page id and uid.

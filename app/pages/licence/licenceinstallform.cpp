@@ -3,6 +3,7 @@
 #include "base/textfile.h"
 #include "client/fileio.h"
 #include "languages/servertexts.h"
+#include "models/texts.h"
 #include "models/writerequests.h"
 #include "pages/licence/licencerows.h"
 #include "widgets/banner.h"
@@ -119,6 +120,11 @@ void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
         m_outcome->showMessage(State::Warning, tr("This licence cannot be installed."), serverText(preview->rejection));
     else if (isInstalled)
         m_outcome->showMessage(State::Ok, {}, tr("This licence is already installed."));
+    else if (preview->offered.state == "notYetValid"_L1 && preview->present.state == "valid"_L1 &&
+             preview->offered.nbf > preview->present.exp)
+        m_outcome->showMessage(State::Warning, {},
+                               tr("This becomes the next licence, but leaves a gap from %1 to %2.")
+                                   .arg(exactTimeText(preview->present.exp * 1000), exactTimeText(preview->offered.nbf * 1000)));
     else if (preview->offered.state == "notYetValid"_L1)
         m_outcome->showMessage(State::Info, {},
                                tr("This becomes the next licence. It takes over once it is valid and the current one has ended."));

@@ -93,6 +93,7 @@ private Q_SLOTS:
         }
         for (QDockWidget *dock : window.findChildren<QDockWidget *>())
             dock->show();
+        QCoreApplication::processEvents(); // the order of Tab follows their positions
         faults += keyboardFaultsFrom(navigation);
         console.cluster->guard().fetch();
         QVERIFY(QTest::qWaitForWindowActive(QApplication::activeModalWidget()));

@@ -28,7 +28,7 @@ private Q_SLOTS:
         window.show();
         jobs.finish(jobs.start(u"Disable kim"_s));
         QVERIFY(!part<RowsView>(window, u"Jobs"_s).isVisible());
-        QCOMPARE(window.statusBar()->currentMessage(), u"Disable kim: Done"_s);
+        QCOMPARE(window.statusBar()->currentMessage(), QString()); // the page shows the result
         jobs.fail(jobs.start(u"Enable kim"_s), {ErrorCode::Conflict, u"No."_s});
         WAIT_TO_SEE(window, u"<b>Failed: Enable kim.</b> No."_s);
         press(window, u"Show jobs"_s);

@@ -34,6 +34,18 @@ struct InstanceOfRule
 namespace {
 
 constexpr int maxInstancesPerRule = 1'000;
+constexpr QLatin1StringView ownProblemsUid("(cluster)"), ownProblemsName("MetricsDashboardAtRisk");
+
+/// The cluster's own alerts have no rule, so the list of rules lacks them.
+void addOwnProblems(ListedRuleStates &states, const std::vector<ListedAlert> &alerts)
+{
+    ListedRuleState rule{.uid = ownProblemsUid, .title = InstancesPage::tr("Problems of the cluster")};
+    for (const ListedAlert &alert : alerts) {
+        if (alert.ruleUid == ownProblemsUid)
+            rule.alerts.push_back({.labels = alert.labels, .state = u"Alerting"_s, .activeAt = alert.startsAt});
+    }
+    states.data.groups.push_back({{rule}});
+}
 
 struct AllInstances
 {
@@ -152,10 +164,17 @@ void InstancesPage::createActions(FilterBar &bar)
     m_acknowledge->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_A);
     bar.add(needsPermission(changesCluster(m_acknowledge), u"alert.rules:write"_s));
     QAction *silence = addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this, selected] {
-        m_silence->open(matchersOfInstance(selected().ruleUid, selected().labels), selected().ruleTitle);
+        std::vector<ListedMatcher> matchers = matchersOfInstance(selected().ruleUid, selected().labels);
+        if (selected().ruleUid == ownProblemsUid && selected().labels.empty())
+            matchers.push_back({u"alertname"_s, ownProblemsName});
+        if (selected().ruleUid == ownProblemsUid)
+            matchers.erase(matchers.begin());
+        m_silence->open(matchers, selected().ruleTitle);
     });
-    QAction *rule = addAction(icon(u"bell"_s), tr("Go to rule"), this,
-                              [this, selected] { Q_EMIT pageRequested(u"alerting/rules"_s, selected().ruleUid); });
+    QAction *rule = addAction(icon(u"bell"_s), tr("Go to rule"), this, [this, selected] {
+        const QString uid = selected().ruleUid;
+        uid == ownProblemsUid ? Q_EMIT pageRequested(u"overview"_s, {}) : Q_EMIT pageRequested(u"alerting/rules"_s, uid);
+    });
     QAction *copy = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                               [selected] { QGuiApplication::clipboard()->setText(alertLabelsText(selected().labels)); });
     m_actionsOnOne = {needsPermission(changesCluster(silence), u"alert.rules:write"_s), rule, copy};
@@ -214,8 +233,14 @@ void InstancesPage::refresh()
             return setFailed(states.error());
         }
         using Alerts = std::vector<ListedAlert>;
-        m_client.fetch<Alerts>({.path = quietAlertsPath}, this,
-                               [this, listed = *states](const Result<Alerts> &quiet) { showInstances(listed, quiet); });
+        const QString ownPath = alertmanagerPath + "/alerts?details=true&filter=alertname%3D"_L1 + ownProblemsName;
+        m_client.fetch<Alerts>({.path = ownPath}, this, [this, listed = *states](const Result<Alerts> &own) mutable {
+            if (!own)
+                return showInstances(listed, own);
+            addOwnProblems(listed, *own);
+            m_client.fetch<Alerts>({.path = quietAlertsPath}, this,
+                                   [this, listed](const Result<Alerts> &quiet) { showInstances(listed, quiet); });
+        });
     });
 }
 
