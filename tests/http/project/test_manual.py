@@ -110,6 +110,6 @@ def test_a_node_serves_its_metrics_as_listed(node):
 def test_the_warnings_page_explains_every_kind():
     kind = r'"([a-z]+(?:-[a-z]+)+)"'
     declaration = re.compile(rf'{kind}_s,[^;{{]*?FindingLevel::|(?:Finding|Warning)\(\s*u{kind}|'
-                             rf'(?:\.kind|WarningKind) = (?:QStringLiteral\(|u){kind}')
+                             rf'(?:\.kind|WarningKind) = (?:QStringLiteral\(|u){kind}|Check, {kind}_L1')
     declared = {"".join(groups) for source in server_sources() for groups in declaration.findall(source)}
     assert set(re.findall(r"^\| `([a-z-]+)` \|", (DOCS / "reference/cluster-warnings.md").read_text(), re.M)) == declared

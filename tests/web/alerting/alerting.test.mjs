@@ -39,6 +39,15 @@ describe('notifications', () => {
     await context.close()
   })
 
+  it('are counted by whether they were sent once, and each figure filters the log', async () => {
+    const { page, context } = await alerting('deliveries')
+    await page.getByText('Of 93, 7 went out repeatedly.').waitFor()
+    const listed = page.waitForRequest(/api\/alerting\/notifications\?.*state=repeated/)
+    await page.getByRole('link', { name: 'Repeated 7' }).click()
+    assert.equal(new URL((await listed).url()).searchParams.get('from'), '1000')
+    await context.close()
+  })
+
   it('that failed can be retried or dismissed, and are then no longer counted', async () => {
     const { page, context } = await alerting('deliveries?message=K4')
     await detail(page).getByRole('button', { name: 'Dismiss' }).click()

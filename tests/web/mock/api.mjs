@@ -42,6 +42,7 @@ function session({ state, me }) {
   const actions = [
     'alert.rules:read', 'datasources:read', 'datasources:query',
     ...(mayEdit(me) ? ['dashboards:create', 'dashboards:write', 'datasources:explore', 'alert.instances:create', 'alert.notifications:write'] : []),
+    ...(me.isGrafanaAdmin ? ['alert.notifications:read'] : []),
     ...(me.role === 'Admin' ? ['datasources:create', 'datasources:write'] : []), ...(me.isGrafanaAdmin ? ['cluster:read'] : []),
   ]
   return { body: { user: { id: me.id, login: me.login, name: me.name, email: me.email }, orgId: 1, actions, preferences: state.preferences } }
