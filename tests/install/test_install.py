@@ -78,5 +78,6 @@ def test_the_package_marks_every_file_in_etc_as_a_conffile(tmp_path):
     unit = (root / "usr/lib/systemd/system/metrics-dashboard-server.service").read_text()
     assert "ExecStart=/usr/bin/metrics-dashboard-server serve --config /etc/metrics-dashboard/metrics-dashboard.ini" in unit
     assert "OnCalendar=daily" in (root / "usr/lib/systemd/system/metrics-dashboard-backup.timer").read_text()
-    assert "/usr/bin/metrics-dashboard-server backup --keep" in (root / "usr/lib/systemd/system/metrics-dashboard-backup.service").read_text()
+    backup = (root / "usr/lib/systemd/system/metrics-dashboard-backup.service").read_text()
+    assert "ExecStart=/usr/bin/metrics-dashboard-server backup --keep" in backup
     assert "data = /var/lib/metrics-dashboard\n" in (root / "etc/metrics-dashboard/metrics-dashboard.ini").read_text()

@@ -2,6 +2,7 @@
 
 #include "client/clusterstatusfeed.h"
 #include "models/jobs.h"
+#include "widgets/banner.h"
 #include "widgets/page.h"
 
 class QTabWidget;

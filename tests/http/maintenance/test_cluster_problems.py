@@ -99,7 +99,8 @@ def test_outage_mode_neither_resolves_nor_repeats_a_problem_and_an_editor_cannot
     without_waits(outage.cluster, lambda: outage.statuses(ALERT))
     outage.begin_outage()
     outage.settle(node)
-    assert [ALERT in ask(node, each, "GET", "/api/alerting/notifications?allow=outage").text for each in (admin, outage.token)] == [True, False]
+    logs = [ask(node, each, "GET", "/api/alerting/notifications?allow=outage").text for each in (admin, outage.token)]
+    assert [ALERT in log for log in logs] == [True, False]
     assert ask(node, outage.token, "POST", f"{V2}/silences", silence_of(ALERT)).status_code == 403
     assert ask(node, admin, "POST", f"{V2}/silences", silence_of(ALERT)).ok
     outage.end_outage()
