@@ -126,7 +126,7 @@ class PatroniSite(Site):
         wait_until(lambda: any(server.state().get("sync_standby") for server in self.servers), 90, "a synchronous standby", 0.5)
         self.start_nodes_and_load_balancer()
         back_up, check = self.page.take("6. Make a backup and run the checks")
-        self.run(first, back_up.replace("\n", " 2>&1\n"))
+        self.run(first, back_up)
         self.wait_for_checks("All checks are good")
         self.report = self.run(first, check)
 

@@ -76,7 +76,7 @@ class Machine:
         unit = self._installed((PACKAGING / f"{BACKUP}.service.in").read_text()).replace("%S/", "/var/lib/")
         keys = dict(re.findall(r"^(\w+)=(.*)", unit, re.M))
         self.run(f"mkdir -p /var/lib/{keys['StateDirectory']}\n{keys['Environment']}\n"
-                 + keys["ExecStart"].replace(str(self.settings), "/etc/metrics-dashboard") + "\n")
+                 + keys["ExecStart"].replace(str(self.settings), "/etc/metrics-dashboard") + " 2>&1\n")
 
     def localise(self, text: str) -> str:
         longest_first = sorted(self.names, key=len, reverse=True)

@@ -2,6 +2,7 @@
 import base64
 import hashlib
 import random
+import re
 
 import pytest
 from apiclients.maintenance import wait_for_check, warnings_of
@@ -37,7 +38,8 @@ def test_a_download_matches_its_checksum_restores_and_lacks_the_secret_key(node,
         assert restored.start().api()("GET", "/api/folders/kept").ok
         assert restored.api()("GET", "/api/cluster/tasks").json()["tasks"] == [], "the job that wrote the file does not run here"
         calm = restored.run("check-cluster")
-        assert calm.returncode == 0 and calm.stdout.count("\n") == 1 and "single node on SQLite" in calm.stdout
+        assert calm.returncode == 0 and re.findall(r"^  \w+ +([\w-]+):", calm.stdout, re.M) == ["nobody-told"]
+        assert "single node on SQLite" in calm.stdout
     finally:
         restored.remove()
 

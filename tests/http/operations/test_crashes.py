@@ -44,7 +44,7 @@ def test_a_panel_is_refused_for_its_caller_until_it_is_lifted(make_node):
     wait_until(lambda: "work-refused" in warnings_of(node), 10, "the warning", 0.2)
 
     [refusal] = crashes_of(node)["refusals"]
-    assert "panel 1 of dashboard shop (version 1)" in refusal["work"]
+    assert 'panel 1 of dashboard "shop" (version 1)' in refusal["work"]
     assert [node.api()("DELETE", f"/api/cluster/refusals/{refusal['id']}").status_code for _ in range(2)] == [200, 404]
     assert states_of(visit(node, link)) == ["done", "done"]
 
