@@ -96,9 +96,11 @@ private Q_SLOTS:
         QCoreApplication::processEvents(); // the order of Tab follows their positions
         faults += keyboardFaultsFrom(navigation);
         console.cluster->guard().fetch();
-        QVERIFY(QTest::qWaitForWindowActive(QApplication::activeModalWidget()));
-        faults += keyboardFaultsFrom(part<QLineEdit>(window, u"reason"_s)) + namelessIn(window);
+        auto &reason = part<QLineEdit>(window, u"reason"_s);
+        QTRY_COMPARE(QApplication::focusWidget(), &reason);
+        faults += keyboardFaultsFrom(reason) + namelessIn(window);
         console.cluster->guard().decline();
+        QCoreApplication::processEvents();
 
         Q_EMIT window.clustersRequested();
         auto &list = shown<ClustersWindow>();

@@ -32,9 +32,8 @@ def files_in(directory):
 
 
 def test_the_guide_ends_with_only_good_checks_and_prints_no_error(site):
-    checks, others = site.report.split("Besides the checks")
-    assert set(re.findall(r"^  (\w+) ", checks, re.M)) == {"good"}
-    assert re.findall(r"^  \w+ +([\w-]+):", others, re.M) == ["nobody-told"], "the guide makes that choice in the browser"
+    states = re.findall(r"^  (\w+) +([\w-]+):", site.report, re.M)
+    assert [each for each in states if each[0] != "good"] == [("advice", "nobody-told")], "the guide makes that choice in the browser"
     assert f"If the primary {site.primary().address} fails, Patroni promotes" in site.report
     assert not re.search("not usable|failed|remove|Change its", site.told)
 
