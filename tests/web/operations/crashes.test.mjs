@@ -40,7 +40,7 @@ it('leads from the warning to the report, and lifts the refusal', async () => {
     .locator('.cluster-events')
     .getByText(/^Critical: .*SIGABRT/)
     .waitFor()
-  await button('Show crash reports').click()
+  await button('Show crash reports').first().click()
   assert.deepEqual(await findAppearanceFlaws(page, 'crashes'), [])
 
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)

@@ -8,6 +8,21 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+Result<WorkLabel> workWithNames(CrashesStore &store, WorkLabel work)
+{
+    using Named = CrashesStore::Named;
+    if (work.kind == WorkKind::Panel)
+        TRY(store.replaceByName(Named::Dashboard, work.orgId, work.object));
+    if (work.kind == WorkKind::Rule || work.kind == WorkKind::Image)
+        TRY(store.replaceByName(Named::Rule, work.orgId, work.object));
+    if (work.caller.starts_with("user:"))
+        TRY(store.replaceByName(Named::User, work.orgId, work.caller));
+    return work;
+}
+
+} // namespace
 
 void CrashesWorker::declare(Router &router)
 {
@@ -25,12 +40,12 @@ Result<Response> CrashesWorker::list(const Request &, const Principal &)
     CrashList list;
     for (Crash crash : m_known.all()) {
         if (crash.work)
-            crash.work = TRY(m_store.withNames(*crash.work));
+            crash.work = TRY(workWithNames(m_store, *crash.work));
         list.crashes.push_back({crash.id, timeOf(crash.at), crash.node, crash.version, crash.signal, crash.cause(), crash.text});
     }
     std::ranges::reverse(list.crashes);
     for (const Refusal &refusal : m_known.refusals()) {
-        const WorkLabel work = TRY(m_store.withNames(refusal.work));
+        const WorkLabel work = TRY(workWithNames(m_store, refusal.work));
         list.refusals.push_back({refusal.crashIds.back(), work.description(), refusal.crashIds.size(), timeOf(refusal.until)});
     }
     return Response::json(jsonOf(list));

@@ -19,20 +19,15 @@ Result<std::vector<CrashRecord>> CrashesStore::newest(Millis maxAge, qint64 limi
                              [&](const Row &row) { return CrashRecord{row.text(0), row.integer(1), lifted.contains(row.text(2))}; });
 }
 
-Result<WorkLabel> CrashesStore::withNames(WorkLabel work)
+Result<void> CrashesStore::replaceByName(Named kind, qint64 orgId, std::string &id)
 {
-    const auto replace = [this](std::string &id, const QString &sql, const SqlValues &values) {
-        return m_database.forEach(sql, values, [&](const Row &row) { id = '"' + row.utf8(0) + '"'; });
-    };
-    const SqlValues key{work.orgId, SqlValue::text(work.object)};
-    if (work.kind == WorkKind::Panel)
-        TRY(replace(work.object, u"SELECT title FROM dashboard WHERE org_id = ? AND uid = ?"_s, key));
-    if (work.kind == WorkKind::Rule || work.kind == WorkKind::Image)
-        TRY(replace(work.object, u"SELECT title FROM alert_rule WHERE org_id = ? AND uid = ?"_s, key));
-    if (const QString caller = QString::fromStdString(work.caller); caller.startsWith("user:"_L1))
-        TRY(replace(work.caller, u"SELECT CASE WHEN name = '' THEN login ELSE name END FROM user_account WHERE id = ?"_s,
-                    {caller.section(u':', 1).toLongLong()}));
-    return work;
+    const auto replace = [&](const Row &row) { id = '"' + row.utf8(0) + '"'; };
+    if (kind == Named::User)
+        return m_database.forEach(u"SELECT CASE WHEN name = '' THEN login ELSE name END FROM user_account WHERE id = ?"_s,
+                                  {QString::fromStdString(id).section(u':', 1).toLongLong()}, replace);
+    return m_database.forEach(kind == Named::Rule ? u"SELECT title FROM alert_rule WHERE org_id = ? AND uid = ?"_s
+                                                  : u"SELECT title FROM dashboard WHERE org_id = ? AND uid = ?"_s,
+                              {orgId, SqlValue::text(id)}, replace);
 }
 
 Result<void> CrashesStore::add(const QString &id, const QString &node, const CrashRecord &record)

@@ -2,7 +2,6 @@
 
 #include "features/operations/crashes/crashexchange.h"
 #include "platform/storage/database.h"
-#include "platform/work/worklabel.h"
 
 namespace mdash {
 
@@ -19,8 +18,9 @@ public:
     Result<void> add(const QString &id, const QString &node, const CrashRecord &record);
     /// @p login is empty if the object was saved.
     Result<void> lift(const QStringList &crashIds, const QString &login);
-    /// Replaces the ids of a dashboard, rule or user that still exists by its title or name.
-    [[nodiscard]] Result<WorkLabel> withNames(WorkLabel work);
+    enum class Named { Dashboard, Rule, User };
+    /// Replaces the @p id of an object that still exists by its title or name. That of a user begins with "user:".
+    Result<void> replaceByName(Named kind, qint64 orgId, std::string &id);
 
 private:
     Database &m_database;
