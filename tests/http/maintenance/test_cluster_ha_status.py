@@ -32,6 +32,7 @@ def test_only_an_attempt_that_may_have_arrived_counts_as_a_possible_repeat(make_
     outage.statuses("unanswered", 2)
     status = wait_for_agreement(node, outage.receiver)
     assert {"due": 2, "once": 1, "repeated": 0, "possiblyRepeated": 1}.items() <= status["total"].items()
+    assert [each["possibleDuplicates"] for each in outage.call("GET", "/api/alerting/delivery-status")["nodes"]] == [1]
     [doubtful] = outage.call("GET", "/api/alerting/notifications", state="possiblyRepeated")["notifications"]
     assert doubtful["nkey"] == outage.receiver.requests()[-1]["headers"]["Idempotency-Key"].strip('"')
 

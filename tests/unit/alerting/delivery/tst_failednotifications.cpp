@@ -83,7 +83,7 @@ private Q_SLOTS:
         QVERIFY((status.states == std::map<QString, qint64>{{u"queued"_s, 1}, {u"sent"_s, 500}}));
         QVERIFY((status.receivers ==
                  std::vector<ReceiverDeliveryStatus>{{.name = u"others"_s, .sent = 500}, {.name = u"team"_s, .pending = 1, .overdue = 1}}));
-        QVERIFY((status.nodes == std::vector<NodeDeliveryStatus>{{u"b"_s, u"b"_s, 500, 0, 3}}));
+        QVERIFY((status.nodes == std::vector<NodeDeliveryStatus>{{u"b"_s, u"b"_s, 500, 0, 0}})); // three are flagged, but had no retry
         QCOMPARE(node.history.list(org, {.state = u"problem"_s, .receiver = u"team"_s}, 10)->at(0).idempotencyKey, stuck.idempotencyKey);
         QVERIFY(node.history.list(org, {.state = u"problem"_s, .receiver = u"others"_s}, 10)->empty());
         QCOMPARE(DeliveryTotals(database).ofAllOrganisations()->overdue, 1);
@@ -154,7 +154,9 @@ private Q_SLOTS:
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'unknown'"_s));
         QCOMPARE(node.status().failed, 1);
         QCOMPARE(node.rejectionOfRetry(message), QString());
-        QVERIFY((*node.history.find(org, message.idempotencyKey))->entry.isRepeatPossible);
+        const auto flag = database->selectOne(u"SELECT amb FROM alert_outbox"_s, {}, [](const Row &row) { return row.integer(0); });
+        QVERIFY(**flag > 0); // X-MD-Repeat-Possible
+        QVERIFY(!(*node.history.find(org, message.idempotencyKey))->entry.isRepeatPossible); // no attempt has followed yet
         QVERIFY(!node.failed.markDelivered(org, message, u"ada"_s));
         QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'unknown', finished_at = DBNOW"_s));
         QVERIFY(node.failed.markDelivered(org, message, u"ada"_s));
