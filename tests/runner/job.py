@@ -94,7 +94,8 @@ def read_qt_test(job: Job) -> list[Result]:
         printed += entry
         if found := re.match(r"(PASS|FAIL!|XPASS|SKIP) *: (\S+?\(.*?\))(?: |$)", entry, re.M):
             outcome = {"PASS": PASSED, "SKIP": SKIPPED}.get(found[1], FAILED)
-            results.append(Result(outcome, found[2], message="" if outcome == PASSED else last_lines(printed, 200)))
+            if outcome != SKIPPED or "not declared for this database" not in entry:  # see ONLY_ON in testdatabase.h
+                results.append(Result(outcome, found[2], message="" if outcome == PASSED else last_lines(printed, 200)))
             printed = ""
     return results
 

@@ -6,6 +6,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
+#include <array>
+
 namespace mdash {
 
 /// A fresh database for one test, dropped with this object. Every store test runs on all three kinds:
@@ -82,6 +85,14 @@ Q_DECLARE_METATYPE(mdash::DatabaseKind)
             QFAIL(qPrintable(why));                                                                                    \
         if (!why.isEmpty())                                                                                            \
             QSKIP(qPrintable(why));                                                                                    \
+    } while (false)
+
+/// Declares a test for some kinds of database, such as ONLY_ON(Postgres, Mysql). On the others, tests/runner does not count it.
+#define ONLY_ON(...)                                                                                                                       \
+    do {                                                                                                                                   \
+        using enum mdash::DatabaseKind;                                                                                                    \
+        if (std::ranges::count(std::array{__VA_ARGS__}, mdash::TestDatabase::presentKind()) == 0)                                          \
+            QSKIP("not declared for this database");                                                                                       \
     } while (false)
 
 #define TEST_DATABASE_OF(name, ...)                                                                                    \

@@ -115,9 +115,8 @@ private Q_SLOTS:
     /// What a replica says may be old, above all that somebody else has the identity.
     void run_ofADatabaseThatCannotBeWrittenDoesNothing()
     {
+        ONLY_ON(Postgres); // read-only for one connection
         TEST_DATABASE(database);
-        if (database.kind() != DatabaseKind::Postgres)
-            return; // read-only for one connection
         TestNode node(database, u"a"_s);
         QVERIFY(database->execute(u"UPDATE cluster_node SET incarnation = incarnation + 1"_s));
         QVERIFY(database->run(u"SET default_transaction_read_only = on"_s));

@@ -119,9 +119,8 @@ private Q_SLOTS:
     /// Its notification comes with the rows of that look, and makes the socket ready no more.
     void event_thatIsCommittedDuringALookIsHeardInTime()
     {
+        ONLY_ON(Postgres); // the others are polled
         TEST_DATABASE(database);
-        if (database.kind() != DatabaseKind::Postgres)
-            return; // no notifications
         const auto run = [&](const QString &sql) { return database->execute(sql).has_value(); };
         QVERIFY(run(u"CREATE FUNCTION takes_time() RETURNS boolean STABLE LANGUAGE sql"
                     " AS 'SELECT pg_advisory_xact_lock_shared(1) IS NOT NULL'"_s));
@@ -173,9 +172,8 @@ private Q_SLOTS:
     /// Nobody stands before the database: it only had no connection left to try it with.
     void listening_isTriedAgainWhereTheTryFailed()
     {
+        ONLY_ON(Postgres); // the others are polled
         TEST_DATABASE(database);
-        if (database.kind() != DatabaseKind::Postgres)
-            return; // no notifications
         const QString role = u"few_connections_"_s + database.options().name;
         const auto run = [&](const QString &sql) { return database->run(sql.arg(role)).has_value(); };
         QVERIFY(run(u"CREATE ROLE %1 LOGIN PASSWORD 'few' CONNECTION LIMIT 1"_s));
@@ -238,9 +236,8 @@ private Q_SLOTS:
 
     void events_comeThroughAfterTheConnectionWasLost()
     {
+        ONLY_ON(Postgres, Mysql);
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return;
         DatabaseOptions options = database.options();
         options.gate = std::make_shared<DatabaseGate>();
         options.isProbe = true; // no probe asks here
@@ -258,9 +255,8 @@ private Q_SLOTS:
 
     void redis_wakesAndNothingIsLostWithoutIt()
     {
+        ONLY_ON(Sqlite, Mysql); // PostgreSQL uses LISTEN instead
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Postgres)
-            return; // it has a bell of its own
         REQUIRE_REDIS();
         OwnRedis redis;
         Listener reader(database.options(), redis.options()), writer(database.options(), redis.options());

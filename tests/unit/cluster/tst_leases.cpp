@@ -79,8 +79,7 @@ private Q_SLOTS:
 
     void guard_makesATakeOverWaitForTheCommit()
     {
-        if (TestDatabase::presentKind() == DatabaseKind::Sqlite)
-            return; // its transactions exclude each other
+        ONLY_ON(Postgres, Mysql); // its transactions exclude each other
         TEST_DATABASE(database);
         Leases a(u"a/1"_s, u"a"_s, m_boot), b(u"b/1"_s, u"b"_s, m_boot);
         const auto lease = a.take(database, u"x"_s, ttl);

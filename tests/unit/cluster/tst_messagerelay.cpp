@@ -88,9 +88,8 @@ private Q_SLOTS:
 
     void messages_goThroughRedisWhereThereIsOne()
     {
+        ONLY_ON(Sqlite, Mysql); // PostgreSQL carries them itself
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Postgres)
-            return; // it carries them as well
         REQUIRE_REDIS();
         const OwnRedis redis;
         Listener here(database.options(), redis.options()), there(database.options(), redis.options());

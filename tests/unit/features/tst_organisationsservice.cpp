@@ -162,9 +162,8 @@ private Q_SLOTS:
     void contentTables_areAllThatBelongToAnOrganisation()
     {
         // A table with a column org_id that remove() does not know would outlive its organisation.
+        ONLY_ON(Sqlite);
         TEST_DATABASE(database);
-        if (database.kind() != DatabaseKind::Sqlite)
-            return;
         Organisations organisations(database);
         const OrgId id = *organisations.store.insert(u"Full"_s, UserId{});
         const auto tables = *database->select(

@@ -144,9 +144,8 @@ private Q_SLOTS:
 
     void databaseAway_isNoRefusalAndRemembersTheSession()
     {
+        ONLY_ON(Postgres, Mysql); // a file does not go away
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return; // a file does not go away
         IdentityFixture fixture(database);
         AuthenticationOptions options;
         Millis age{4'500};

@@ -277,10 +277,9 @@ private Q_SLOTS:
 
     void check_whileTheDatabaseIsAway_remembersAMinute()
     {
+        ONLY_ON(Postgres, Mysql); // a file does not go away
         TEST_DATABASE(database);
         IdentityFixture fixture(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return; // a file does not go away
         GatedDatabase gated(database);
         Node node(*gated.connection), other(*gated.connection);
         const std::string first = node.sessions.begin(fixture.addUser(u"ada"_s, OrgRole::Editor), client)->token;
@@ -304,9 +303,8 @@ private Q_SLOTS:
 
     void check_afterRightsHaveChanged_remembersNobody()
     {
+        ONLY_ON(Postgres, Mysql);
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return;
         IdentityFixture fixture(database);
         GatedDatabase gated(database);
         Node node(*gated.connection);

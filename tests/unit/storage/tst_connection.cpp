@@ -126,9 +126,7 @@ void TestConnection::open_judgesRefusalsByTheirCode_data()
 /// What a server says in its own language decides nothing.
 void TestConnection::open_judgesRefusalsByTheirCode()
 {
-    QFETCH_GLOBAL(DatabaseKind, databaseKind);
-    if (databaseKind != DatabaseKind::Postgres)
-        return; // MariaDB's client library gives the code
+    ONLY_ON(Postgres); // MariaDB's client library gives the code
     QFETCH(QByteArray, code);
     QFETCH(QByteArray, text);
     QFETCH(bool, isForGood);
@@ -162,9 +160,8 @@ void TestConnection::open_judgesRefusalsByTheirCode()
 
 void TestConnection::open_refusesAnEncodingThatCannotHoldEverything()
 {
+    ONLY_ON(Postgres); // MySQL's tables have an encoding each, and ours say theirs
     SERVER_OPTIONS(options);
-    if (databaseKind != DatabaseKind::Postgres)
-        return; // MySQL's tables have an encoding each, and ours say theirs
     const auto server = Database::open(options);
     QVERIFY(server);
     options.name = u"md_test_latin_%1"_s.arg(QCoreApplication::applicationPid());
@@ -254,9 +251,8 @@ void TestConnection::open_checksTheServersCertificate()
 
 void TestConnection::execute_commitsOnAServerThatWouldNot()
 {
+    ONLY_ON(Mysql);
     TEST_DATABASE(database);
-    if (database.kind() != DatabaseKind::Mysql)
-        return; // has no such setting
     QVERIFY(database->run(u"SET GLOBAL autocommit = 0, GLOBAL sql_safe_updates = 1"_s));
     const auto writer = database.connect();
     QVERIFY(database->run(u"SET GLOBAL autocommit = 1, GLOBAL sql_safe_updates = 0"_s));
@@ -269,9 +265,8 @@ void TestConnection::execute_commitsOnAServerThatWouldNot()
 
 void TestConnection::execute_refusesMoreThanTheServerTakes()
 {
+    ONLY_ON(Mysql);
     TEST_DATABASE(database);
-    if (database.kind() != DatabaseKind::Mysql)
-        return; // has no such limit
     const auto limit = database->selectOne(u"SELECT @@max_allowed_packet"_s, {}, [](const Row &row) { return row.integer(0); });
     QVERIFY(limit && *limit);
 

@@ -244,9 +244,8 @@ void TestTransaction::commit_numbersEventsWithoutHolesUnderSeveralWriters()
 
 void TestTransaction::commit_notifiesListeners()
 {
+    ONLY_ON(Postgres); // the others are polled
     TEST_DATABASE(database);
-    if (database.kind() != DatabaseKind::Postgres)
-        return; // the others are polled
     const auto &options = database.options();
     {
         auto listener = QSqlDatabase::addDatabase(u"QPSQL"_s, u"listener"_s);

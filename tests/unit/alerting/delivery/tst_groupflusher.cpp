@@ -57,9 +57,8 @@ private Q_SLOTS:
 
     void flush_skipsAGroupThatAnotherNodeFlushes()
     {
+        ONLY_ON(Postgres, Mysql); // SQLite serialises its transactions
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return; // SQLite serialises its transactions
         AlertRows rows(database);
         rows.fire("x");
         const auto other = database.connect();

@@ -151,9 +151,8 @@ private Q_SLOTS:
 
     void lockedRow_blocksOnlyItsRule_andIsStoredWithoutAnotherEvaluation()
     {
+        ONLY_ON(Postgres, Mysql); // SQLite has no row locks
         TEST_DATABASE(database);
-        if (database.kind() == DatabaseKind::Sqlite)
-            return; // it has no row locks
         StoringNode node(database, 3, 1h);
         node.evaluate(false);
         {
