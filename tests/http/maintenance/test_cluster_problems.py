@@ -3,6 +3,7 @@ import pytest
 
 from apiclients.alertscenario import AlertScenario
 from apiclients.maintenance import checks_of, wait_for_check
+from mockservices.httpmock import HttpMock
 from node import PASSWORD
 from outagecluster import V2, ask, silence_of
 from ports import wait_until
@@ -50,7 +51,7 @@ def test_each_check_is_listed_once_and_the_worst_comes_first(make_cluster):
 def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_see_or_silence_it(make_cluster, tmp_path):
     cluster = make_cluster(2, None)
     node, other = cluster.nodes
-    with Receiver(tmp_path / "receiver") as receiver:
+    with Receiver(tmp_path / "receiver") as receiver, HttpMock(lambda _: (200, {})) as external:
         scenario = AlertScenario(node, receiver)
         scenario.configure({"team": [{}], "sre": [{}]})
         user = scenario.call("POST", "/api/admin/users", {"login": "olga", "password": PASSWORD})["id"]
@@ -67,6 +68,9 @@ def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_se
         for name, status in (("team", 202), ("sre", 403)):
             hooks[name]["settings"]["url"] += "/olga"
             assert olga("POST", CONFIG, json=config).status_code == status
+        source = {"name": "own", "type": "alertmanager", "url": external.url, "jsonData": {"handleGrafanaManagedAlerts": True}}
+        assert olga("POST", "/api/datasources", json=source).ok
+        assert olga("POST", "/api/v1/ngalert/admin_config", json={"alertmanagersChoice": "external"}).ok
 
         wait_for_check(node, "outage-mode", "good")
         other.kill()
@@ -87,6 +91,7 @@ def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_se
         without_waits(cluster, lambda: len(receiver.requests()) > 1)
         assert [each["body"]["status"] for each in receiver.requests()] == ["firing", "resolved"]
         assert ALERT not in olga("GET", "/api/alerting/groups").text
+        assert not external.requests
         assert problems_of(node)["node-failed:node-2"]["level"] == "advice"
 
 

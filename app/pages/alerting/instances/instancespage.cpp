@@ -1,5 +1,6 @@
 #include "pages/alerting/instances/instancespage.h"
 
+#include "api/alerting/clusteralert.h"
 #include "models/alertingrows.h"
 #include "models/offthread.h"
 #include "pages/alerting/common/alertingpaths.h"
@@ -34,14 +35,14 @@ struct InstanceOfRule
 namespace {
 
 constexpr int maxInstancesPerRule = 1'000;
-constexpr QLatin1StringView ownProblemsUid("(cluster)"), ownProblemsName("MetricsDashboardAtRisk");
+constexpr QLatin1StringView ownProblemsName(clusterAlertName.data());
 
 /// The cluster's own alerts have no rule, so the list of rules lacks them.
 void addOwnProblems(ListedRuleStates &states, const std::vector<ListedAlert> &alerts)
 {
-    ListedRuleState rule{.uid = ownProblemsUid, .title = InstancesPage::tr("Problems of the cluster")};
+    ListedRuleState rule{.uid = clusterRuleUid, .title = InstancesPage::tr("Problems of the cluster")};
     for (const ListedAlert &alert : alerts) {
-        if (alert.ruleUid == ownProblemsUid)
+        if (alert.ruleUid == clusterRuleUid)
             rule.alerts.push_back({.labels = alert.labels, .state = u"Alerting"_s, .activeAt = alert.startsAt});
     }
     states.data.groups.push_back({{rule}});
@@ -165,15 +166,15 @@ void InstancesPage::createActions(FilterBar &bar)
     bar.add(needsPermission(changesCluster(m_acknowledge), u"alert.rules:write"_s));
     QAction *silence = addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this, selected] {
         std::vector<ListedMatcher> matchers = matchersOfInstance(selected().ruleUid, selected().labels);
-        if (selected().ruleUid == ownProblemsUid && selected().labels.empty())
+        if (selected().ruleUid == clusterRuleUid && selected().labels.empty())
             matchers.push_back({u"alertname"_s, ownProblemsName});
-        if (selected().ruleUid == ownProblemsUid)
+        if (selected().ruleUid == clusterRuleUid)
             matchers.erase(matchers.begin());
         m_silence->open(matchers, selected().ruleTitle);
     });
     QAction *rule = addAction(icon(u"bell"_s), tr("Go to rule"), this, [this, selected] {
         const QString uid = selected().ruleUid;
-        uid == ownProblemsUid ? Q_EMIT pageRequested(u"overview"_s, {}) : Q_EMIT pageRequested(u"alerting/rules"_s, uid);
+        uid == clusterRuleUid ? Q_EMIT pageRequested(u"overview"_s, {}) : Q_EMIT pageRequested(u"alerting/rules"_s, uid);
     });
     QAction *copy = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                               [selected] { QGuiApplication::clipboard()->setText(alertLabelsText(selected().labels)); });

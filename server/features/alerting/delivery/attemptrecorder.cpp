@@ -93,7 +93,7 @@ auto AttemptRecorder::writeUnlocked(DeliveryAttempts &attempts, Write write) -> 
     return write();
 }
 
-bool AttemptRecorder::isLeftToOthers(OrgId orgId)
+void AttemptRecorder::readLeftToOthers()
 {
     if (const Millis now = m_deps.boot.now(); now >= m_leftToOthersUntil) {
         m_leftToOthersUntil = now + 2s;
@@ -103,7 +103,6 @@ bool AttemptRecorder::isLeftToOthers(OrgId orgId)
                 m_leftToOthers.insert(source.orgId);
         }
     }
-    return m_leftToOthers.contains(orgId);
 }
 
 Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
@@ -112,15 +111,19 @@ Result<void> AttemptRecorder::prepare(const DeliveryAttempts &attempts)
         m_renewAt = attempts.front()->startedAt + renewalInterval;
     m_leased.insert(attempts.begin(), attempts.end());
     TRY(connect());
-    SqlValues targets;
+    readLeftToOthers();
+    SqlValues targets, external;
     for (const DeliveryAttemptPtr &attempt : attempts) {
+        if (m_leftToOthers.contains(attempt->message.orgId))
+            external.push_back(SqlValue::text(attempt->message.idempotencyKey));
         if (const SqlValue target = SqlValue::text(attempt->target); std::ranges::count(targets, target) == 0)
             targets.push_back(target);
     }
     const auto pauses = TRY(PausesStore(*m_database).remaining(targets));
+    const auto aboutCluster = TRY(ForwardingStore(*m_database).aboutCluster(external));
     for (const DeliveryAttemptPtr &attempt : attempts) {
         OutgoingNotification &outgoing = attempt->outgoing;
-        if (isLeftToOthers(outgoing.claim.orgId)) {
+        if (m_leftToOthers.contains(outgoing.claim.orgId) && !aboutCluster.contains(outgoing.claim.idempotencyKey)) {
             attempt->skipped = DeliveryAttempt::Skipped::LeftToOthers;
         } else if (pauses.contains(attempt->target)) {
             attempt->skipped = DeliveryAttempt::Skipped::Paused;

@@ -38,7 +38,7 @@ private:
     /// themselves.
     template<class Write>
     auto writeUnlocked(DeliveryAttempts &attempts, Write write) -> decltype(write());
-    [[nodiscard]] bool isLeftToOthers(OrgId orgId);
+    void readLeftToOthers();
     Result<OutboxStore::Owned> announce(const DeliveryAttempts &attempts, OutboxStore::Owned armed, Millis now);
     void writeJournal(const DeliveryAttempts &ended);
     Result<void> storePauses(const DeliveryAttempts &attempts);

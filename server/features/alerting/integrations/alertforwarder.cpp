@@ -155,7 +155,7 @@ Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const Aler
         const auto known = state.posted.find(instanceHashOf(each));
         posted[instanceHashOf(each)] = each.since;
         const bool isKnown = known != state.posted.end() && known->second == each.since;
-        const bool staysHere = (each.ruleUid == receivedRuleUid || each.ruleUid == clusterRuleUid) && !source.receivesAlertsExclusively();
+        const bool staysHere = each.ruleUid == receivedRuleUid && !source.receivesAlertsExclusively();
         return (isKnown && !(isFullSync && each.isFiring())) || staysHere;
     });
     if (!alerts.empty()) {
@@ -176,9 +176,11 @@ Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, const
     const auto note = [&](const Error &error) { done = tl::unexpected(error); }; // continues with the other targets
     std::vector<ForwardedAlerts> all;
     for (const OrgId orgId : m_withIntegration) {
-        if (std::ranges::none_of(sources,
-                                 [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlertsExclusively(); }))
-            forIntegrations(deps, orgId).map([&](auto some) { std::ranges::move(some, std::back_inserter(all)); }).map_error(note);
+        const bool isLeftToOthers = std::ranges::any_of(
+            sources, [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlertsExclusively(); });
+        forIntegrations(deps, orgId, isLeftToOthers)
+            .map([&](auto some) { std::ranges::move(some, std::back_inserter(all)); })
+            .map_error(note);
     }
     if (m_lease) {
         for (const ForwardedAlerts &each : all)
@@ -206,16 +208,19 @@ Result<ForwardedAlerts> AlertForwarder::forSource(const ForwardingDependencies &
     request.method = "POST";
     request.connectTimeout = ReceiverTimeouts::of(*m_node.settings).connect;
     request.headers.emplace_back("Content-Type", "application/json");
-    std::erase_if(alerts, [&](const AlertInstance &each) { return config->isShadowed || isOnlyInShadowMode(*config, each); });
+    std::erase_if(alerts, [&](const AlertInstance &each) {
+        return config->isShadowed || each.ruleUid == clusterRuleUid || isOnlyInShadowMode(*config, each);
+    });
     return ForwardedAlerts{&m_toSources, std::move(request), std::move(alerts)};
 }
 
-Result<std::vector<ForwardedAlerts>> AlertForwarder::forIntegrations(const ForwardingDependencies &deps, OrgId orgId)
+Result<std::vector<ForwardedAlerts>> AlertForwarder::forIntegrations(const ForwardingDependencies &deps, OrgId orgId, bool isLeftToOthers)
 {
     std::vector<ForwardedAlerts> all;
     ForwardingStore store(deps.database);
     const auto config = TRY(deps.configs.find(orgId));
-    const auto instances = TRY(store.instances(orgId, TimePoint()));
+    auto instances = TRY(store.instances(orgId, TimePoint()));
+    std::erase_if(instances, [&](const AlertInstance &each) { return isLeftToOthers && each.ruleUid != clusterRuleUid; });
     for (const ContactPoint &point : config->contactPoints) {
         for (const Integration &integration : point.integrations) {
             if (!integrationTypeOf(integration.type).isAlertmanager || integration.isShadowed)

@@ -65,7 +65,7 @@ private:
     Result<void> keepAlive(const ForwardingDependencies &deps, const std::vector<AlertmanagerSource> &sources);
     Result<ForwardedAlerts> forSource(const ForwardingDependencies &deps, const AlertmanagerSource &source,
                                       std::vector<AlertInstance> alerts);
-    Result<std::vector<ForwardedAlerts>> forIntegrations(const ForwardingDependencies &deps, OrgId orgId);
+    Result<std::vector<ForwardedAlerts>> forIntegrations(const ForwardingDependencies &deps, OrgId orgId, bool isLeftToOthers);
     void post(const ForwardedAlerts &forwarded, const std::shared_ptr<Line> &line) const;
     [[nodiscard]] TimePoint databaseTime() const;
 

@@ -5,6 +5,7 @@
 #include "base/try.h"
 #include "features/alerting/outbox/flush.h"
 #include "features/alerting/states/alertstatesstore.h"
+#include "platform/storage/batchwrite.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -85,6 +86,14 @@ Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &inte
                            " LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE g.org_id = ? AND t.integration_uid = ?"_s,
                            {orgId, integrationUid}, add));
     return all;
+}
+
+Result<std::set<std::string>> ForwardingStore::aboutCluster(const SqlValues &keys)
+{
+    std::set<std::string> found;
+    TRY(selectByKeys(m_database, u"SELECT nkey FROM alert_message_rule WHERE rule_uid = ? AND nkey IN %1"_s, {QString(clusterRuleUid)},
+                     keys, [&](const Row &row) { found.insert(row.utf8(0)); }));
+    return found;
 }
 
 } // namespace mdash

@@ -17,7 +17,7 @@ struct AlertmanagerSource
     QString choice; // the organisation's setting: "all", "internal" or "external"
 
     [[nodiscard]] bool receivesAlerts() const { return choice != u"internal"; }
-    /// If true, contact points are not notified.
+    /// If true, contact points are notified only of the cluster's own problems.
     [[nodiscard]] bool receivesAlertsExclusively() const { return choice == u"external"; }
 };
 
@@ -41,6 +41,8 @@ public:
     [[nodiscard]] Result<TimePoint> evaluatedTo();
     /// The instances that were notified to an integration as firing, by instanceHashOf().
     [[nodiscard]] Result<std::set<quint64>> held(OrgId orgId, const QString &integrationUid);
+    /// Those of the notifications with the @p keys that are about the cluster's own problems.
+    [[nodiscard]] Result<std::set<std::string>> aboutCluster(const SqlValues &keys);
 
 private:
     Database &m_database;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/alerting/clusteralert.h"
 #include "base/epochtime.h"
 #include "base/id.h"
 #include "frames/frame.h"
@@ -25,10 +26,6 @@ enum class AlertState { Normal, Pending, Alerting, NoData, Error, Recovering };
 inline constexpr QLatin1StringView receivedRuleUid("(received)");
 /// AlertInstance::ruleUid of the alert DatabaseUnavailable.
 inline constexpr QLatin1StringView databaseRuleUid("(database)");
-/// AlertInstance::ruleUid and the name of the alerts about the cluster's own problems. They belong to the server administrators, so an
-/// organisation's silences and inhibit rules do not apply to them, except a silence that names them.
-inline constexpr QLatin1StringView clusterRuleUid("(cluster)");
-inline constexpr std::string_view clusterAlertName = "MetricsDashboardAtRisk";
 
 /// A replica of the data source that has seen the condition of an alert true. See replicaverdict.h.
 struct AlertWitness
