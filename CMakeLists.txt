@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25...4.4) # the first is that of Debian 12
-project(MetricsDashboard VERSION 0.5.0 LANGUAGES CXX)
+project(MetricsDashboard VERSION 0.6.0 LANGUAGES CXX)
 
 option(MDASH_TESTS "Build the unit tests" OFF)
 option(MDASH_TEST_FOLDERS "Build one test program per directory instead of one per class" OFF)

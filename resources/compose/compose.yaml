@@ -3,7 +3,7 @@
 name: metrics-dashboard
 
 x-node: &node
-  image: ${METRICS_DASHBOARD_IMAGE:-localhost/metrics-dashboard:0.5.0}
+  image: ${METRICS_DASHBOARD_IMAGE:-localhost/metrics-dashboard:0.6.0}
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

@@ -7,7 +7,7 @@ metadata:
   labels:
     dashboards: metrics-dashboard # for the instanceSelector of dashboards, data sources and alerting resources
 spec:
-  version: registry.example.org/metrics-dashboard:0.5.0
+  version: registry.example.org/metrics-dashboard:0.6.0
   # A generated password would no longer match the database if this resource were deleted and created again.
   disableDefaultAdminSecret: true
   config:

@@ -27,7 +27,7 @@ spec:
                     app.kubernetes.io/name: grafana
       containers:
         - name: import-grafana
-          image: registry.example.org/metrics-dashboard:0.5.0
+          image: registry.example.org/metrics-dashboard:0.6.0
           command:
             - sh
             - -c

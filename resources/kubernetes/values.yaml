@@ -3,7 +3,7 @@
 image:
   registry: registry.example.org
   repository: metrics-dashboard
-  tag: 0.5.0
+  tag: 0.6.0
   sha: ""
 
 replicas: 3
