@@ -1650,9 +1650,8 @@
         <translation>Ersetzt</translation>
     </message>
     <message id="alerting.maybeTwice">
-        <source>Possible duplicate</source>
-        <oldsource>Maybe twice</oldsource>
-        <translation>Mögliches Duplikat</translation>
+        <source>Possibly repeated</source>
+        <translation>Möglicherweise wiederholt</translation>
     </message>
     <message id="alerting.whyNot">
         <source>Reason</source>
@@ -15935,10 +15934,6 @@
         <translation>Eigene Shards</translation>
     </message>
     <message>
-        <source>Possible duplicates</source>
-        <translation>Mögliche Duplikate</translation>
-    </message>
-    <message>
         <source>Rule group</source>
         <translation>Regelgruppe</translation>
     </message>
@@ -15957,10 +15952,6 @@
     <message>
         <source>%1, dismissed</source>
         <translation>%1, ausgeblendet</translation>
-    </message>
-    <message>
-        <source>Possible duplicate</source>
-        <translation>Mögliches Duplikat</translation>
     </message>
     <message>
         <source>Attempt %1 by %2: %3</source>
@@ -16005,6 +15996,10 @@
     <message>
         <source>Late</source>
         <translation>Verspätet</translation>
+    </message>
+    <message>
+        <source>Possibly repeated</source>
+        <translation>Möglicherweise wiederholt</translation>
     </message>
 </context>
 <context>
@@ -17496,6 +17491,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Top level</source>
         <translation>Oberste Ebene</translation>
+    </message>
+    <message>
+        <source>%1 (one alert rule)</source>
+        <translation>%1 (eine Alarmregel)</translation>
+    </message>
+    <message>
+        <source>%1 (%2 alert rules)</source>
+        <translation>%1 (%2 Alarmregeln)</translation>
     </message>
 </context>
 <context>
@@ -29333,11 +29336,6 @@ Browser: %3</translation>
         <translation>Richten Sie einen Standby-Server ein oder reparieren Sie ihn. Wenn die Datenbank anders repliziert wird, markieren Sie die Prüfung als anderweitig abgedeckt.</translation>
     </message>
     <message>
-        <source>Ready nodes: %1. Expected: %2.</source>
-        <comment>checks.nodeCount</comment>
-        <translation>Bereite Knoten: %1. Erwartet: %2.</translation>
-    </message>
-    <message>
         <source>No response came from %1.</source>
         <comment>checks.nodesNotBalanced</comment>
         <translation>Von %1 kam keine Antwort.</translation>
@@ -29466,11 +29464,6 @@ Browser: %3</translation>
         <source>Synchronous commits</source>
         <comment>checks.title.synchronous</comment>
         <translation>Synchrone Commits</translation>
-    </message>
-    <message>
-        <source>Failed or overdue notifications: %1 (%2).</source>
-        <comment>checks.undelivered</comment>
-        <translation>Fehlgeschlagene oder überfällige Benachrichtigungen: %1 (%2).</translation>
     </message>
     <message>
         <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
@@ -30561,11 +30554,6 @@ Browser: %3</translation>
         <source>The user {name} was synced with {new}</source>
         <comment>auditAction.userSynced</comment>
         <translation>Der Benutzer {name} wurde mit {new} synchronisiert</translation>
-    </message>
-    <message>
-        <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
-        <comment>checks.repairReceiverAdvice</comment>
-        <translation>Wechseln Sie zu dieser Organisation und öffnen Sie ihre Benachrichtigungen. Reparieren Sie den Kontaktpunkt. Überfällige Benachrichtigungen werden dann automatisch gesendet; wiederholen oder verwerfen Sie die fehlgeschlagenen.</translation>
     </message>
     <message>
         <source>{actor} requested a restart of the node {name}</source>
@@ -32083,11 +32071,6 @@ Browser: %3</translation>
         <translation>Server %1 der Datenquelle ist ausgefallen: %2</translation>
     </message>
     <message>
-        <source>server %1 of &quot;%2&quot; in organisation %3</source>
-        <comment>queries.replicaOfSource</comment>
-        <translation>Server %1 von „%2“ in Organisation %3</translation>
-    </message>
-    <message>
         <source>The server did not respond in time</source>
         <comment>queries.replicaTooSlow</comment>
         <translation>Der Server hat nicht rechtzeitig geantwortet</translation>
@@ -33418,11 +33401,6 @@ Browser: %3</translation>
         <translation>Ein Knoten hielt während des Ausfalls an, der um %1 endete. Seine letzten Versuche fehlen, bis er zurückkehrt.</translation>
     </message>
     <message>
-        <source>Of the notifications that were due (%1), %2 went out once and on time, %3 repeatedly, %4 possibly repeatedly and %5 late, with %6 failed and %7 still waiting.</source>
-        <comment>haStatus.mixed</comment>
-        <translation>Von den fälligen Benachrichtigungen (%1) gingen %2 einmal und pünktlich hinaus, %3 wiederholt, %4 möglicherweise wiederholt und %5 verspätet, bei %6 fehlgeschlagenen und %7 noch wartenden.</translation>
-    </message>
-    <message>
         <source>No notification was due in this period.</source>
         <comment>haStatus.noneDue</comment>
         <translation>In diesem Zeitraum war keine Benachrichtigung fällig.</translation>
@@ -33546,6 +33524,116 @@ Browser: %3</translation>
         <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change it</source>
         <comment>routing.guardedByCluster</comment>
         <translation>der Kontaktpunkt „%1“ erhält die Alarme des Clusters selbst, daher kann ihn nur ein Serveradministrator ändern</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the database server %2, or does not find this cluster&apos;s data there.</source>
+        <comment>checks.hostDown</comment>
+        <translation>%1 erreicht den Datenbankserver %2 nicht oder findet dort die Daten dieses Clusters nicht.</translation>
+    </message>
+    <message>
+        <source>The standby %1 is %2 s behind.</source>
+        <comment>checks.hostLags</comment>
+        <translation>Der Standby %1 liegt %2 s zurück.</translation>
+    </message>
+    <message>
+        <source>%1 is a former primary, and lacks the changes since the failover.</source>
+        <comment>checks.hostSuperseded</comment>
+        <translation>%1 ist ein früherer Primärserver, dem die Änderungen seit dem Failover fehlen.</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes, so it is not a standby.</source>
+        <comment>checks.hostWritable</comment>
+        <translation>%1 nimmt Schreibzugriffe an und ist daher kein Standby.</translation>
+    </message>
+    <message>
+        <source>%1 nodes are ready.</source>
+        <comment>checks.nodesReady</comment>
+        <translation>%1 Knoten sind bereit.</translation>
+    </message>
+    <message>
+        <source>Only one of the %1 expected nodes is ready.</source>
+        <comment>checks.oneOfNodesReady</comment>
+        <translation>Nur einer der %1 erwarteten Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>One standby is connected.</source>
+        <comment>checks.oneStandby</comment>
+        <translation>Ein Standby ist verbunden.</translation>
+    </message>
+    <message>
+        <source>A notification of %1 has failed or is overdue.</source>
+        <comment>checks.oneUndelivered</comment>
+        <translation>Eine Benachrichtigung von %1 ist fehlgeschlagen oder überfällig.</translation>
+    </message>
+    <message>
+        <source>Only one node is ready.</source>
+        <comment>checks.onlyNodeReady</comment>
+        <translation>Nur ein Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>Find the error in that organisation&apos;s notifications, and repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
+        <comment>checks.repairReceiverAdvice</comment>
+        <translation>Suchen Sie den Fehler in den Benachrichtigungen dieser Organisation und reparieren Sie den Kontaktpunkt. Überfällige Benachrichtigungen werden dann automatisch gesendet; wiederholen oder verwerfen Sie die fehlgeschlagenen.</translation>
+    </message>
+    <message>
+        <source>%1 standbys are connected.</source>
+        <comment>checks.severalStandbys</comment>
+        <translation>%1 Standbys sind verbunden.</translation>
+    </message>
+    <message>
+        <source>%1 notifications of %2 have failed or are overdue.</source>
+        <comment>checks.severalUndelivered</comment>
+        <translation>%1 Benachrichtigungen von %2 sind fehlgeschlagen oder überfällig.</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 expected nodes are ready.</source>
+        <comment>checks.someOfNodesReady</comment>
+        <translation>Nur %1 der %2 erwarteten Knoten sind bereit.</translation>
+    </message>
+    <message>
+        <source>One notification was due: %1.</source>
+        <comment>haStatus.oneDue</comment>
+        <translation>Eine Benachrichtigung war fällig: %1.</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>haStatus.partFailed</comment>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 late</source>
+        <comment>haStatus.partLate</comment>
+        <translation>%1 verspätet</translation>
+    </message>
+    <message>
+        <source>%1 sent once and on time</source>
+        <comment>haStatus.partOnce</comment>
+        <translation>%1 einmal und pünktlich gesendet</translation>
+    </message>
+    <message>
+        <source>%1 still waiting</source>
+        <comment>haStatus.partPending</comment>
+        <translation>%1 noch wartend</translation>
+    </message>
+    <message>
+        <source>%1 possibly repeated</source>
+        <comment>haStatus.partPossiblyRepeated</comment>
+        <translation>%1 möglicherweise wiederholt</translation>
+    </message>
+    <message>
+        <source>%1 repeated</source>
+        <comment>haStatus.partRepeated</comment>
+        <translation>%1 wiederholt</translation>
+    </message>
+    <message>
+        <source>%1 notifications were due: %2.</source>
+        <comment>haStatus.severalDue</comment>
+        <translation>%1 Benachrichtigungen waren fällig: %2.</translation>
+    </message>
+    <message>
+        <source>%1 (server %2 of &quot;%3&quot;)</source>
+        <comment>queries.serverOfSource</comment>
+        <translation>%1 (Server %2 von „%3“)</translation>
     </message>
 </context>
 <context>
@@ -36981,6 +37069,14 @@ Browser: %3</translation>
         <source>The node is busy or unreachable.</source>
         <translation>Der Knoten ist ausgelastet oder nicht erreichbar.</translation>
     </message>
+    <message>
+        <source>%1 and its replica</source>
+        <translation>%1 und sein Replikat</translation>
+    </message>
+    <message>
+        <source>%1 and its %2 replicas</source>
+        <translation>%1 und seine %2 Replikate</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ContactPointsPage</name>
@@ -40157,10 +40253,6 @@ Browser: %3</translation>
         <translation>Zurückgelegt.</translation>
     </message>
     <message>
-        <source>Done.</source>
-        <translation>Erledigt.</translation>
-    </message>
-    <message>
         <source>Pending changes: %1.</source>
         <translation>Ausstehende Änderungen: %1.</translation>
     </message>
@@ -40197,8 +40289,8 @@ Browser: %3</translation>
         <translation>Eine Änderung ist fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>“%1” was applied to %2.</source>
-        <translation>„%1“ wurde auf %2 angewendet.</translation>
+        <source>Your change to %1 was applied.</source>
+        <translation>Ihre Änderung an %1 wurde übernommen.</translation>
     </message>
 </context>
 <context>

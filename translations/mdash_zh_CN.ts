@@ -1643,8 +1643,7 @@
         <translation>已被取代</translation>
     </message>
     <message id="alerting.maybeTwice">
-        <source>Possible duplicate</source>
-        <oldsource>Maybe twice</oldsource>
+        <source>Possibly repeated</source>
         <translation>可能重复</translation>
     </message>
     <message id="alerting.whyNot">
@@ -15867,10 +15866,6 @@
         <translation>持有的分片</translation>
     </message>
     <message>
-        <source>Possible duplicates</source>
-        <translation>可能重复</translation>
-    </message>
-    <message>
         <source>Rule group</source>
         <translation>规则分组</translation>
     </message>
@@ -15889,10 +15884,6 @@
     <message>
         <source>%1, dismissed</source>
         <translation>%1，已忽略</translation>
-    </message>
-    <message>
-        <source>Possible duplicate</source>
-        <translation>可能重复</translation>
     </message>
     <message>
         <source>Attempt %1 by %2: %3</source>
@@ -15937,6 +15928,10 @@
     <message>
         <source>Late</source>
         <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Possibly repeated</source>
+        <translation>可能重复</translation>
     </message>
 </context>
 <context>
@@ -17428,6 +17423,14 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Top level</source>
         <translation>顶层</translation>
+    </message>
+    <message>
+        <source>%1 (one alert rule)</source>
+        <translation>%1（1 条告警规则）</translation>
+    </message>
+    <message>
+        <source>%1 (%2 alert rules)</source>
+        <translation>%1（%2 条告警规则）</translation>
     </message>
 </context>
 <context>
@@ -29265,11 +29268,6 @@ IP 地址：%2
         <translation>请设置或修复备用服务器。如果数据库以其他方式复制，请将此检查标记为已在别处处理。</translation>
     </message>
     <message>
-        <source>Ready nodes: %1. Expected: %2.</source>
-        <comment>checks.nodeCount</comment>
-        <translation>就绪节点：%1。预期：%2。</translation>
-    </message>
-    <message>
         <source>No response came from %1.</source>
         <comment>checks.nodesNotBalanced</comment>
         <translation>未收到 %1 的响应。</translation>
@@ -29398,11 +29396,6 @@ IP 地址：%2
         <source>Synchronous commits</source>
         <comment>checks.title.synchronous</comment>
         <translation>同步提交</translation>
-    </message>
-    <message>
-        <source>Failed or overdue notifications: %1 (%2).</source>
-        <comment>checks.undelivered</comment>
-        <translation>失败或逾期的通知：%1（%2）。</translation>
     </message>
     <message>
         <source>Start or resume the other nodes. If they were removed on purpose, retire them or set the expected number of nodes.</source>
@@ -30493,11 +30486,6 @@ IP 地址：%2
         <source>The user {name} was synced with {new}</source>
         <comment>auditAction.userSynced</comment>
         <translation>用户 {name} 已与 {new} 同步</translation>
-    </message>
-    <message>
-        <source>Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
-        <comment>checks.repairReceiverAdvice</comment>
-        <translation>切换到该组织并打开其通知。修复联系点后，逾期的通知会自动发送；请重试或忽略失败的通知。</translation>
     </message>
     <message>
         <source>{actor} requested a restart of the node {name}</source>
@@ -32015,11 +32003,6 @@ IP 地址：%2
         <translation>数据源的服务器 %1 出现故障：%2</translation>
     </message>
     <message>
-        <source>server %1 of &quot;%2&quot; in organisation %3</source>
-        <comment>queries.replicaOfSource</comment>
-        <translation>组织 %3 中“%2”的服务器 %1</translation>
-    </message>
-    <message>
         <source>The server did not respond in time</source>
         <comment>queries.replicaTooSlow</comment>
         <translation>服务器未及时响应</translation>
@@ -33350,11 +33333,6 @@ IP 地址：%2
         <translation>有节点在 %1 结束的故障期间停止。在它恢复之前，其最后的发送尝试没有记录。</translation>
     </message>
     <message>
-        <source>Of the notifications that were due (%1), %2 went out once and on time, %3 repeatedly, %4 possibly repeatedly and %5 late, with %6 failed and %7 still waiting.</source>
-        <comment>haStatus.mixed</comment>
-        <translation>在应发送的 %1 条通知中，%2 条按时发送了一次，%3 条重复，%4 条可能重复，%5 条延迟，%6 条失败，%7 条仍在等待。</translation>
-    </message>
-    <message>
         <source>No notification was due in this period.</source>
         <comment>haStatus.noneDue</comment>
         <translation>此时间段内没有应发送的通知。</translation>
@@ -33478,6 +33456,116 @@ IP 地址：%2
         <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change it</source>
         <comment>routing.guardedByCluster</comment>
         <translation>联系点“%1”接收集群自身的告警，因此只有服务器管理员可以更改它</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the database server %2, or does not find this cluster&apos;s data there.</source>
+        <comment>checks.hostDown</comment>
+        <translation>%1 无法连接数据库服务器 %2，或在其中找不到此集群的数据。</translation>
+    </message>
+    <message>
+        <source>The standby %1 is %2 s behind.</source>
+        <comment>checks.hostLags</comment>
+        <translation>备库 %1 落后 %2 秒。</translation>
+    </message>
+    <message>
+        <source>%1 is a former primary, and lacks the changes since the failover.</source>
+        <comment>checks.hostSuperseded</comment>
+        <translation>%1 是原主库，缺少故障转移之后的更改。</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes, so it is not a standby.</source>
+        <comment>checks.hostWritable</comment>
+        <translation>%1 接受写入，因此不是备库。</translation>
+    </message>
+    <message>
+        <source>%1 nodes are ready.</source>
+        <comment>checks.nodesReady</comment>
+        <translation>%1 个节点已就绪。</translation>
+    </message>
+    <message>
+        <source>Only one of the %1 expected nodes is ready.</source>
+        <comment>checks.oneOfNodesReady</comment>
+        <translation>预期的 %1 个节点中只有 1 个已就绪。</translation>
+    </message>
+    <message>
+        <source>One standby is connected.</source>
+        <comment>checks.oneStandby</comment>
+        <translation>已连接 1 个备库。</translation>
+    </message>
+    <message>
+        <source>A notification of %1 has failed or is overdue.</source>
+        <comment>checks.oneUndelivered</comment>
+        <translation>%1 有 1 条通知失败或逾期。</translation>
+    </message>
+    <message>
+        <source>Only one node is ready.</source>
+        <comment>checks.onlyNodeReady</comment>
+        <translation>只有 1 个节点已就绪。</translation>
+    </message>
+    <message>
+        <source>Find the error in that organisation&apos;s notifications, and repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones.</source>
+        <comment>checks.repairReceiverAdvice</comment>
+        <translation>请在该组织的通知中查找错误并修复联络点。之后逾期的通知会自动发送；失败的通知请重试或忽略。</translation>
+    </message>
+    <message>
+        <source>%1 standbys are connected.</source>
+        <comment>checks.severalStandbys</comment>
+        <translation>已连接 %1 个备库。</translation>
+    </message>
+    <message>
+        <source>%1 notifications of %2 have failed or are overdue.</source>
+        <comment>checks.severalUndelivered</comment>
+        <translation>%2 有 %1 条通知失败或逾期。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 expected nodes are ready.</source>
+        <comment>checks.someOfNodesReady</comment>
+        <translation>预期的 %2 个节点中只有 %1 个已就绪。</translation>
+    </message>
+    <message>
+        <source>One notification was due: %1.</source>
+        <comment>haStatus.oneDue</comment>
+        <translation>应发送 1 条通知：%1。</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>haStatus.partFailed</comment>
+        <translation>%1 条失败</translation>
+    </message>
+    <message>
+        <source>%1 late</source>
+        <comment>haStatus.partLate</comment>
+        <translation>%1 条延迟</translation>
+    </message>
+    <message>
+        <source>%1 sent once and on time</source>
+        <comment>haStatus.partOnce</comment>
+        <translation>%1 条按时发送且仅发送一次</translation>
+    </message>
+    <message>
+        <source>%1 still waiting</source>
+        <comment>haStatus.partPending</comment>
+        <translation>%1 条仍在等待</translation>
+    </message>
+    <message>
+        <source>%1 possibly repeated</source>
+        <comment>haStatus.partPossiblyRepeated</comment>
+        <translation>%1 条可能重复</translation>
+    </message>
+    <message>
+        <source>%1 repeated</source>
+        <comment>haStatus.partRepeated</comment>
+        <translation>%1 条重复</translation>
+    </message>
+    <message>
+        <source>%1 notifications were due: %2.</source>
+        <comment>haStatus.severalDue</comment>
+        <translation>应发送 %1 条通知：%2。</translation>
+    </message>
+    <message>
+        <source>%1 (server %2 of &quot;%3&quot;)</source>
+        <comment>queries.serverOfSource</comment>
+        <translation>%1（“%3”的服务器 %2）</translation>
     </message>
 </context>
 <context>
@@ -36913,6 +37001,14 @@ IP 地址：%2
         <source>The node is busy or unreachable.</source>
         <translation>节点繁忙或无法连接。</translation>
     </message>
+    <message>
+        <source>%1 and its replica</source>
+        <translation>%1 及其副本</translation>
+    </message>
+    <message>
+        <source>%1 and its %2 replicas</source>
+        <translation>%1 及其 %2 个副本</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ContactPointsPage</name>
@@ -40089,10 +40185,6 @@ IP 地址：%2
         <translation>已放回原处。</translation>
     </message>
     <message>
-        <source>Done.</source>
-        <translation>已完成。</translation>
-    </message>
-    <message>
         <source>Pending changes: %1.</source>
         <translation>待应用的更改：%1。</translation>
     </message>
@@ -40129,8 +40221,8 @@ IP 地址：%2
         <translation>一项更改失败。</translation>
     </message>
     <message>
-        <source>“%1” was applied to %2.</source>
-        <translation>已对 %2 应用“%1”。</translation>
+        <source>Your change to %1 was applied.</source>
+        <translation>对 %1 的更改已应用。</translation>
     </message>
 </context>
 <context>

@@ -162,7 +162,7 @@ qtTrId("alerting.notDelivered");
 //: by a newer message
 //% "Superseded"
 qtTrId("alerting.replaced");
-//% "Possible duplicate"
+//% "Possibly repeated"
 qtTrId("alerting.maybeTwice");
 //% "Overdue"
 qtTrId("alerting.overdue");

@@ -130,7 +130,7 @@ std::vector<Column> evaluatorColumns()
             {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true, true},
             {u"holds"_s, AlertingTexts::tr("Sending"), true},
             {u"sent"_s, AlertingTexts::tr("Sent"), true},
-            {u"twice"_s, AlertingTexts::tr("Possible duplicates"), true},
+            {u"twice"_s, AlertingTexts::tr("Possibly repeated"), true},
             {u"clock"_s, AlertingTexts::tr("Clock"), true, true},
             {u"version"_s, AlertingTexts::tr("Version"), false, true}};
 }
@@ -199,7 +199,7 @@ Cell deliveryStatusCell(const NotificationEntry &message)
     else if (!message.dismissedBy.isEmpty() && message.state != "sent"_L1)
         cell = {AlertingTexts::tr("%1, dismissed").arg(cell.text), {}, State::Skipped};
     else if (message.isRepeatPossible && message.state == "sent"_L1)
-        cell = {AlertingTexts::tr("Possible duplicate"), {}, State::Warning};
+        cell = {AlertingTexts::tr("Possibly repeated"), {}, State::Warning};
     cell.tip = message.error;
     return cell;
 }

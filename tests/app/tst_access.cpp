@@ -279,7 +279,7 @@ private Q_SLOTS:
         QTRY_VERIFY(on.field<QComboBox>(u"Team"_s).count() > 0);
         on.field<QComboBox>(u"Team"_s).setCurrentText(u"sre"_s);
         press(on.page, u"Add to the team"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> “Add to the team sre” was applied to noor."_s);
+        WAIT_TO_SEE(on.page, u"Your change to noor was applied."_s);
         on.openTab(u"Permissions"_s);
         on.fill({{u"Find a folder or dashboard"_s, u"latency"_s}});
         WAIT_TO_SEE(on.page, u"Permission on Production / Latency: Admin."_s);
@@ -426,7 +426,7 @@ private Q_SLOTS:
         on.fill({{u"Name to confirm"_s, u"2"_s}});
         WAIT_TO_SEE(on.window, u"Your change has not been applied yet"_s);
         enter(on.window, u"reason"_s, u"Tidying up"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> 2 changes were applied."_s);
+        WAIT_TO_SEE(on.page, u"2 changes were applied."_s);
     }
 
     void changesInTheAuditLogAreReverted()
@@ -539,7 +539,7 @@ private Q_SLOTS:
         on.select(u"Teams"_s, {u"one"_s, u"two"_s, u"three"_s});
         press(on.page, u"Delete…"_s);
         on.confirm(u"Apply 3 changes"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> 3 changes were applied."_s);
+        WAIT_TO_SEE(on.page, u"3 changes were applied."_s);
     }
 
     void aTokenIsCreatedWhileTheNodeDies()

@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(keyboardFaultsFrom(on.visible<RowsView>()).join(u"; "_s), QString());
         saveScreenshots(on.window, u"onboarding"_s);
         press(on.page, u"Import users"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> 3 changes were applied."_s);
+        WAIT_TO_SEE(on.page, u"3 changes were applied."_s);
 
         on.importFile(file);
         WAIT_TO_SEE(on.page, u"New: 0. Changed: 0. Invitations to send: 0."_s);
@@ -105,7 +105,7 @@ private Q_SLOTS:
         on.importFile("guest@example.org\nole@example.org\n");
         WAIT_TO_SEE(on.page, u"Users in the file: 2. New: 1. Changed: 0. Invitations to send: 1."_s);
         press(on.page, u"Import users"_s);
-        WAIT_TO_SEE(on.page, u"Done.</b> “Invite as Viewer” was applied to guest@example.org."_s);
+        WAIT_TO_SEE(on.page, u"Your change to guest@example.org was applied."_s);
         on.importFile("Guest@example.org\n");
         WAIT_TO_SEE(on.page, u"|No change|Already invited|"_s);
     }

@@ -164,7 +164,7 @@ private Q_SLOTS:
                                                       .withinMs = 45'000,
                                                       .failovers = {}};
         QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"notifications: 1 (Tenant)."_s},
-                                                             .texts = {{u"overview"_s, u"Failed or overdue notifications: 1 ("_s}},
+                                                             .texts = {{u"overview"_s, u"A notification of "_s}},
                                                              .precedesWindow = true};
         QTest::newRow("database-down") << Fault{
             .window = {u"The primary database server 127.0.0.1:"_s, allUnready, u"Database unavailable"_s},
@@ -202,7 +202,7 @@ private Q_SLOTS:
                                                    .badges = {{u"Data sources"_s, State::Warning}},
                                                    .precedesWindow = true};
         QTest::newRow("receiver-dead") << Fault{.window = {u"3 of 3 up"_s},
-                                                .texts = {{u"overview"_s, u"Failed or overdue notifications: 1 ("_s}},
+                                                .texts = {{u"overview"_s, u"A notification of "_s}},
                                                 .badges = {{u"Notifications"_s, State::Warning}}};
         QTest::newRow("node-killed") << Fault{.window = {u"2 of 3 up"_s}, // the console's own node, long before its heartbeat is missed
                                               .texts = {{u"overview"_s, u"Degraded."_s}},

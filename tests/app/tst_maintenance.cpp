@@ -24,7 +24,7 @@ private Q_SLOTS:
         QVERIFY(checks.selectKey(u"nodes"_s));
         part<QSpinBox>(window, u"Expected nodes"_s).setValue(3);
         press(window, u"Set number"_s);
-        WAIT_TO_SEE(window, u"Ready nodes: 2. Expected: 3.|Start or resume"_s);
+        WAIT_TO_SEE(window, u"Only 2 of the 3 expected nodes are ready.|Start or resume"_s);
         saveScreenshots(window, u"survival"_s);
         press(window, u"Retire stopped nodes"_s);
         WAIT_TO_SEE(window, u"admin retired node-3"_s);

@@ -96,7 +96,7 @@ void PlanPanel::showResult(const ChangePlan::Counts &counts)
         m_result->showMessage(State::Warning, applied,
                               warnings.mid(0, maxWarnings).join(u'\n') + (warnings.size() > maxWarnings ? u"\n…"_s : QString()));
     else
-        m_result->showMessage(State::Ok, tr("Done."), all > 1 ? applied : tr("“%1” was applied to %2.").arg(only.what, only.about));
+        m_result->showMessage(State::Ok, {}, all > 1 ? applied : tr("Your change to %1 was applied.").arg(only.about));
 }
 
 void PlanPanel::follow()

@@ -1,5 +1,6 @@
 #include "pages/dashboards/dashboardspage.h"
 
+#include "api/contentdetails.h"
 #include "models/dashboardfolders.h"
 #include "pages/dashboards/dashboarddetail.h"
 #include "pages/dashboards/deletionbar.h"
@@ -167,6 +168,7 @@ void DashboardsPage::apply(std::vector<ContentHit> hits)
     } else {
         showBadge();
     }
+    countRules();
     constexpr std::size_t mostUnfolded = 15; // as many rows as a small screen shows
     const bool unfolds = isFirst && !m_openBeforeFilter && m_hits.size() <= mostUnfolded;
     if (unfolds)
@@ -178,6 +180,29 @@ void DashboardsPage::apply(std::vector<ContentHit> hits)
     const bool isHiddenUpdate = !isFirst && !isVisible(); // the preview was not refreshed, so the page keeps its age
     if (!isHiddenUpdate && (m_detail->uid().isEmpty() || m_isDetailReady))
         setReady();
+}
+
+/// A folder that has only rules must not look empty. Each count is a request, so such folders take turns.
+void DashboardsPage::countRules()
+{
+    constexpr int perRefresh = 20;
+    if (m_uncounted.isEmpty()) {
+        QSet<QString> parents;
+        for (const ContentHit &hit : m_hits)
+            parents.insert(hit.folderUid.value_or(QString()));
+        for (const ContentHit &hit : m_hits) {
+            if (isFolderHit(hit) && !parents.contains(hit.uid))
+                m_uncounted.append(hit.uid);
+        }
+    }
+    for (int i = 0; i < perRefresh && !m_uncounted.isEmpty(); ++i) {
+        const QString uid = m_uncounted.takeFirst();
+        const ApiCall call{.path = u"/api/folders/%1/counts"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)))};
+        m_client.fetch<FolderContent>(call, this, [this, uid](const Result<FolderContent> &content) {
+            if (content && std::exchange(m_ruleCounts[uid], content->alertRules) != content->alertRules)
+                showTree();
+        });
+    }
 }
 
 /// A draft keeps its row if its dashboard is deleted. The open dashboard stays open if it moves to another folder.
@@ -193,7 +218,7 @@ void DashboardsPage::showTree()
     const QStringList selected = m_view->selectedKeys();
     {
         const QScopedValueRollback updating(m_isUpdating, true);
-        m_tree.setRows(dashboardRows(hits, drafted));
+        m_tree.setRows(dashboardRows(hits, drafted, m_ruleCounts));
         if (m_view->selectedKeys() != selected &&
             !m_view->selectKey(selected.size() == 1 ? selected.first() : u"dashboard/"_s + m_detail->uid()))
             m_view->clearSelection();

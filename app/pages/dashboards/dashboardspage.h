@@ -55,6 +55,7 @@ private:
     void showInstead(const QWidget *pane);
     void fetchHits(int page, std::vector<ContentHit> before);
     void apply(std::vector<ContentHit> hits);
+    void countRules();
     void showTree();
     void showBadge();
     void selectRequested();
@@ -85,6 +86,8 @@ private:
     QList<QAction *> m_onOne, m_onFolder, m_onDashboards, m_onAny;
     RequestScope m_searches;
     std::vector<ContentHit> m_hits;
+    QHash<QString, qint64> m_ruleCounts; // by folder uid
+    QStringList m_uncounted; // uids of the folders whose rules are counted next
     QString m_pendingSelection; // requested by showObject(); kept until it is listed or the user selects another row
     QSet<QString> m_openFolders; // row keys; the view loses the expansion of rows that a filter hides
     std::optional<QStringList> m_openBeforeFilter; // folder keys; nullopt while no filter is active

@@ -18,10 +18,12 @@ namespace mdash {
 struct ConnectivityTarget
 {
     QString uid, name, type;
+    RawJson jsonData{};
 };
 template<>
-inline constexpr auto members<ConnectivityTarget> = MemberList{
-    member("uid", &ConnectivityTarget::uid), member("name", &ConnectivityTarget::name), member("type", &ConnectivityTarget::type)};
+inline constexpr auto members<ConnectivityTarget> =
+    MemberList{member("uid", &ConnectivityTarget::uid), member("name", &ConnectivityTarget::name),
+               member("type", &ConnectivityTarget::type), member("jsonData", &ConnectivityTarget::jsonData)};
 
 } // namespace mdash
 
@@ -33,6 +35,17 @@ const QString outsideRowPrefix = u"outside "_s, nodeRowPrefix = u"node "_s;
 QString encodedUidOf(const ConnectivityTarget &server)
 {
     return QString::fromLatin1(QUrl::toPercentEncoding(server.uid));
+}
+
+/// The test of a data source includes its replicas, and its error names those that fail.
+Cell sourceTitleOf(const ConnectivityTarget &source)
+{
+    const auto settings = JsonDocument::parse(source.jsonData.text);
+    const std::size_t replicas = settings ? settings->root()["replicas"].elements().size() : 0;
+    const QString text = replicas == 0   ? source.name
+                         : replicas == 1 ? ConnectivityTab::tr("%1 and its replica").arg(source.name)
+                                         : ConnectivityTab::tr("%1 and its %2 replicas").arg(source.name, QString::number(replicas));
+    return {.text = text, .order = {}, .icon = u"chart-line"_s};
 }
 
 Cell silentCell()
@@ -117,8 +130,7 @@ void ConnectivityTab::checkOutside()
     const auto take = [this](const Result<Servers> &sources, const Result<Servers> &receivers) {
         std::vector<Check> checks;
         for (const ConnectivityTarget &one : sources.value_or(Servers()))
-            checks.push_back({outsideRowPrefix + "source "_L1 + one.uid,
-                              {.text = one.name, .order = {}, .icon = u"chart-line"_s},
+            checks.push_back({outsideRowPrefix + "source "_L1 + one.uid, sourceTitleOf(one),
                               u"/api/datasources/uid/%1/health/nodes"_s.arg(encodedUidOf(one))});
         for (const ConnectivityTarget &one : receivers.value_or(Servers()))
             checks.push_back({outsideRowPrefix + "receiver "_L1 + one.uid,

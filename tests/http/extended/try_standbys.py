@@ -45,7 +45,7 @@ def test_writes_survive_the_loss_of_a_synchronous_standby_only_if_the_check_is_g
 def test_only_a_node_that_knows_the_standby_follows_its_promotion():
     with own_database_server("postgres") as primary, Cluster(primary, 3, None, start=False) as cluster, standby_of(primary) as standby:
         primary.sql(f"GRANT pg_monitor TO {cluster.database}")
-        cases = [([standby.port], "good", "1"), ([], "unknown", "address moves"), ([free_port()], "bad", "only 1 of its 2")]
+        cases = [([standby.port], "good", "One standby"), ([], "unknown", "address moves"), ([free_port()], "bad", "cannot reach the database server")]
         for node, (ports, state, evidence) in zip(cluster.nodes, cases, strict=True):
             hosts = ",".join(f"127.0.0.1:{port}" for port in [primary.port, *ports])
             node.settings["database.url"] = primary.url(cluster.database).replace(f"127.0.0.1:{primary.port}", hosts)
@@ -61,9 +61,9 @@ def test_neither_an_archiver_in_the_quorum_nor_a_second_name_nor_a_paused_standb
         node = cluster.nodes[0]
         primary.sql(f"GRANT pg_monitor TO {cluster.database}")
         node.settings["database.url"] = primary.url(cluster.database).replace("@", f"@localhost:{primary.port},127.0.0.1:{standby.port},")
-        wait_for_check(node.start(), "standbys", "bad", "only 2 of its 3")
+        wait_for_check(node.start(), "standbys", "bad", "accepts writes")
         standby.sql("SELECT pg_wal_replay_pause()")
-        wait_for_check(node, "standbys", "bad", "only 1 of its 3", 90)
+        wait_for_check(node, "standbys", "bad", "s behind", 90)
         primary.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'")
         primary.sql("SELECT pg_reload_conf()")
         wait_for_check(node, "synchronous-commits", "bad", "stops all writes")
@@ -85,7 +85,7 @@ def test_a_mariadb_replica_that_appears_and_becomes_semi_synchronous():
         wait_for_check(node, "standbys", "bad")
         wait_for_check(node, "synchronous-commits", "bad")
         replica.sql(f"CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = {primary.port}, MASTER_USER = 'root'; START SLAVE")
-        wait_for_check(node, "standbys", "unknown", "Connected standbys: 1")
+        wait_for_check(node, "standbys", "unknown", "One standby is connected")
         wait_for_check(node, "synchronous-commits", "good")
         wait_for_check(node, "replication-lag", "unknown", "does not report")
         node.stop()
@@ -113,4 +113,4 @@ def test_a_mysql_replica_is_counted_after_the_named_grant(monkeypatch):
         wait_for_check(node, "standbys", "bad")
         replica.sql(f"CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_PORT = {primary.port}, SOURCE_USER = 'root';"
                     " START REPLICA")
-        wait_for_check(node, "standbys", "unknown", "Connected standbys: 1")
+        wait_for_check(node, "standbys", "unknown", "One standby is connected")

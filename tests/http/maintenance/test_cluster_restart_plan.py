@@ -156,7 +156,7 @@ def test_a_node_that_leaves_the_load_balancer_stops_the_job_and_can_be_brought_b
                                               ("exit 1", "has not finished its restart")])
 def test_a_node_that_does_not_return_is_missed(cluster, admin, failure, message):
     node, other = cluster.nodes
-    wait_for_check(other, "nodes", "good", "Ready nodes: 2")
+    wait_for_check(other, "nodes", "good", "2 nodes are ready")
     install(node, before=f'[ "$1" != serve ] || {failure.format(taken=other.port)}')
     assert start(cluster, f"/api/cluster/nodes/{members(admin)['node-1']['id']}/restart").status_code == 202
     wait_until(lambda: not node.is_running or last_task(admin)["state"] != "running", 120, "the node exits, or the job ends", 0.2)
@@ -164,7 +164,7 @@ def test_a_node_that_does_not_return_is_missed(cluster, admin, failure, message)
     assert message in finished_task(admin)["detail"]["message"]
     wait_until(lambda: not node.is_running, 30, "the node exits", 0.2)
     wait_until(lambda: "node-lost" in warnings_of(other), 30, "the warning", 0.2)
-    assert checks_of(other)["nodes"]["evidence"] == "Ready nodes: 1. Expected: 2."
+    assert checks_of(other)["nodes"]["evidence"] == "Only one of the 2 expected nodes is ready."
     install(node)
     cluster.restart(node)
     assert "node-lost" not in warnings_of(other)

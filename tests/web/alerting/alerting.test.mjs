@@ -32,7 +32,7 @@ describe('notifications', () => {
   it('show integration, node, attempts and result, and are counted beyond the first page', async () => {
     Object.assign(set.mock.state.alerting.older[0], { state: 'queued', problem: 'overdue' })
     const { page, context } = await alerting('deliveries')
-    assert.match(await row(page, 'Notifications', 'Replication lag').textContent(), /Firingops-mailEmailnode-b2Possible duplicate19.s$/)
+    assert.match(await row(page, 'Notifications', 'Replication lag').textContent(), /Firingops-mailEmailnode-b2Possibly repeated19.s$/)
     assert.match(await row(page, 'Notifications', 'Queue depth').textContent(), /ops-chatWebhooknode-c3Failed404, channel gone$/)
     await page.getByRole('button', { name: 'Problems 3' }).waitFor()
     await page.getByRole('button', { name: 'Pending 1' }).waitFor()

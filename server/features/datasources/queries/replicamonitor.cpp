@@ -1,6 +1,9 @@
 #include "features/datasources/queries/replicamonitor.h"
 
+#include "base/utf8.h"
 #include "features/datasources/queries/replicatedbackend.h"
+
+#include <QUrl>
 
 #include <algorithm>
 
@@ -195,8 +198,10 @@ void ReplicaMonitor::addFindings(State &state, const DataSourceSettings &source,
 {
     const auto add = [&](Listed &list) {
         list.keys.append(replicaKey(source.id, position));
-        list.names.append(userText("queries.replicaOfSource", u"server %1 of \"%2\" in organisation %3"_s, position + 1, source.name,
-                                   source.orgId.value));
+        const QString address = QUrl(fromUtf8(replicaAt(source, position).url)).adjusted(QUrl::RemoveUserInfo).authority();
+        const UserText name = userText("queries.serverOfSource", u"%1 (server %2 of \"%3\")"_s, address, position + 1, source.name);
+        list.names.append(source.orgId.value == 1 ? name
+                                                  : userText("work.inOrganisation", u"%1 in organisation %2"_s, name, source.orgId.value));
     };
     const auto hasExpired = [this](const auto &each) { return each.second.expiresAt < m_ticks; };
     std::erase_if(state.unknown, hasExpired);

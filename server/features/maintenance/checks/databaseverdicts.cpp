@@ -41,29 +41,44 @@ CheckVerdict noStandby(CheckState state)
                      u"Set up or repair a standby. If the database is replicated in another way, mark the check as handled elsewhere."_s)};
 }
 
-/// One sentence for each host, after a space. Empty for a node that only counts them.
-UserText describeHosts(const std::vector<DatabaseHost> &hosts)
+/// Empty for the primary and for a standby that could replace it.
+UserText whyHostIsNoStandby(const DatabaseHost &host, const QString &node)
 {
-    UserText text;
-    for (const DatabaseHost &host : hosts)
-        text = text + u' ' + withLabel(host.address, describeHost(host));
-    return text;
+    if (host.role == DatabaseHost::Role::Primary || host.isCurrentStandby())
+        return {};
+    if (host.role == DatabaseHost::Role::Standby)
+        return userText("checks.hostLags", u"The standby %1 is %2 s behind."_s, host.address, host.lagSeconds);
+    if (host.isSuperseded)
+        return userText("checks.hostSuperseded", u"%1 is a former primary, and lacks the changes since the failover."_s, host.address);
+    if (host.isAlias || host.isSecondPrimary)
+        return userText("checks.hostWritable", u"%1 accepts writes, so it is not a standby."_s, host.address);
+    return userText("checks.hostDown", u"%1 cannot reach the database server %2, or does not find this cluster's data there."_s, node,
+                    host.address);
+}
+
+UserText describeUnreachedHosts(const NetworkReport &network, const QString &node)
+{
+    UserTextList reasons;
+    for (const DatabaseHost &host : network.hosts) {
+        if (const UserText reason = whyHostIsNoStandby(host, node); !reason.isEmpty())
+            reasons.append(reason);
+    }
+    if (!reasons.isEmpty())
+        return joinTexts(reasons, u" "_s);
+    return userText("checks.hostsUnreached", u"%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts."_s,
+                    node, network.reachedDatabaseHosts, network.databaseHosts);
 }
 
 /// Whether each node could find each of the @p standbys after its promotion.
 CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 {
-    const UserText connected = userText("checks.standbys", u"Connected standbys: %1."_s, standbys);
+    const UserText connected = standbys == 1 ? userText("checks.oneStandby", u"One standby is connected."_s)
+                                             : userText("checks.severalStandbys", u"%1 standbys are connected."_s, standbys);
     CheckVerdict verdict = facts.nodes.empty() ? notProbedYet() : CheckVerdict{CheckState::Good, connected};
     for (const CheckedNode &node : facts.nodes) {
         const NetworkReport network = node.network.value_or(NetworkReport());
         if (network.reachedDatabaseHosts < network.databaseHosts)
-            return {CheckState::Bad,
-                    connected + u' ' +
-                        userText("checks.hostsUnreached",
-                                 u"%1 finds the primary or a current, read-only standby on only %2 of its %3 database hosts."_s, node.name,
-                                 network.reachedDatabaseHosts, network.databaseHosts) +
-                        describeHosts(network.hosts),
+            return {CheckState::Bad, describeUnreachedHosts(network, node.name) + u' ' + connected,
                     userText("checks.hostsUnreachedAdvice",
                              u"Check [database] host, and that each standby replicates and accepts the nodes' connections."_s)};
         if (network.databaseHosts == 0)

@@ -24,6 +24,17 @@ std::optional<CheckVerdict> peerProblemOf(const SurvivalFacts &facts)
     return problem;
 }
 
+UserText describeReadyNodes(qint64 ready, int expected)
+{
+    if (ready == 0)
+        return userText("cluster.noNodeReady", u"No node is ready."_s);
+    if (ready >= expected)
+        return ready == 1 ? userText("checks.onlyNodeReady", u"Only one node is ready."_s)
+                          : userText("checks.nodesReady", u"%1 nodes are ready."_s, ready);
+    return ready == 1 ? userText("checks.oneOfNodesReady", u"Only one of the %1 expected nodes is ready."_s, expected)
+                      : userText("checks.someOfNodesReady", u"Only %1 of the %2 expected nodes are ready."_s, ready, expected);
+}
+
 } // namespace
 
 QString nodeNamesWhere(const SurvivalFacts &facts, const std::function<bool(const CheckedNode &)> &matches)
@@ -55,7 +66,7 @@ CheckVerdict judgeNodeCount(const SurvivalFacts &facts)
 {
     const auto ready = std::ranges::count_if(facts.nodes, &CheckedNode::isReady);
     const int expected = std::max(1, expectedNodeCount(facts.cluster));
-    const UserText evidence = userText("checks.nodeCount", u"Ready nodes: %1. Expected: %2."_s, ready, expected);
+    const UserText evidence = describeReadyNodes(ready, expected);
     if (ready < expected)
         return {CheckState::Bad, evidence, missingNodesAdvice()};
     if (ready == 1 && facts.cluster.expectedNodes != 1)
@@ -107,11 +118,14 @@ CheckVerdict judgeNotifications(const SurvivalFacts &facts)
     }
     if (total == 0)
         return {CheckState::Good, userText("checks.delivered", u"No organisation has a failed or overdue notification."_s)};
+    const QString owners = organisations.join(u", "_s);
     return {
-        CheckState::Bad, userText("checks.undelivered", u"Failed or overdue notifications: %1 (%2)."_s, total, organisations.join(u", "_s)),
+        CheckState::Bad,
+        total == 1 ? userText("checks.oneUndelivered", u"A notification of %1 has failed or is overdue."_s, owners)
+                   : userText("checks.severalUndelivered", u"%1 notifications of %2 have failed or are overdue."_s, total, owners),
         userText(
             "checks.repairReceiverAdvice",
-            u"Switch to that organisation and open its notifications. Repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones."_s)};
+            u"Find the error in that organisation's notifications, and repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones."_s)};
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/maintenance/hastatus/hastatusstore.h"
 
+#include "base/commontexts.h"
 #include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
@@ -133,16 +134,32 @@ Result<void> addHaNodes(Database &database, HaStatus &status, const ClusterState
     return {};
 }
 
+/// Leaves out the figures that are zero.
+UserText describeMixedHaFigures(const HaFigures &total)
+{
+    UserTextList parts;
+    const auto add = [&](qint64 count, const UserText &part) {
+        if (count > 0)
+            parts.append(part);
+    };
+    add(total.once, userText("haStatus.partOnce", u"%1 sent once and on time"_s, total.once));
+    add(total.repeated, userText("haStatus.partRepeated", u"%1 repeated"_s, total.repeated));
+    add(total.possiblyRepeated, userText("haStatus.partPossiblyRepeated", u"%1 possibly repeated"_s, total.possiblyRepeated));
+    add(total.late, userText("haStatus.partLate", u"%1 late"_s, total.late));
+    add(total.undelivered, userText("haStatus.partFailed", u"%1 failed"_s, total.undelivered));
+    add(total.pending, userText("haStatus.partPending", u"%1 still waiting"_s, total.pending));
+    const UserText listed = joinTexts(parts, u", "_s);
+    return total.due == 1 ? userText("haStatus.oneDue", u"One notification was due: %1."_s, listed)
+                          : userText("haStatus.severalDue", u"%1 notifications were due: %2."_s, total.due, listed);
+}
+
 void summariseHaStatus(HaStatus &status)
 {
     const HaFigures &total = status.total;
     if (total.due == 0)
         status.summary = userText("haStatus.noneDue", u"No notification was due in this period."_s);
     else if (total.once < total.due)
-        status.summary = userText(
-            "haStatus.mixed",
-            u"Of the notifications that were due (%1), %2 went out once and on time, %3 repeatedly, %4 possibly repeatedly and %5 late, with %6 failed and %7 still waiting."_s,
-            total.due, total.once, total.repeated, total.possiblyRepeated, total.late, total.undelivered, total.pending);
+        status.summary = describeMixedHaFigures(total);
     else if (total.due == 1)
         status.summary = userText("haStatus.oneOnce", u"One notification was due, and it was sent once and on time."_s);
     else

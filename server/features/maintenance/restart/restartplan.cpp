@@ -89,13 +89,13 @@ RestartPlan restartPlanOf(const ClusterState &cluster, const std::vector<Cluster
                 u"No other node is running, so dashboards and notifications stop until this one is back. That takes a few seconds, or longer if it upgrades the database."_s));
         else if (const UserText loss = consequenceOfLosing(cluster, node); !loss.isEmpty())
             own.notes.append(loss);
+        for (const ClusterNode &other : cluster.nodes) {
+            if (other.isLost)
+                own.notes.append(userText("restart.nodeLeftOut", u"%1 is not responding, and is not restarted."_s, other.name));
+        }
         if (connections)
             addConnectionRisk(own, *connections);
         parts += QStringList{own.nodeId, own.digest} + englishOf(own.risks);
-    }
-    for (const ClusterNode &node : cluster.nodes) {
-        if (node.isLost && !plan.nodes.empty())
-            plan.nodes.back().notes.append(userText("restart.nodeLeftOut", u"%1 is not responding, and is not restarted."_s, node.name));
     }
     plan.id = restartDigestOf(parts);
     // The restart may be meant to bring a node back into the load balancer, and the others need it there.
