@@ -157,7 +157,7 @@ must_not_trust_test_key() {
     test_keys=$(sed -n 's/.*"MDASH_LICENCE_KEYS": "\([^"]\{1,\}\)".*/\1/p' CMakePresets.json)
     # The key is stored as UTF-16.
     if tr -d '\0' <"$1/metrics-dashboard-server" | grep -qaF -e "$test_keys"; then
-        die "$1 has a test build, which trusts licences that anyone can create. Use the preset release, or pass --allow-test-key."
+        die "$1 has a test build, which trusts licences that anyone can create. Build it with the preset release."
     fi
 }
 
