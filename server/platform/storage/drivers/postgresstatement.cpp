@@ -88,7 +88,7 @@ void PostgresStatement::Clear::operator()(PGresult *result) const
 
 PostgresStatement::~PostgresStatement()
 {
-    if (m_connection && !m_name.empty() && PQtransactionStatus(m_connection) != PQTRANS_INERROR)
+    if (m_connection && m_isAtServer && PQtransactionStatus(m_connection) != PQTRANS_INERROR)
         takeAll(PQsendQuery(m_connection, ("DEALLOCATE " + m_name).c_str()));
 }
 
@@ -151,14 +151,9 @@ bool PostgresStatement::prepare(const QString &sql)
     m_sql = numbered(sql);
     // A stored plan may be from when the table was small, and then compares each row with each element of a long list.
     constexpr qsizetype longList = 300;
-    if (!m_isPrepared || (sql.startsWith(u"SELECT") && sql.count(u'?') > longList))
-        return true;
-    std::string name = prefix + std::to_string(++counter);
-    const bool isKnown = takeAll(PQsendPrepare(m_connection, name.c_str(), m_sql.constData(), 0, nullptr));
-    m_result.reset();
-    if (isKnown)
-        m_name = std::move(name);
-    return isKnown;
+    if (m_isPrepared && (!sql.startsWith(u"SELECT") || sql.count(u'?') <= longList))
+        m_name = prefix + std::to_string(++counter);
+    return true;
 }
 
 int PostgresStatement::sendQuery(const SqlValues &values)
@@ -167,6 +162,8 @@ int PostgresStatement::sendQuery(const SqlValues &values)
     if (m_name.empty())
         return PQsendQueryParams(m_connection, m_sql.constData(), parameters.count(), nullptr, parameters.values(), parameters.lengths(),
                                  parameters.formats(), textFormat);
+    if (!m_isAtServer && PQsendPrepare(m_connection, m_name.c_str(), m_sql.constData(), 0, nullptr) != 1)
+        return 0;
     return PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
                                parameters.formats(), textFormat);
 }
@@ -174,6 +171,8 @@ int PostgresStatement::sendQuery(const SqlValues &values)
 bool PostgresStatement::execute(const SqlValues &values)
 {
     m_error = {};
+    if (m_connection && !m_name.empty() && !m_isAtServer)
+        return send(values, {true, true}) && receive({true, true});
     return m_connection && takeAll(sendQuery(values));
 }
 
@@ -185,7 +184,7 @@ bool PostgresStatement::send(const SqlValues &values, Place place)
     return isSent || take(nullptr);
 }
 
-bool PostgresStatement::receive(Place place)
+bool PostgresStatement::receiveOne()
 {
     PGresult *result = nextResult();
     const bool isSkipped = PQresultStatus(result) == PGRES_PIPELINE_ABORTED, isDone = take(result);
@@ -193,6 +192,20 @@ bool PostgresStatement::receive(Place place)
         m_error = QSqlError({}, userText("database.earlierStatementFailed", u"an earlier statement failed"_s), QSqlError::StatementError,
                             u"25P02"_s);
     PQclear(nextResult()); // the end of this statement's results
+    return isDone;
+}
+
+bool PostgresStatement::receive(Place place)
+{
+    const bool wasPreparing = !m_name.empty() && !m_isAtServer;
+    bool isDone = receiveOne();
+    if (wasPreparing) {
+        const QSqlError ofPreparing = m_error;
+        m_isAtServer = isDone;
+        isDone = receiveOne() && m_isAtServer;
+        if (!m_isAtServer)
+            m_error = ofPreparing;
+    }
     if (!place.isLast)
         return isDone;
     const std::unique_ptr<PGresult, Clear> sync(nextResult());

@@ -46,6 +46,7 @@ private:
     };
     bool take(PGresult *result);
     bool takeAll(int sendStatus);
+    bool receiveOne();
     int sendQuery(const SqlValues &values);
     [[nodiscard]] PGresult *nextResult();
     [[nodiscard]] std::string_view view(int column) const;
@@ -53,8 +54,9 @@ private:
     PGconn *m_connection; // null once closed
     bool m_isPrepared;
     std::chrono::milliseconds m_timeout;
-    std::string m_name; // at the server
-    QByteArray m_sql;   // if it is not prepared
+    std::string m_name; // empty if it is never prepared
+    bool m_isAtServer = false; // until then, each run prepares it in the same round trip
+    QByteArray m_sql;
     std::unique_ptr<PGresult, Clear> m_result;
     int m_row = -1;
 };
