@@ -37,7 +37,7 @@ constexpr std::array braced = {
            "BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY"_L1}},
     Token{"ownid"_L1, {""_L1, "OVERRIDING SYSTEM VALUE"_L1, ""_L1}}, // after the columns of an INSERT that sets a {serial} one
     Token{"forupdate"_L1, {""_L1, "FOR UPDATE"_L1, "FOR UPDATE"_L1}},
-    Token{"unindexed"_L1, {"+"_L1, ""_L1, ""_L1}},
+    Token{"thenjoin"_L1, {"CROSS JOIN"_L1, "JOIN"_L1, "STRAIGHT_JOIN"_L1}},
     Token{"skiplocked"_L1, {""_L1, "SKIP LOCKED"_L1, "SKIP LOCKED"_L1}},
 };
 
@@ -87,6 +87,8 @@ QString Dialect::expandBraces(QStringView token) const
     }
     if (name.startsWith("joined "_L1))
         return (m_kind == DatabaseKind::Postgres ? u"string_agg(%1, ',')"_s : u"GROUP_CONCAT(%1)"_s).arg(name.mid(7));
+    if (name.startsWith("unindexed "_L1))
+        return std::array{u"+%1"_s, u"%1"_s, u"COALESCE(%1)"_s}.at(static_cast<std::size_t>(m_kind)).arg(name.mid(10));
     if (name.startsWith("of "_L1)) // an index has its name within its table
         return m_kind == DatabaseKind::Mysql ? u"ON "_s + name.mid(3).toString() : QString();
     return token.toString();

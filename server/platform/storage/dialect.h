@@ -18,7 +18,8 @@ public:
     /// `{serial}`, `{text}`, `{bytes}`: types of an id column, of text and of bytes without a length limit;
     /// `{forupdate}`: row lock at the end of a SELECT, nothing on SQLite, whose transactions exclude each other anyway;
     /// `{skiplocked}`: after it, leaves out rows that another transaction has locked;
-    /// `{unindexed}`: before a column, keeps SQLite, which has no statistics, from choosing an index for it;
+    /// `{unindexed column}`: the column, for which SQLite and MySQL then choose no index;
+    /// `{thenjoin}`: a JOIN whose left side SQLite and MySQL read first;
     /// `{ifabsent key}`: end of an INSERT that does nothing when the row exists; `key` is any column of the table.
     /// `{joined column}`: aggregate that joins the values with commas, in any order; NULL without rows.
     /// `{of table}`: end of DROP INDEX.

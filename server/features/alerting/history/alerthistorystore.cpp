@@ -29,12 +29,12 @@ constexpr Columns transitionColumns({"t.org_id",
                                      "i.last_tick",
                                      {"present", "CASE WHEN i.last_tick > t.tick THEN i.labels END"}});
 
-/// @p transitions is a table or a subquery.
-QString selectTransitionsIn(const QString &transitions)
+/// @p transitions is a table, a subquery, or a join that ends with the table and has the condition @p on.
+QString selectTransitionsIn(const QString &transitions, const QString &on = {})
 {
     return transitionColumns.select(
-        u"FROM %1 t LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s.arg(
-            transitions));
+        u"FROM %1 t%2 LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s
+            .arg(transitions, on));
 }
 const QString selectTransition = selectTransitionsIn(u"alert_transition"_s);
 
@@ -73,7 +73,7 @@ Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, co
                                                                  qint64 limit, const AlertInstance *previous)
 {
     // Without rules, the index of the ticks has the order, so that only one page is read.
-    SqlConditions where(ruleUids.isEmpty() ? u"{unindexed}org_id = ?"_s : u"org_id = ?"_s, {orgId});
+    SqlConditions where(ruleUids.isEmpty() ? u"{unindexed org_id} = ?"_s : u"org_id = ?"_s, {orgId});
     where.add(u"tick > ? AND tick <= ?"_s, {epochMillisOf(after), epochMillisOf(previous ? previous->since : to)});
     if (previous)
         where.add(u"tick < ? OR (rule_uid, labels_hash) < (?, ?)"_s,
@@ -81,7 +81,7 @@ Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, co
     if (!ruleUids.isEmpty())
         where.addAnyOf(u"rule_uid"_s, SqlValues(ruleUids.begin(), ruleUids.end()));
     where.values.emplace_back(limit);
-    const QString order = u" ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC"_s;
+    const QString order = u" ORDER BY t.tick DESC, t.org_id DESC, t.rule_uid DESC, t.labels_hash DESC"_s;
     return m_database.select(selectTransitionsIn(u"(SELECT * FROM alert_transition t%1%2 LIMIT ?)"_s.arg(where.sql, order)) + order,
                              where.values, readPastInstance);
 }
@@ -96,11 +96,11 @@ Result<std::vector<PastInstance>> AlertHistoryStore::lastTransitions(OrgId orgId
 
 Result<std::vector<PastInstance>> AlertHistoryStore::instancesAt(OrgId orgId, TimePoint at)
 {
+    const QString last = u"(SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
+                         " GROUP BY rule_uid, labels_hash) AS l {thenjoin} alert_transition"_s;
     return m_database.select(
-        selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
-                           " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
-                           " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ?)"
-                           " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
+        selectTransitionsIn(last, u" ON t.org_id = ? AND t.rule_uid = l.rule_uid AND t.labels_hash = l.labels_hash AND t.tick = l.tick"_s) +
+            u" WHERE t.to_state <> 'Normal' OR t.tick > ? ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
         {orgId, epochMillisOf(at), orgId, epochMillisOf(at - endedKeptFor)}, std::bind_front(readInstanceAt, at));
 }
 
@@ -114,7 +114,7 @@ Result<std::vector<PastInstance>> AlertHistoryStore::instancesOfRule(OrgId orgId
         lastTicks += u" UNION SELECT k.rule_uid, k.labels_hash, (SELECT p.tick FROM alert_transition p WHERE p.org_id = ?"
                      " AND p.rule_uid = k.rule_uid AND p.labels_hash = k.labels_hash AND p.tick <= ? ORDER BY p.tick DESC LIMIT 1)"
                      " FROM (SELECT rule_uid, labels_hash FROM alert_instance WHERE org_id = ? AND state <> 'Normal'"
-                     " UNION SELECT rule_uid, labels_hash FROM alert_transition WHERE {unindexed}org_id = ? AND tick > ?) AS k"_s;
+                     " UNION SELECT rule_uid, labels_hash FROM alert_transition WHERE {unindexed org_id} = ? AND tick > ?) AS k"_s;
         values.insert(values.end(), {orgId, at, orgId, orgId, at});
     }
     values.insert(values.end(), {orgId, ruleUid});

@@ -53,7 +53,7 @@ constexpr Columns stateChangeColumns({{"rule_id", "r.id"},
                                       "t.value",
                                       "t.labels"});
 const QString selectStateChange =
-    stateChangeColumns.select(u"FROM alert_transition t JOIN alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
+    stateChangeColumns.select(u"FROM alert_transition t %1 alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
                               " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"
                               " LEFT JOIN dashboard d ON d.org_id = r.org_id AND d.uid = r.dashboard_uid"_s);
 
@@ -183,10 +183,11 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::annotations(OrgId orgId,
 
 Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
 {
-    // SQLite scans the time index backwards only if both conditions are ranges. Otherwise it sorts the organisation's whole history.
+    // Unless few rules are wanted, the time index has the order, so that only one page is read.
     const bool hasRange = filter.from > 0 && filter.to > 0;
-    SqlConditions where(u"t.org_id BETWEEN ? AND ? AND t.tick BETWEEN ? AND ?"_s,
-                        {orgId, orgId, hasRange ? filter.from : 0, hasRange ? filter.to : std::numeric_limits<qint64>::max()});
+    const bool isOfAllRules = filter.dashboardId == 0 && filter.ruleId == 0 && filter.ruleUid.isEmpty() && !filter.visibleIds;
+    SqlConditions where(u"{unindexed t.org_id} = ?"_s, {orgId});
+    where.add(u"t.tick BETWEEN ? AND ?"_s, {hasRange ? filter.from : 0, hasRange ? filter.to : std::numeric_limits<qint64>::max()});
     if (filter.dashboardId != 0)
         where.add(u"t.org_id = ? AND t.rule_uid IN (SELECT x.uid FROM dashboard y JOIN alert_rule x"
                   " ON x.org_id = y.org_id AND x.dashboard_uid = y.uid WHERE y.org_id = ? AND y.id = ?)"_s,
@@ -197,7 +198,7 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
     where.add(u"NOT "_s + isChangeOfDeletedRule, {});
     if (!filter.ruleUid.isEmpty())
         where.add(u"t.org_id = ? AND t.rule_uid = ?"_s, {orgId, filter.ruleUid});
-    return m_database.select(selectStateChange + where.sql +
+    return m_database.select(selectStateChange.arg(isOfAllRules ? u"{thenjoin}"_s : u"JOIN"_s) + where.sql +
                                  u" ORDER BY t.tick DESC, t.org_id DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s,
                              where.paged(filter.limit, offset), readStateChangeRow);
 }

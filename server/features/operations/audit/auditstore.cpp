@@ -127,7 +127,7 @@ void requireAuditedObject(SqlConditions &where, const AuditFilter &filter)
             u"id IN (SELECT id FROM (SELECT id FROM audit_event%1 UNION SELECT event_id FROM audit_object%1) AS about)"_s.arg(object.sql),
             twice);
     } else if (!filter.kind.isEmpty() && filter.words.isEmpty()) {
-        where.add(u"{unindexed}object_kind = ?"_s, {filter.kind}); // a page follows the primary key
+        where.add(u"{unindexed object_kind} = ?"_s, {filter.kind}); // a page follows the primary key
     } else if (!filter.kind.isEmpty()) {
         where.add(u"object_kind = ? OR id IN (SELECT o.event_id FROM audit_object o WHERE o.object_kind = ?)"_s,
                   {filter.kind, filter.kind});
