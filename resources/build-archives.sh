@@ -60,7 +60,8 @@ add_launcher() {
 }
 
 add_libraries() {
-    find "$top/libexec" "$top/lib" -type f -exec ldd {} + >"$top.needed"
+    # Debian's libraries come first, also where a newer compiler has installed its own.
+    LD_LIBRARY_PATH=$libraries find "$top/libexec" "$top/lib" -type f -exec ldd {} + >"$top.needed"
     ! grep 'not found' "$top.needed" || die "the libraries above are not installed."
     # shellcheck disable=SC2046
     bundle lib $(awk '$2 == "=>" && $1 !~ /^lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+)\.so/ { print $3 }' "$top.needed" | sort -u)
