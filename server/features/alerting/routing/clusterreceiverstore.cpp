@@ -2,11 +2,15 @@
 
 #include "base/try.h"
 #include "features/alerting/routing/notificationdocument.h"
+#include "features/alerting/templates/builtintemplates.h"
+#include "features/alerting/templates/templatelibrary.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
 #include "model/principal.h"
+#include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,6 +27,48 @@ bool sendsAlike(const StoredIntegration &one, const StoredIntegration &other)
     return std::tie(one.type, one.secrets, one.sendResolved, one.isShadowed) ==
                std::tie(other.type, other.secrets, other.sendResolved, other.isShadowed) &&
            comparableSettingsOf(one) == comparableSettingsOf(other);
+}
+
+TemplateLibrary templateLibraryOf(const NotificationDocument &document)
+{
+    TemplateLibrary::Files files;
+    for (const NotificationTemplate &each : document.templates)
+        files.emplace_back(each.name, each.text);
+    return TemplateLibrary(std::move(files));
+}
+
+void addTemplatesCalledIn(std::set<std::string> &called, const QJsonValue &setting, TemplateLibrary &library)
+{
+    for (const QJsonValue &each : setting.toArray())
+        addTemplatesCalledIn(called, each, library);
+    for (const QJsonValue &each : setting.toObject())
+        addTemplatesCalledIn(called, each, library);
+    if (const auto &source = library.read(setting.toString().toStdString())) {
+        tmpl::addCalledTemplates(called, source->main.body);
+        for (const auto &[name, definition] : source->definitions)
+            tmpl::addCalledTemplates(called, definition->body);
+    }
+}
+
+/// By name, the text of the file that defines each template that @p settings can reach. That includes all that replace a built-in one.
+std::map<std::string, std::string> templatesBehind(const QJsonArray &settings, const NotificationDocument &document)
+{
+    TemplateLibrary library = templateLibraryOf(document);
+    std::set<std::string> called;
+    for (const auto &[name, definition] : tmpl::builtInDefinitions())
+        called.insert(name);
+    addTemplatesCalledIn(called, settings, library);
+    std::map<std::string, std::string> texts;
+    while (!called.empty()) {
+        const auto definition = library.definitions().find(called.extract(called.begin()).value());
+        if (definition == library.definitions().end() || definition->second->isBuiltIn || texts.contains(definition->first))
+            continue;
+        const auto file =
+            std::ranges::find(document.templates, QString::fromStdString(definition->second->file), &NotificationTemplate::name);
+        texts[definition->first] = file == document.templates.end() ? std::string() : file->text;
+        tmpl::addCalledTemplates(called, definition->second->body);
+    }
+    return texts;
 }
 
 } // namespace
@@ -62,6 +108,7 @@ Result<void> ClusterReceiverStore::checkEdit(const Principal &caller, const Noti
     if (caller.isServerAdmin || isFileOrCommand || !chosen || chosen->orgId != caller.orgId)
         return {};
     QStringList names{chosen->name};
+    QJsonArray settings;
     for (qsizetype i = 0; i < names.size(); ++i) {
         const auto integrationsIn = [&](const NotificationDocument &document) {
             const auto point = std::ranges::find(document.contactPoints, names[i], &StoredContactPoint::name);
@@ -74,12 +121,20 @@ Result<void> ClusterReceiverStore::checkEdit(const Principal &caller, const Noti
                                  u"contact point \"%1\" gets the cluster's own alerts, so only a server administrator can change it"_s,
                                  names[i]));
         for (const StoredIntegration &integration : stored) {
+            settings.append(comparableSettingsOf(integration).object());
             if (const QString fallback = comparableSettingsOf(integration)["fallbackTo"_L1].toString();
                 !fallback.isEmpty() && !names.contains(fallback))
                 names.append(fallback);
         }
     }
-    return {};
+    if (templatesBehind(settings, before) == templatesBehind(settings, after))
+        return {};
+    return fail(
+        ErrorCode::Forbidden,
+        userText(
+            "routing.templateGuardedByCluster",
+            u"contact point \"%1\" gets the cluster's own alerts, so only a server administrator can change the templates that it calls, or replace a built-in one"_s,
+            chosen->name));
 }
 
 } // namespace mdash
