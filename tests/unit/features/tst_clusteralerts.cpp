@@ -57,6 +57,7 @@ public:
 
     ProblemFacts facts;
     std::vector<Finding> raised; // by the nodes themselves
+    std::vector<DatabaseHost> hosts; // those that do not work
     QStringList notified; // "+problem" for a firing alert, "-problem" for its resolution
 
 private:
@@ -68,6 +69,8 @@ private:
         for (CheckedNode &each : facts.nodes) {
             each.outage = OutageHeartbeat{facts.cluster.now};
             each.network = NetworkReport{.reachedPeers = {u"a"_s, u"b"_s, u"c"_s}, .databaseHosts = 2, .reachedDatabaseHosts = 2};
+            each.network->hosts = hosts;
+            each.network->reachedDatabaseHosts -= hosts.empty() ? 0 : 1;
         }
         facts.warnings = findingsOf(facts.cluster);
         std::erase_if(facts.warnings, [](const Finding &each) { return !each.kind.startsWith("no"_L1); }); // the rest needs real nodes
@@ -134,6 +137,30 @@ private Q_SLOTS:
         }
         cluster.pass(1h);
         QCOMPARE(cluster.notified, firedAndResolved(u"datasource-replica-down"_s));
+    }
+
+    void aSecondFailureOfTheSameKindIsAnAlertOfItsOwn()
+    {
+        WatchedCluster cluster;
+        const auto warning = [](const QString &kind, const QString &key) { return Finding{.kind = u"datasource-"_s + kind, .key = key}; };
+        for (const Finding &next :
+             {warning(u"replica-down"_s, u"a"_s), warning(u"replica-down"_s, u"b"_s), warning(u"replicas-differ"_s, u"c"_s)}) {
+            cluster.raised.push_back(next);
+            cluster.pass(20min);
+            QCOMPARE(std::exchange(cluster.notified, {}), QStringList{u'+' + next.id()});
+        }
+        for (const QString &address : {u"db-2"_s, u"db-3"_s}) {
+            cluster.hosts.push_back({address});
+            cluster.pass(20min);
+            QCOMPARE(std::exchange(cluster.notified, {}), QStringList{u"+standbys"_s});
+        }
+        cluster.hosts.pop_back();
+        cluster.pass(20min);
+        QCOMPARE(std::exchange(cluster.notified, {}), QStringList{u"-standbys"_s});
+        cluster.hosts.clear(); // as nodes that have just started, which know only that no standby is connected
+        cluster.setStandbys(0);
+        cluster.pass(100s);
+        QCOMPARE(cluster.notified, QStringList());
     }
 
     void anOldBackupIsOneAlert()

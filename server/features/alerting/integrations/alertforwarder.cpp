@@ -10,6 +10,7 @@
 #include "features/alerting/states/alertstatesstore.h"
 #include "features/alerting/states/outagerecovery.h"
 #include "features/datasources/queries/datasourcehttp.h"
+#include "platform/cluster/keyedfindings.h"
 #include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
@@ -75,12 +76,15 @@ void AlertForwarder::warnOfRefusals()
     for (const RefusedAlerts &each : m_failures->overdue(databaseTime()))
         hosts.append(each.host);
     hosts.removeDuplicates();
-    m_node.warnings.set(
-        {.kind = u"alert-forwarding-fails"_s,
-         .level = FindingLevel::Red,
-         .text = userText("cluster.forwardingFails", u"These Alertmanagers do not accept alerts: %1."_s, hosts.join(u", "_s)),
-         .advice = userText("cluster.forwardingFailsAdvice", u"Search this node's log for \"failed to forward\" to see the reason."_s)},
-        !hosts.isEmpty());
+    static const QString forwardingWarningKind = u"alert-forwarding-fails"_s;
+    const UserText advice =
+        userText("cluster.forwardingFailsAdvice", u"Search this node's log for \"failed to forward\" to see the reason."_s);
+    std::vector<Finding> warnings;
+    for (const QString &host : std::as_const(hosts)) {
+        const UserText text = userText("cluster.alertmanagerRefuses", u"The Alertmanager %1 does not accept alerts."_s, host);
+        warnings.push_back({.kind = forwardingWarningKind, .level = FindingLevel::Red, .key = host, .text = text, .advice = advice});
+    }
+    setFindingsOfKind(m_node.warnings, forwardingWarningKind, std::move(warnings));
 }
 
 /// Returns the delay until the next round.

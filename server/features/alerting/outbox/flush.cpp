@@ -210,6 +210,20 @@ bool FlushPlanner::hasWorsened(const AlertInstance &instance, TimePoint after) c
     });
 }
 
+/// Those of @p labels that not all of @p instances have, such as `{pod=web-1}`.
+QString ownLabelsText(const Labels &labels, const std::vector<AlertInstance> &instances)
+{
+    QStringList pairs;
+    for (const auto &label : labels) {
+        const auto lacks = [&](const AlertInstance &other) {
+            return !other.labels.contains(label.first) || other.labels.at(label.first) != label.second;
+        };
+        if (!label.first.starts_with("__") && std::ranges::any_of(instances, lacks))
+            pairs.append(QString::fromStdString(label.first + '=' + label.second));
+    }
+    return u"{%1}"_s.arg(pairs.join(u", "_s).left(200));
+}
+
 QStringList FlushPlanner::acknowledgementNotes() const
 {
     QStringList notes;
@@ -217,8 +231,11 @@ QStringList FlushPlanner::acknowledgementNotes() const
         const auto instance = std::ranges::find_if(m_input.instances, [&](const AlertInstance &one) { return each.acknowledges(one); });
         if (instance == m_input.instances.end())
             continue;
+        QString name = alertNameOf(instance->labels);
+        if (m_input.instances.size() > 1) // the others may have the same name, and are not acknowledged
+            name += u' ' + ownLabelsText(instance->labels, m_input.instances);
         const bool isWorse = each.acknowledgement->hasWorsened && instance->isFiring();
-        notes.append(u"%1 was acknowledged by %2%3%4."_s.arg(alertNameOf(instance->labels), each.createdBy,
+        notes.append(u"%1 was acknowledged by %2%3%4."_s.arg(name, each.createdBy,
                                                              each.comment.isEmpty() ? QString() : u" (%1)"_s.arg(each.comment.left(200)),
                                                              isWorse ? u" and has worsened since"_s : QString()));
     }

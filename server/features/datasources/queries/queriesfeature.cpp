@@ -26,6 +26,7 @@
 #include "features/identity/people/peoplefeature.h"
 #include "panels/sourcetypes/sourcetype.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/cluster/keyedfindings.h"
 #include "platform/feature/registeredmetrics.h"
 #include "platform/net/awsidentity.h"
 #include "platform/work/cpulimit.h"
@@ -109,31 +110,34 @@ void QueriesNode::follow(EventBus &bus)
 
 void QueriesNode::followReplicas()
 {
-    constexpr qsizetype mostNamed = 10;
+    static const QString replicaDownWarningKind = u"datasource-replica-down"_s;
+    static const QString replicaFailsRulesWarningKind = u"datasource-replica-fails-rules"_s;
+    static const QString replicaDiffersWarningKind = u"datasource-replicas-differ"_s;
     const ReplicaMonitor::Findings found = m_replicas->tick([this](const DataSourceSettings &replica) {
         if (!m_probing)
             m_probing = backendsOn([](const std::function<void()> &step) { step(); });
         return m_probing->find(replica.type)->checkHealth(replica);
     });
-    const auto namesOf = [](const ReplicaMonitor::Listed &list) { return joinTexts(list.names.mid(0, mostNamed), u"; "_s); };
-    m_warnings.set({.kind = u"datasource-replica-down"_s,
-                    .text = userText("cluster.replicaDown", u"These replicas of data sources fail: %1."_s, namesOf(found.failing)),
-                    .advice = userText("cluster.replicaDownAdvice",
-                                       u"Test the data source to see the error. Server 1 is its URL, and its replicas follow."_s)},
-                   !found.failing.keys.isEmpty());
-    m_warnings.set({.kind = u"datasource-replica-fails-rules"_s,
-                    .text = userText("cluster.replicaFailsRules",
-                                     u"These replicas have given a rule no result for five minutes, so it leaves them out: %1."_s,
-                                     namesOf(found.failingRules)),
-                    .advice = userText("cluster.replicaFailsRulesAdvice", u"The notice of each such rule has the error."_s)},
-                   !found.failingRules.keys.isEmpty());
-    m_warnings.set(
-        {.kind = u"datasource-replicas-differ"_s,
-         .text = userText("cluster.replicasDiffer", u"These replicas lack series or alerts that another one has: %1."_s,
-                          namesOf(found.differing)),
-         .advice = userText("cluster.replicasDifferAdvice",
-                            u"Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels."_s)},
-        !found.differing.keys.isEmpty());
+    const auto warnOf = [this](const QString &kind, const ReplicaMonitor::Listed &list, const UserText &advice, const auto &textOf) {
+        std::vector<Finding> warnings;
+        for (qsizetype i = 0; i < list.keys.size(); ++i)
+            warnings.push_back({.kind = kind, .key = list.keys[i], .text = textOf(list.names[i]), .advice = advice});
+        setFindingsOfKind(m_warnings, kind, std::move(warnings));
+    };
+    warnOf(replicaDownWarningKind, found.failing,
+           userText("cluster.replicaDownAdvice", u"Test the data source to see the error. Server 1 is its URL, and its replicas follow."_s),
+           [](const UserText &name) { return userText("cluster.oneReplicaDown", u"The replica %1 fails."_s, name); });
+    warnOf(replicaFailsRulesWarningKind, found.failingRules,
+           userText("cluster.replicaFailsRulesAdvice", u"The notice of each such rule has the error."_s), [](const UserText &name) {
+               return userText("cluster.oneReplicaFailsRules",
+                               u"The replica %1 has given a rule no result for five minutes, so the rule leaves it out."_s, name);
+           });
+    warnOf(replicaDiffersWarningKind, found.differing,
+           userText("cluster.replicasDifferAdvice",
+                    u"Check its targets and its storage. If a label tells the servers apart, list it in replicaLabels."_s),
+           [](const UserText &name) {
+               return userText("cluster.oneReplicaDiffers", u"The replica %1 lacks series or alerts that another one has."_s, name);
+           });
 }
 
 void QueriesNode::tick()

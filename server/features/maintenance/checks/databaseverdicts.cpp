@@ -72,8 +72,7 @@ UserText describeUnreachedHosts(const NetworkReport &network, const QString &nod
 /// Whether each node could find each of the @p standbys after its promotion.
 CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 {
-    const UserText connected = standbys == 1 ? userText("checks.oneStandby", u"One standby is connected."_s)
-                                             : userText("checks.severalStandbys", u"%1 standbys are connected."_s, standbys);
+    const UserText connected = describeStandbys(standbys);
     CheckVerdict verdict = facts.nodes.empty() ? notProbedYet() : CheckVerdict{CheckState::Good, connected};
     for (const CheckedNode &node : facts.nodes) {
         const NetworkReport network = node.network.value_or(NetworkReport());
@@ -111,6 +110,12 @@ CheckVerdict judgeDatabaseHosts(const SurvivalFacts &facts, qint64 standbys)
 
 } // namespace
 
+UserText describeStandbys(qint64 connected)
+{
+    return connected == 1 ? userText("checks.oneStandby", u"One standby is connected."_s)
+                          : userText("checks.severalStandbys", u"%1 standbys are connected."_s, connected);
+}
+
 UserText describeHost(const DatabaseHost &host)
 {
     if (host.role == DatabaseHost::Role::Primary && host.isUnidentified)
@@ -146,7 +151,15 @@ CheckVerdict judgeStandbys(const SurvivalFacts &facts)
     const auto standbys = facts.replication.value_or(Replication()).standbys;
     if (!standbys)
         return unknownReplication(facts.replication);
-    return *standbys == 0 ? noStandby(CheckState::Bad) : judgeDatabaseHosts(facts, *standbys);
+    CheckVerdict verdict = *standbys == 0 ? noStandby(CheckState::Bad) : judgeDatabaseHosts(facts, *standbys);
+    for (const CheckedNode &node : facts.nodes) {
+        const NetworkReport network = node.network.value_or(NetworkReport());
+        for (const DatabaseHost &host : network.hosts) {
+            if (!whyHostIsNoStandby(host, node.name).isEmpty() && !verdict.subjects.contains(host.address))
+                verdict.subjects.append(host.address);
+        }
+    }
+    return verdict;
 }
 
 std::optional<PatroniReport> patroniReportOf(const SurvivalFacts &facts)
@@ -311,7 +324,8 @@ CheckVerdict judgeBackup(const SurvivalFacts &facts)
     if (!last)
         return {CheckState::Unknown, userText("checks.noBackup", u"No backup by the backup command or the console is recorded."_s), advice};
     const Millis age = ageOf(*last);
-    const UserText evidence = userText("checks.ageOfBackup", u"The last backup is %1 h %2 min old."_s, age / 1h, age % 1h / 1min);
+    const UserText evidence = age < 2h ? userText("checks.minutesOfBackup", u"The last backup is %1 min old."_s, age / 1min)
+                                       : userText("checks.hoursOfBackup", u"The last backup is %1 hours old."_s, age / 1h);
     return age > oldestCurrentBackup ? CheckVerdict{CheckState::Bad, evidence, advice} : CheckVerdict{CheckState::Good, evidence};
 }
 

@@ -110,9 +110,10 @@ CheckVerdict judgeNotifications(const SurvivalFacts &facts)
 {
     constexpr qsizetype mostNamed = 10;
     qint64 total = 0;
-    QStringList organisations;
+    QStringList organisations, ids;
     for (const UndeliveredNotifications &each : facts.undelivered) {
         total += each.count;
+        ids.append(u"organisation %1"_s.arg(each.orgId));
         if (organisations.size() <= mostNamed)
             organisations.append(organisations.size() < mostNamed ? each.orgName : u"…"_s);
     }
@@ -125,7 +126,8 @@ CheckVerdict judgeNotifications(const SurvivalFacts &facts)
                    : userText("checks.severalUndelivered", u"%1 notifications of %2 have failed or are overdue."_s, total, owners),
         userText(
             "checks.repairReceiverAdvice",
-            u"Find the error in that organisation's notifications, and repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones."_s)};
+            u"Find the error in that organisation's notifications, and repair the contact point. Overdue notifications are then sent automatically; retry or dismiss the failed ones."_s),
+        false, ids};
 }
 
 } // namespace mdash

@@ -85,7 +85,8 @@ std::vector<JudgedCheck> judgedChecksOf(const SurvivalFacts &facts)
         checks.push_back({{kind.id, kind.title, verdict.state, verdict.evidence, verdict.advice, handling},
                           kind.group,
                           kind.warnings,
-                          verdict.isGoodAsFarAsSeen});
+                          verdict.isGoodAsFarAsSeen,
+                          verdict.subjects});
     }
     return checks;
 }

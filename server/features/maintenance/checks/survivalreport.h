@@ -15,6 +15,7 @@ struct JudgedCheck
     QString group;
     QStringList warnings; // the kinds that state the same fact
     bool isGoodAsFarAsSeen = false; // see CheckVerdict
+    QStringList subjects{}; // likewise
 };
 /// The checks that apply to this cluster.
 [[nodiscard]] std::vector<JudgedCheck> judgedChecksOf(const SurvivalFacts &facts);

@@ -9,6 +9,7 @@ struct CheckVerdict
     CheckState state = CheckState::Unknown;
     UserText evidence, advice{};
     bool isGoodAsFarAsSeen = false; // unknown only because the rest lies outside the nodes' view
+    QStringList subjects{}; // what has failed, if a second failure must be notified beside the first
 };
 
 // nodeverdicts.cpp
@@ -29,6 +30,7 @@ struct CheckVerdict
 
 // databaseverdicts.cpp
 /// Its role and lag, as a sentence.
+[[nodiscard]] UserText describeStandbys(qint64 connected);
 [[nodiscard]] UserText describeHost(const DatabaseHost &host);
 /// Bad if one of @p hosts accepts writes beside the primary.
 [[nodiscard]] CheckVerdict twoWritableServers(const std::vector<DatabaseHost> &hosts);

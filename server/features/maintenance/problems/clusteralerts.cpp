@@ -12,11 +12,25 @@ namespace {
 constexpr Millis clusterAlertHold = 1min; // a node that has restarted needs a moment to raise its warnings again
 constexpr Millis longestRoundGap = 45s;
 
-Labels clusterAlertLabelsOf(const JudgedProblem &problem)
+Labels clusterAlertLabelsOf(const JudgedProblem &problem, const QString &subject)
 {
-    return {{"alertname", std::string(clusterAlertName)},
-            {"problem", problem.id.toStdString()},
-            {"severity", problem.isCritical ? "critical" : "warning"}};
+    Labels labels{{"alertname", std::string(clusterAlertName)},
+                  {"problem", problem.id.toStdString()},
+                  {"severity", problem.isCritical ? "critical" : "warning"}};
+    if (!subject.isEmpty())
+        labels["subject"] = subject.toStdString();
+    return labels;
+}
+
+/// Null if it is gone. A firing alert goes on unless its problem names other subjects, because a node that has just started knows none.
+const JudgedProblem *problemOfClusterAlert(const AlertInstance &alert, const std::vector<JudgedProblem> &problems)
+{
+    const auto found = std::ranges::find(problems, QString::fromStdString(alert.labels.at("problem")), &JudgedProblem::id);
+    if (found == problems.end())
+        return nullptr;
+    const QString subject = alert.labels.contains("subject") ? QString::fromStdString(alert.labels.at("subject")) : QString();
+    const bool isNamed = found->subjects.isEmpty() ? subject.isEmpty() : found->subjects.contains(subject);
+    return isNamed || (alert.isFiring() && (subject.isEmpty() || found->subjects.isEmpty())) ? &*found : nullptr;
 }
 
 /// @p problem is null if it is gone.
@@ -54,16 +68,16 @@ AlertStateUpdate advanceClusterAlerts(AlertInstances alerts, const std::vector<J
 {
     AlertStateUpdate update;
     update.instances = std::move(alerts);
-    std::map<std::string, const JudgedProblem *> byHash;
     for (const JudgedProblem &problem : problems) {
-        const Labels labels = clusterAlertLabelsOf(problem);
-        const std::string hash = labelsHashOf(labels);
-        byHash[hash] = &problem;
-        if (problem.notifies)
-            update.instances.try_emplace(hash, AlertInstance{.ruleUid = clusterRuleUid, .labelsHash = hash, .labels = labels});
+        for (const QString &subject : problem.subjects.isEmpty() ? QStringList(1) : problem.subjects) {
+            const Labels labels = clusterAlertLabelsOf(problem, subject);
+            const std::string hash = labelsHashOf(labels);
+            if (problem.notifies)
+                update.instances.try_emplace(hash, AlertInstance{.ruleUid = clusterRuleUid, .labelsHash = hash, .labels = labels});
+        }
     }
     for (auto &[hash, alert] : update.instances) {
-        const JudgedProblem *problem = byHash[hash];
+        const JudgedProblem *problem = problemOfClusterAlert(alert, problems);
         if (!uninterrupted && (alert.state == AlertState::Pending || alert.state == AlertState::Recovering)) {
             alert.since = now;
             update.changed.insert(hash);

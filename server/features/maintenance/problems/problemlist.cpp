@@ -15,7 +15,7 @@ struct Danger
 {
     Millis wait; // longer than it lasts in a restart or a switchover that goes well
     bool isCritical = false;
-    QString cause{}; // the kind that explains it while both are present
+    QString cause{}; // the kind that explains it while both are present, unless their keys differ
 };
 
 const Danger *dangerOf(const QString &kind)
@@ -85,6 +85,7 @@ JudgedProblem problemOfCheck(const JudgedCheck &judged, std::vector<Finding> &wa
     problem.id = check.id;
     problem.check = check.title;
     problem.group = judged.group;
+    problem.subjects = judged.subjects;
     problem.handled = check.handled;
     if (check.handled)
         problem.level = ProblemLevel::Handled;
@@ -137,7 +138,7 @@ void decideWhichNotify(std::vector<JudgedProblem> &problems, const ProblemFacts 
     for (JudgedProblem &problem : problems) {
         problem.notifies &= dangerOf(problemKindOf(problem)) && (problem.id != nodesCheck || lacksRunningNodes(facts.cluster));
         if (problem.notifies)
-            causes.append(problemKindOf(problem));
+            causes.append(problem.id);
     }
     for (JudgedProblem &problem : problems) {
         const Danger *danger = dangerOf(problemKindOf(problem));
@@ -146,7 +147,10 @@ void decideWhichNotify(std::vector<JudgedProblem> &problems, const ProblemFacts 
         if (problemKindOf(problem) != nodeFailedKind)
             problem.wait = danger->wait;
         problem.isCritical = danger->isCritical;
-        problem.isExplained = problem.isRestated || causes.contains(danger->cause);
+        problem.isExplained = problem.isRestated || std::ranges::any_of(causes, [&](const QString &id) {
+                                  const QString key = id.section(u':', 1), own = problem.id.section(u':', 1);
+                                  return id.section(u':', 0, 0) == danger->cause && (key == own || key.isEmpty() || own.isEmpty());
+                              });
     }
 }
 
@@ -178,6 +182,10 @@ std::vector<JudgedProblem> problemsOf(const ProblemFacts &facts)
         problem.isRestated = hasLostNodes && problem.id == nodesCheck && problem.level == ProblemLevel::Warning;
     }
     std::ranges::transform(warnings, std::back_inserter(problems), problemOfWarning);
+    for (JudgedProblem &problem : problems) {
+        if (problem.nodes.size() > 1 && problem.nodes.size() == std::ssize(facts.nodes)) // it is not about them: they all report it
+            problem.nodes.clear();
+    }
     if (!facts.whyNobodyIsTold.isEmpty())
         problems.push_back({{u"nobody-told"_s, ProblemLevel::Advice, facts.whyNobodyIsTold,
                              userText("problems.chooseContactPoint", u"Choose a contact point for them."_s)}});

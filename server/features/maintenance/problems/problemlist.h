@@ -12,6 +12,7 @@ struct JudgedProblem : ClusterProblem
     bool isExplained = false; // by another problem or a rolling restart, so it starts no alert of its own
     bool isRestated = false; // other problems say the same, so it is not listed
     bool mayPersist = false; // its check cannot be judged now, so an alert that it has must go on
+    QStringList subjects{}; // each has an alert of its own; without any, the problem has one
 };
 
 /// Each check and each warning once, the worst first. Pure.
