@@ -16778,20 +16778,20 @@
         <translation>%1 weitere</translation>
     </message>
     <message>
-        <source>With problems: %1.</source>
-        <translation>Mit Problemen: %1.</translation>
-    </message>
-    <message>
-        <source>Known to work: %1.</source>
-        <translation>Funktionieren sicher: %1.</translation>
-    </message>
-    <message>
         <source>Show fewer</source>
         <translation>Weniger anzeigen</translation>
     </message>
     <message>
         <source>The nodes reach it.</source>
         <translation>Die Knoten erreichen ihn.</translation>
+    </message>
+    <message>
+        <source>%1 with problems</source>
+        <translation>%1 mit Problemen</translation>
+    </message>
+    <message>
+        <source>%1 known to work</source>
+        <translation>%1 nachweislich in Ordnung</translation>
     </message>
 </context>
 <context>
@@ -17655,6 +17655,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Replica</source>
         <translation>Replikat</translation>
     </message>
+    <message>
+        <source>Partly working</source>
+        <translation>Funktioniert teilweise</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -17677,10 +17681,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Delivery status unknown.</source>
         <translation>Zustellstatus unbekannt.</translation>
-    </message>
-    <message>
-        <source>No pending or failed notifications.</source>
-        <translation>Keine ausstehenden oder fehlgeschlagenen Benachrichtigungen.</translation>
     </message>
     <message>
         <source>All notifications delivered.</source>
@@ -17721,6 +17721,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>By cause</source>
         <translation>Nach Ursache</translation>
+    </message>
+    <message>
+        <source>Nothing is pending, and no failure needs attention.</source>
+        <translation>Nichts steht aus, und kein Fehlschlag erfordert Aufmerksamkeit.</translation>
     </message>
 </context>
 <context>
@@ -29406,11 +29410,6 @@ Browser: %3</translation>
         <translation>Dies ist ein einzelner Knoten mit SQLite. Failover braucht eine gemeinsame Datenbank.</translation>
     </message>
     <message>
-        <source>Connected standbys: %1.</source>
-        <comment>checks.standbys</comment>
-        <translation>Verbundene Standby-Server: %1.</translation>
-    </message>
-    <message>
         <source>Commits wait for a standby.</source>
         <comment>checks.synchronous</comment>
         <translation>Commits warten auf einen Standby-Server.</translation>
@@ -32021,11 +32020,6 @@ Browser: %3</translation>
         <translation>erwartet werden ein Schlüssel, ein Doppelpunkt und ein Leerzeichen</translation>
     </message>
     <message>
-        <source>These replicas of data sources fail: %1.</source>
-        <comment>cluster.replicaDown</comment>
-        <translation>Diese Replikate von Datenquellen fallen aus: %1.</translation>
-    </message>
-    <message>
         <source>Test the data source to see the error. Server 1 is its URL, and its replicas follow.</source>
         <comment>cluster.replicaDownAdvice</comment>
         <translation>Testen Sie die Datenquelle, um den Fehler zu sehen. Server 1 ist ihre URL, danach folgen ihre Replikate.</translation>
@@ -32966,34 +32960,14 @@ Browser: %3</translation>
         <translation>Kein Knoten hat es zuletzt erreicht.</translation>
     </message>
     <message>
-        <source>These Alertmanagers do not accept alerts: %1.</source>
-        <comment>cluster.forwardingFails</comment>
-        <translation>Diese Alertmanager nehmen keine Alarme an: %1.</translation>
-    </message>
-    <message>
         <source>Search this node&apos;s log for &quot;failed to forward&quot; to see the reason.</source>
         <comment>cluster.forwardingFailsAdvice</comment>
         <translation>Suchen Sie im Protokoll dieses Knotens nach „failed to forward“, um den Grund zu sehen.</translation>
     </message>
     <message>
-        <source>These replicas have given a rule no result for five minutes, so it leaves them out: %1.</source>
-        <comment>cluster.replicaFailsRules</comment>
-        <translation>Diese Replikate liefern einer Regel seit fünf Minuten kein Ergebnis, deshalb lässt sie sie aus: %1.</translation>
-    </message>
-    <message>
         <source>The notice of each such rule has the error.</source>
         <comment>cluster.replicaFailsRulesAdvice</comment>
         <translation>Der Hinweis jeder solchen Regel nennt den Fehler.</translation>
-    </message>
-    <message>
-        <source>These replicas lack series or alerts that another one has: %1.</source>
-        <comment>cluster.replicasDiffer</comment>
-        <translation>Diesen Replikaten fehlen Zeitreihen oder Alarme, die ein anderes hat: %1.</translation>
-    </message>
-    <message>
-        <source>Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels.</source>
-        <comment>cluster.replicasDifferAdvice</comment>
-        <translation>Prüfen Sie ihre Ziele und ihren Speicher. Wenn ein Label die Server unterscheidet, tragen Sie es in replicaLabels ein.</translation>
     </message>
     <message>
         <source>Alerts that are kept, because a replica has no result: %1</source>
@@ -33331,11 +33305,6 @@ Browser: %3</translation>
         <translation>Kontaktpunkte, die bereits nicht zugestellte Benachrichtigungen haben: %1.</translation>
     </message>
     <message>
-        <source>Not confirmed lately with the current settings.</source>
-        <comment>chain.unconfirmed</comment>
-        <translation>Mit den aktuellen Einstellungen in letzter Zeit nicht bestätigt.</translation>
-    </message>
-    <message>
         <source>{actor} chose who is notified of the cluster&apos;s problems</source>
         <comment>auditAction.choseClusterContactPoint</comment>
         <translation>{actor} hat festgelegt, wer über Probleme des Clusters benachrichtigt wird</translation>
@@ -33511,11 +33480,6 @@ Browser: %3</translation>
         <translation>{actor} hat {object} in einen anderen Ordner verschoben</translation>
     </message>
     <message>
-        <source>The last backup is %1 h %2 min old.</source>
-        <comment>checks.ageOfBackup</comment>
-        <translation>Die letzte Sicherung ist %1 h %2 min alt.</translation>
-    </message>
-    <message>
         <source>%1 stopped unexpectedly within the last hour.</source>
         <comment>problems.nodeFailed</comment>
         <translation>%1 wurde in der letzten Stunde unerwartet beendet.</translation>
@@ -33634,6 +33598,56 @@ Browser: %3</translation>
         <source>%1 (server %2 of &quot;%3&quot;)</source>
         <comment>queries.serverOfSource</comment>
         <translation>%1 (Server %2 von „%3“)</translation>
+    </message>
+    <message>
+        <source>Not confirmed lately.</source>
+        <comment>chain.unconfirmed</comment>
+        <translation>Zuletzt nicht bestätigt.</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 hours old.</source>
+        <comment>checks.hoursOfBackup</comment>
+        <translation>Die letzte Sicherung ist %1 Stunden alt.</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 min old.</source>
+        <comment>checks.minutesOfBackup</comment>
+        <translation>Die letzte Sicherung ist %1 min alt.</translation>
+    </message>
+    <message>
+        <source>The Alertmanager %1 does not accept alerts.</source>
+        <comment>cluster.alertmanagerRefuses</comment>
+        <translation>Der Alertmanager %1 nimmt keine Alarme an.</translation>
+    </message>
+    <message>
+        <source>The replica %1 lacks series or alerts that another one has.</source>
+        <comment>cluster.oneReplicaDiffers</comment>
+        <translation>Dem Replikat %1 fehlen Serien oder Alarme, die ein anderes hat.</translation>
+    </message>
+    <message>
+        <source>The replica %1 fails.</source>
+        <comment>cluster.oneReplicaDown</comment>
+        <translation>Das Replikat %1 ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>The replica %1 has given a rule no result for five minutes, so the rule leaves it out.</source>
+        <comment>cluster.oneReplicaFailsRules</comment>
+        <translation>Das Replikat %1 liefert einer Regel seit fünf Minuten kein Ergebnis, daher lässt die Regel es aus.</translation>
+    </message>
+    <message>
+        <source>Others may have the same problem.</source>
+        <comment>cluster.othersToo</comment>
+        <translation>Weitere können dasselbe Problem haben.</translation>
+    </message>
+    <message>
+        <source>Check its targets and its storage. If a label tells the servers apart, list it in replicaLabels.</source>
+        <comment>cluster.replicasDifferAdvice</comment>
+        <translation>Prüfen Sie seine Ziele und seinen Speicher. Wenn ein Label die Server unterscheidet, tragen Sie es in replicaLabels ein.</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change the templates that it calls, or replace a built-in one</source>
+        <comment>routing.templateGuardedByCluster</comment>
+        <translation>Der Kontaktpunkt „%1“ erhält die eigenen Alarme des Clusters, daher kann nur ein Serveradministrator die von ihm aufgerufenen Vorlagen ändern oder eine eingebaute ersetzen</translation>
     </message>
 </context>
 <context>
@@ -37076,6 +37090,10 @@ Browser: %3</translation>
     <message>
         <source>%1 and its %2 replicas</source>
         <translation>%1 und seine %2 Replikate</translation>
+    </message>
+    <message>
+        <source>Partly working</source>
+        <translation>Funktioniert teilweise</translation>
     </message>
 </context>
 <context>

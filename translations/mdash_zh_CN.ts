@@ -16710,20 +16710,20 @@
         <translation>另外 %1 个</translation>
     </message>
     <message>
-        <source>With problems: %1.</source>
-        <translation>有问题：%1。</translation>
-    </message>
-    <message>
-        <source>Known to work: %1.</source>
-        <translation>确认正常：%1。</translation>
-    </message>
-    <message>
         <source>Show fewer</source>
         <translation>收起</translation>
     </message>
     <message>
         <source>The nodes reach it.</source>
         <translation>节点可以访问它。</translation>
+    </message>
+    <message>
+        <source>%1 with problems</source>
+        <translation>%1 个有问题</translation>
+    </message>
+    <message>
+        <source>%1 known to work</source>
+        <translation>%1 个已确认可用</translation>
     </message>
 </context>
 <context>
@@ -17587,6 +17587,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
         <source>Replica</source>
         <translation>副本</translation>
     </message>
+    <message>
+        <source>Partly working</source>
+        <translation>部分可用</translation>
+    </message>
 </context>
 <context>
     <name>Delivery</name>
@@ -17609,10 +17613,6 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>Delivery status unknown.</source>
         <translation>投递状态未知。</translation>
-    </message>
-    <message>
-        <source>No pending or failed notifications.</source>
-        <translation>没有待发送或失败的通知。</translation>
     </message>
     <message>
         <source>All notifications delivered.</source>
@@ -17653,6 +17653,10 @@ mdash:// 链接可打开已保存的配置，但不会打开生产环境的集�
     <message>
         <source>By cause</source>
         <translation>按原因</translation>
+    </message>
+    <message>
+        <source>Nothing is pending, and no failure needs attention.</source>
+        <translation>没有待发送的通知，也没有需要处理的失败。</translation>
     </message>
 </context>
 <context>
@@ -29338,11 +29342,6 @@ IP 地址：%2
         <translation>这是使用 SQLite 的单个节点。如需故障转移，请迁移到共享数据库。</translation>
     </message>
     <message>
-        <source>Connected standbys: %1.</source>
-        <comment>checks.standbys</comment>
-        <translation>已连接的备用服务器：%1。</translation>
-    </message>
-    <message>
         <source>Commits wait for a standby.</source>
         <comment>checks.synchronous</comment>
         <translation>提交会等待备用服务器。</translation>
@@ -31953,11 +31952,6 @@ IP 地址：%2
         <translation>应为键、冒号和空格</translation>
     </message>
     <message>
-        <source>These replicas of data sources fail: %1.</source>
-        <comment>cluster.replicaDown</comment>
-        <translation>以下数据源副本出现故障：%1。</translation>
-    </message>
-    <message>
         <source>Test the data source to see the error. Server 1 is its URL, and its replicas follow.</source>
         <comment>cluster.replicaDownAdvice</comment>
         <translation>测试该数据源以查看错误。服务器 1 是其 URL，其后是各副本。</translation>
@@ -32898,34 +32892,14 @@ IP 地址：%2
         <translation>最近没有节点连接到它。</translation>
     </message>
     <message>
-        <source>These Alertmanagers do not accept alerts: %1.</source>
-        <comment>cluster.forwardingFails</comment>
-        <translation>这些 Alertmanager 不接受告警：%1。</translation>
-    </message>
-    <message>
         <source>Search this node&apos;s log for &quot;failed to forward&quot; to see the reason.</source>
         <comment>cluster.forwardingFailsAdvice</comment>
         <translation>在此节点的日志中搜索“failed to forward”以查看原因。</translation>
     </message>
     <message>
-        <source>These replicas have given a rule no result for five minutes, so it leaves them out: %1.</source>
-        <comment>cluster.replicaFailsRules</comment>
-        <translation>这些副本已有五分钟未向某条规则返回结果，因此该规则不再考虑它们：%1。</translation>
-    </message>
-    <message>
         <source>The notice of each such rule has the error.</source>
         <comment>cluster.replicaFailsRulesAdvice</comment>
         <translation>每条此类规则的提示中都包含该错误。</translation>
-    </message>
-    <message>
-        <source>These replicas lack series or alerts that another one has: %1.</source>
-        <comment>cluster.replicasDiffer</comment>
-        <translation>这些副本缺少另一个副本所具有的序列或告警：%1。</translation>
-    </message>
-    <message>
-        <source>Check their targets and their storage. If a label tells the servers apart, list it in replicaLabels.</source>
-        <comment>cluster.replicasDifferAdvice</comment>
-        <translation>请检查它们的抓取目标和存储。如果某个标签用于区分服务器，请将其列入 replicaLabels。</translation>
     </message>
     <message>
         <source>Alerts that are kept, because a replica has no result: %1</source>
@@ -33263,11 +33237,6 @@ IP 地址：%2
         <translation>已有未送达通知的联络点：%1。</translation>
     </message>
     <message>
-        <source>Not confirmed lately with the current settings.</source>
-        <comment>chain.unconfirmed</comment>
-        <translation>近期未在当前设置下得到确认。</translation>
-    </message>
-    <message>
         <source>{actor} chose who is notified of the cluster&apos;s problems</source>
         <comment>auditAction.choseClusterContactPoint</comment>
         <translation>{actor} 选择了集群问题的通知对象</translation>
@@ -33443,11 +33412,6 @@ IP 地址：%2
         <translation>{actor} 将 {object} 移动到了另一个文件夹</translation>
     </message>
     <message>
-        <source>The last backup is %1 h %2 min old.</source>
-        <comment>checks.ageOfBackup</comment>
-        <translation>上次备份距今 %1 小时 %2 分钟。</translation>
-    </message>
-    <message>
         <source>%1 stopped unexpectedly within the last hour.</source>
         <comment>problems.nodeFailed</comment>
         <translation>%1 在过去一小时内意外停止过。</translation>
@@ -33566,6 +33530,56 @@ IP 地址：%2
         <source>%1 (server %2 of &quot;%3&quot;)</source>
         <comment>queries.serverOfSource</comment>
         <translation>%1（“%3”的服务器 %2）</translation>
+    </message>
+    <message>
+        <source>Not confirmed lately.</source>
+        <comment>chain.unconfirmed</comment>
+        <translation>近期未确认。</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 hours old.</source>
+        <comment>checks.hoursOfBackup</comment>
+        <translation>上次备份是在 %1 小时前。</translation>
+    </message>
+    <message>
+        <source>The last backup is %1 min old.</source>
+        <comment>checks.minutesOfBackup</comment>
+        <translation>上次备份是在 %1 分钟前。</translation>
+    </message>
+    <message>
+        <source>The Alertmanager %1 does not accept alerts.</source>
+        <comment>cluster.alertmanagerRefuses</comment>
+        <translation>Alertmanager %1 不接受告警。</translation>
+    </message>
+    <message>
+        <source>The replica %1 lacks series or alerts that another one has.</source>
+        <comment>cluster.oneReplicaDiffers</comment>
+        <translation>副本 %1 缺少其他副本具有的序列或告警。</translation>
+    </message>
+    <message>
+        <source>The replica %1 fails.</source>
+        <comment>cluster.oneReplicaDown</comment>
+        <translation>副本 %1 出现故障。</translation>
+    </message>
+    <message>
+        <source>The replica %1 has given a rule no result for five minutes, so the rule leaves it out.</source>
+        <comment>cluster.oneReplicaFailsRules</comment>
+        <translation>副本 %1 已有五分钟未向某条规则返回结果，因此该规则不再使用它。</translation>
+    </message>
+    <message>
+        <source>Others may have the same problem.</source>
+        <comment>cluster.othersToo</comment>
+        <translation>其他对象可能也有同样的问题。</translation>
+    </message>
+    <message>
+        <source>Check its targets and its storage. If a label tells the servers apart, list it in replicaLabels.</source>
+        <comment>cluster.replicasDifferAdvice</comment>
+        <translation>请检查其抓取目标和存储。如果某个标签用于区分服务器，请将其列入 replicaLabels。</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; gets the cluster&apos;s own alerts, so only a server administrator can change the templates that it calls, or replace a built-in one</source>
+        <comment>routing.templateGuardedByCluster</comment>
+        <translation>联络点“%1”接收集群自身的告警，因此只有服务器管理员才能更改它调用的模板或替换内置模板</translation>
     </message>
 </context>
 <context>
@@ -37008,6 +37022,10 @@ IP 地址：%2
     <message>
         <source>%1 and its %2 replicas</source>
         <translation>%1 及其 %2 个副本</translation>
+    </message>
+    <message>
+        <source>Partly working</source>
+        <translation>部分可用</translation>
     </message>
 </context>
 <context>

@@ -120,7 +120,14 @@ void ProblemsCard::createDetail()
 
 void ProblemsCard::showList(const Result<ProblemList> &list)
 {
+    const bool lacksDatabase = !m_statusFeed.databaseFault().isEmpty();
     showOutcome(*this, list);
+    if (!list && lacksDatabase) { // the last list may be from long before, and contradict what the nodes say now
+        m_list.problems.clear();
+        showRows();
+        setFreshness(*this, Freshness::NoDatabase);
+        m_view->show();
+    }
     if (!list)
         return;
     if (list->expectedNodes != m_list.expectedNodes)

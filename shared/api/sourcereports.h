@@ -10,6 +10,7 @@ struct SourceHealthAtNode
     UserText message;
     std::optional<double> ms{}; // connection time, if only a connection is tested
     qint64 queries = 0, errors = 0, p95Ms = 0; // queries from this node to the data source in the last 15 minutes
+    bool isPartial = false; // with ERROR: some of its replicas work
 };
 
 /// Response of GET /api/datasources/uid/:uid/health/nodes.
@@ -36,7 +37,7 @@ inline constexpr auto members<SourceHealthAtNode> =
     MemberList{member("name", &SourceHealthAtNode::name),       member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
                member("message", &SourceHealthAtNode::message), member("ms", &SourceHealthAtNode::ms),
                sparse("queries", &SourceHealthAtNode::queries), sparse("errors", &SourceHealthAtNode::errors),
-               sparse("p95Ms", &SourceHealthAtNode::p95Ms)};
+               sparse("p95Ms", &SourceHealthAtNode::p95Ms),     sparse("isPartial", &SourceHealthAtNode::isPartial)};
 template<>
 inline constexpr auto members<SourceHealthReport> = MemberList{member("nodes", &SourceHealthReport::nodes)};
 template<>

@@ -608,7 +608,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"0 notifications pending, 1 failed."_s);
         action(page, u"Dismiss all failed…"_s).trigger();
         press(page, u"Dismiss all"_s);
-        WAIT_TO_SEE(page, u"No pending or failed notifications."_s);
+        WAIT_TO_SEE(page, u"Nothing is pending, and no failure needs attention."_s);
         press(page, u"ops"_s); // removes the filter by contact point
     }
 

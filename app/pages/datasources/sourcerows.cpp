@@ -52,7 +52,9 @@ Cell sourceHealthCell(const SourceHealthEntry &health)
             (node.status == "ERROR"_L1 ? failing : silent).append(node.name);
     }
     Cell cell = connectedCell(health);
-    if (!failing.isEmpty() && failing.size() == std::ssize(nodes))
+    if (!failing.isEmpty() && std::ranges::count(nodes, true, &SourceHealthAtNode::isPartial) == failing.size())
+        cell = {SourceTexts::tr("Partly working"), 2, State::Degraded};
+    else if (!failing.isEmpty() && failing.size() == std::ssize(nodes))
         cell = {SourceTexts::tr("Unreachable"), 3, State::Down};
     else if (!failing.isEmpty())
         cell = {SourceTexts::tr("Unreachable from %1").arg(failing.join(u", "_s)), 2, State::Degraded};
@@ -140,6 +142,7 @@ std::vector<Fact> sourceHealthFacts(const ListedSource &source, const SourceHeal
     std::vector<Fact> facts;
     for (const SourceHealthAtNode &node : (*health.report)->nodes) {
         Cell result = node.status == "OK"_L1      ? connectedCell(health)
+                      : node.isPartial            ? Cell{serverText(node.message), {}, State::Degraded}
                       : node.status == "ERROR"_L1 ? Cell{SourceTexts::tr("Failed: %1").arg(serverText(node.message)), {}, State::Down}
                                                   : Cell{SourceTexts::tr("The node did not respond."), {}, State::Unknown};
         if (node.queries > 0)

@@ -66,6 +66,8 @@ Cell outsideCell(const SourceHealthAtNode &health)
     const QString message = serverText(health.message);
     if (health.status == "SILENT"_L1)
         return silentCell();
+    if (health.isPartial)
+        return {ConnectivityTab::tr("Partly working"), {}, State::Degraded, message};
     if (health.status != "OK"_L1)
         return {message, {}, State::Down, message};
     return {

@@ -124,6 +124,8 @@ void NodesPage::createRestartActions(FilterBar &bar)
 void NodesPage::createTabs()
 {
     m_tabs->setDocumentMode(true);
+    m_tabs->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // a long tab must not push nodes out of their table
+    m_tabs->setMinimumHeight(14 * fontMetrics().height());
     m_tabs->setAccessibleName(tr("Selected node details"));
     for (QToolButton *arrow : m_tabs->tabBar()->findChildren<QToolButton *>())
         arrow->setAccessibleName(arrow->objectName() == "ScrollLeftButton"_L1 ? tr("Earlier tabs") : tr("Later tabs"));

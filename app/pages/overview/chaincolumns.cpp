@@ -44,7 +44,7 @@ ChainBox groupBoxOf(const std::vector<const BoxFamily *> &members)
             group.state.state = state;
     }
     group.state.text =
-        troubled > 0 ? ChainColumnTexts::tr("With problems: %1.").arg(troubled) : ChainColumnTexts::tr("Known to work: %1.").arg(up);
+        troubled > 0 ? ChainColumnTexts::tr("%1 with problems").arg(troubled) : ChainColumnTexts::tr("%1 known to work").arg(up);
     if (troubled == 0 && up < std::ssize(members))
         group.state.state = State::Unknown;
     return group;

@@ -137,8 +137,7 @@ QLayout *HaStatusPage::createFigures()
         button->setMinimumHeight(3 * fontMetrics().height());
         row->addWidget(button, 1);
         connect(button, &QPushButton::clicked, this, [this, figure] {
-            Q_EMIT pageRequested(u"alerting/ha"_s,
-                                 u"figure:%1:%2:%3:%4"_s.arg(figure.state).arg(m_status.from).arg(m_status.to).arg(figure.title));
+            Q_EMIT pageRequested(u"alerting/ha"_s, u"figure:%1:%2:%3"_s.arg(figure.state).arg(m_status.from).arg(figure.title));
         });
     }
     return row;

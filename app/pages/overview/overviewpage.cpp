@@ -152,6 +152,8 @@ void OverviewPage::follow()
 {
     m_summary->showDatabase(databaseCell(m_statusFeed));
     showHealth();
+    if (!m_statusFeed.databaseFault().isEmpty())
+        m_problems->showList(fail(ErrorCode::Unavailable, m_statusFeed.databaseFault()));
     if (m_statusFeed.cluster())
         showCluster(*m_statusFeed.cluster());
     if (m_statusFeed.error())

@@ -59,7 +59,7 @@ void showDeliverySummary(Banner &banner, const Result<DeliveryStatus> &status, c
     if (status->pending + status->failed == 0) {
         const bool hadFailures = status->states.contains(u"dead"_s) || status->states.contains(u"unknown"_s);
         return banner.showMessage(State::Ok,
-                                  hadFailures ? DeliveryTexts::tr("No pending or failed notifications.")
+                                  hadFailures ? DeliveryTexts::tr("Nothing is pending, and no failure needs attention.")
                                               : DeliveryTexts::tr("All notifications delivered."),
                                   more);
     }

@@ -156,9 +156,8 @@ void HaPage::showFiltered(const QString &filter)
 void HaPage::showObject(const QString &idempotencyKey)
 {
     m_tabs->setCurrentWidget(m_history);
-    if (const QStringList parts = idempotencyKey.split(u':'); parts.size() == 5 && parts.front() == "figure"_L1)
-        m_history->showFigure(u"%1&from=%2&to=%3"_s.arg(inAlertingPath(parts[1]), inAlertingPath(parts[2]), inAlertingPath(parts[3])),
-                              parts[4]);
+    if (const QStringList parts = idempotencyKey.split(u':'); parts.size() == 4 && parts.front() == "figure"_L1)
+        m_history->showFigure(u"%1&from=%2"_s.arg(inAlertingPath(parts[1]), inAlertingPath(parts[2])), parts[3]);
     else if (idempotencyKey == problemsObject || idempotencyKey.startsWith(problemsOfPrefix))
         m_history->showProblems(idempotencyKey.mid(problemsOfPrefix.size()));
     else

@@ -74,7 +74,7 @@ ChainPart hostPartOf(const ChainFacts &facts, const DatabaseHost &host, bool isO
     else if (host.role == DatabaseHost::Role::Standby && !host.isCurrentStandby())
         part.state = PartState::Degraded;
     if (const auto standbys = facts.replication.value_or(Replication()).standbys; isOnlyHost && standbys > 0)
-        part.status = part.status + u' ' + userText("checks.standbys", u"Connected standbys: %1."_s, *standbys);
+        part.status = part.status + u' ' + describeStandbys(*standbys);
     if (const CheckVerdict expiry = judgeExpiry(host.certificateExpiresAt, facts.cluster.now, {});
         host.certificateExpiresAt > 0 && expiry.state == CheckState::Bad) {
         part.state = std::max(part.state, PartState::Degraded);
@@ -135,7 +135,7 @@ ChainPart receiverPartOf(const ChainReceiver &receiver)
     } else if (receiver.integrations == 0) {
         part.status = userText("chain.noIntegration", u"Has no integration."_s);
     } else if (receiver.confirmed < receiver.integrations) {
-        part.status = userText("chain.unconfirmed", u"Not confirmed lately with the current settings."_s);
+        part.status = userText("chain.unconfirmed", u"Not confirmed lately."_s);
     } else {
         part.state = PartState::Up;
         part.status = userText("chain.confirmed", u"Accepted a notification in the past day."_s);

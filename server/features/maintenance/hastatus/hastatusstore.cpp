@@ -1,7 +1,6 @@
 #include "features/maintenance/hastatus/hastatusstore.h"
 
 #include "base/commontexts.h"
-#include "base/timestamp.h"
 #include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/delivery/deliverytotals.h"
@@ -11,6 +10,9 @@
 #include "platform/cluster/nodemembership.h"
 #include "platform/cluster/nodeturnover.h"
 #include "platform/cluster/outagehistory.h"
+
+#include <QDateTime>
+#include <QTimeZone>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -65,19 +67,24 @@ Result<QMap<QString, qint64>> countHaFigures(Database &database, OrgId orgId, Ha
     return sent;
 }
 
-/// Also those after the period, which can have left it incomplete.
+/// Also those after the period, which can have left it incomplete. A node that needed a moment longer than another to find the database
+/// again was not lost.
 Result<std::vector<ClusterEventRow>> readHaEvents(Database &database, qint64 from)
 {
     return database.select(
-        u"SELECT id, happened_at, kind, node, subject, detail FROM cluster_history WHERE happened_at >= ? AND kind IN ('node-lost',"
-        " 'node-restarted', 'database-failover', 'database-outage', 'cluster-down', 'restore-run') ORDER BY happened_at, id"_s,
+        u"SELECT id, happened_at, kind, node, subject, detail FROM cluster_history e WHERE happened_at >= ? AND kind IN ('node-lost',"
+        " 'node-restarted', 'database-failover', 'database-outage', 'cluster-down', 'restore-run') AND (kind <> 'node-lost'"
+        " OR NOT EXISTS (SELECT 1 FROM cluster_history r WHERE r.kind = 'node-returned' AND r.node = e.node"
+        " AND r.happened_at BETWEEN e.happened_at AND e.happened_at + 30000)"
+        " OR NOT EXISTS (SELECT 1 FROM cluster_history d WHERE d.kind IN ('database-failover', 'database-outage')"
+        " AND d.happened_at BETWEEN e.happened_at - 60000 AND e.happened_at + 60000)) ORDER BY happened_at, id"_s,
         {from},
         [](const Row &row) { return ClusterEventRow{row.integer(0), row.integer(1), row.text(2), row.text(3), row.text(4), row.text(5)}; });
 }
 
 QString haTimeText(qint64 time)
 {
-    return QString::fromStdString(formatTimestamp(std::chrono::floor<std::chrono::seconds>(fromEpochMillis(time))));
+    return QDateTime::fromMSecsSinceEpoch(time, QTimeZone::utc()).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
 }
 
 /// Only its own journal has what a node sent just before it failed in outage mode.

@@ -9,7 +9,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms, const SourceLoads::Load &load)
+std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms, const SourceLoads::Load &load,
+                             bool isPartial)
 {
     return jsonOf(SourceHealthAtNode{{},
                                      isHealthy ? u"OK"_s : u"ERROR"_s,
@@ -17,7 +18,8 @@ std::string healthResponseOf(bool isHealthy, const UserText &message, std::optio
                                      ms,
                                      load.queries,
                                      load.errors,
-                                     load.p95Ms});
+                                     load.p95Ms,
+                                     isPartial});
 }
 
 QFuture<ClusterRpc::Responses> responsesTo(ClusterRpc &rpc, ClusterRequest rpcRequest)

@@ -23,7 +23,7 @@ template<class NodeResponse>
 
 /// A node's response to a request to test another server. Includes @p ms if the test was timed.
 [[nodiscard]] std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms = {},
-                                           const SourceLoads::Load &load = {});
+                                           const SourceLoads::Load &load = {}, bool isPartial = false);
 
 /// Builds HTTP replies that wait for a cluster call without occupying a worker. One per worker.
 class ClusterRpcReplies
