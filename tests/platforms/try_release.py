@@ -43,7 +43,8 @@ class BareRoot:
 
 def check_dashboard(node):
     api = node.api()
-    assert api("POST", "/api/datasources", json={"uid": "numbers", "name": "Numbers", "type": "grafana-testdata-datasource"}).ok
+    source = {"uid": "numbers", "name": "Numbers", "type": "grafana-testdata-datasource", "access": "proxy"}
+    assert api("POST", "/api/datasources", json=source).ok
     assert api("POST", "/api/dashboards/db", json={"dashboard": SUM}).ok
     assert '"347"' in api("POST", "/api/dashboards/uid/sum/view", json={"from": "now-1h", "to": "now"}).text
     assert "<script" in api("GET", "/login").text

@@ -68,7 +68,8 @@ def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_se
         for name, status in (("team", 202), ("sre", 403)):
             hooks[name]["settings"]["url"] += "/olga"
             assert olga("POST", CONFIG, json=config).status_code == status
-        source = {"name": "own", "type": "alertmanager", "url": external.url, "jsonData": {"handleGrafanaManagedAlerts": True}}
+        source = {"name": "own", "type": "alertmanager", "access": "proxy", "url": external.url,
+                  "jsonData": {"handleGrafanaManagedAlerts": True}}
         assert olga("POST", "/api/datasources", json=source).ok
         assert olga("POST", "/api/v1/ngalert/admin_config", json={"alertmanagersChoice": "external"}).ok
 
@@ -127,11 +128,11 @@ def test_the_choice_follows_a_renamed_contact_point_and_keeps_it_from_being_dele
     assert api("PUT", POINT, json={"name": ""}).ok and api("DELETE", f"{points}/pager").ok
 
 
-def test_an_editor_changes_no_template_behind_the_contact_point(make_node):
+def test_an_admin_of_the_organisation_changes_no_template_behind_the_contact_point(make_node):
     node = make_node().start()
     api, point = node.api(), hook('http://127.0.0.1:9/{{ template "path" . }}', "pager")
-    user = api("POST", "/api/admin/users", json={"login": "eddi", "password": PASSWORD}).json()["id"]
-    assert api("PATCH", f"/api/org/users/{user}", json={"role": "Editor"}).ok
+    user = api("POST", "/api/admin/users", json={"login": "olga", "password": PASSWORD}).json()["id"]
+    assert api("PATCH", f"/api/org/users/{user}", json={"role": "Admin"}).ok
 
     def define(by, file, name, text):
         template = f'{{{{ define "{name}" }}}}{text}{{{{ end }}}}'
@@ -140,11 +141,11 @@ def test_an_editor_changes_no_template_behind_the_contact_point(make_node):
     assert define(api, "path", "path", '{{ template "team" . }}') == define(api, "team", "team", "sre") == 202
     assert api("POST", "/api/v1/provisioning/contact-points", json=point | {"name": "sre"}).ok
     assert api("PUT", POINT, json={"name": "sre"}).ok
-    eddi = node.api("eddi")
+    olga = node.api("olga")
     for file, name in (("path", "path"), ("team", "team"), ("z", "team"), ("z", "default.title")):
-        assert define(eddi, file, name, "mine") == 403, (file, name)
-    assert eddi("DELETE", "/api/v1/provisioning/templates/team").status_code == 403
-    assert define(eddi, "z", "own", "mine") == define(api, "team", "team", "ops") == 202
+        assert define(olga, file, name, "mine") == 403, (file, name)
+    assert olga("DELETE", "/api/v1/provisioning/templates/team").status_code == 403
+    assert define(olga, "z", "own", "mine") == define(api, "team", "team", "ops") == 202
 
 
 def test_a_file_chooses_the_contact_point_until_it_no_longer_names_one(make_node):
