@@ -11,7 +11,7 @@ import { LEVEL_STATES } from '../../ui/levels'
 import { useLive } from '../../ui/uselive'
 import { SegmentedControl } from './parts'
 
-const POLL_INTERVAL_MS = 30_000
+const POLL_INTERVAL_MS = 5000 // as the log below it, which it must not contradict
 
 /** By the value of the log's filter that lists them. */
 export const HA_FIGURES: Record<string, PlainId> & Record<Exclude<keyof HaStatus['total'], 'time'>, PlainId> = {
