@@ -33649,6 +33649,21 @@ Browser: %3</translation>
         <comment>routing.templateGuardedByCluster</comment>
         <translation>Der Kontaktpunkt „%1“ erhält die eigenen Alarme des Clusters, daher kann nur ein Serveradministrator die von ihm aufgerufenen Vorlagen ändern oder eine eingebaute ersetzen</translation>
     </message>
+    <message>
+        <source>%1 (one can count in several ways)</source>
+        <comment>haStatus.overlapping</comment>
+        <translation>%1 (eine kann mehrfach zählen)</translation>
+    </message>
+    <message>
+        <source>A database outage would reach no contact point that can send.</source>
+        <comment>problems.outageUnheard</comment>
+        <translation>Ein Datenbankausfall würde keinen Kontaktpunkt erreichen, der senden kann.</translation>
+    </message>
+    <message>
+        <source>Add a notification policy for the alert DatabaseUnavailable in the first organisation.</source>
+        <comment>problems.outageUnheardAdvice</comment>
+        <translation>Legen Sie in der ersten Organisation eine Richtlinie für den Alarm DatabaseUnavailable an.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -40703,6 +40718,10 @@ Browser: %3</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>A database outage has its own alert, DatabaseUnavailable, which follows the notification policies.</source>
+        <translation>Ein Datenbankausfall hat seinen eigenen Alarm, DatabaseUnavailable, der den Benachrichtigungsrichtlinien folgt.</translation>
     </message>
 </context>
 <context>

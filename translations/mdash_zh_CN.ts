@@ -33581,6 +33581,21 @@ IP 地址：%2
         <comment>routing.templateGuardedByCluster</comment>
         <translation>联络点“%1”接收集群自身的告警，因此只有服务器管理员才能更改它调用的模板或替换内置模板</translation>
     </message>
+    <message>
+        <source>%1 (one can count in several ways)</source>
+        <comment>haStatus.overlapping</comment>
+        <translation>%1（一条通知可计入多项）</translation>
+    </message>
+    <message>
+        <source>A database outage would reach no contact point that can send.</source>
+        <comment>problems.outageUnheard</comment>
+        <translation>数据库中断的通知不会到达任何能够发送的联络点。</translation>
+    </message>
+    <message>
+        <source>Add a notification policy for the alert DatabaseUnavailable in the first organisation.</source>
+        <comment>problems.outageUnheardAdvice</comment>
+        <translation>请在第一个组织中为告警 DatabaseUnavailable 添加通知策略。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>
@@ -40635,6 +40650,10 @@ IP 地址：%2
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>A database outage has its own alert, DatabaseUnavailable, which follows the notification policies.</source>
+        <translation>数据库中断有自己的告警 DatabaseUnavailable，它按通知策略路由。</translation>
     </message>
 </context>
 <context>

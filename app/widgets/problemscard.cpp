@@ -12,6 +12,7 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialog>
+#include <QLabel>
 #include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
@@ -71,6 +72,9 @@ ProblemsCard::ProblemsCard(ClusterClient &client, const ClusterStatusFeed &statu
     head->addWidget(m_showsGood);
     head->addWidget(bar);
     body().addLayout(head);
+    m_absence = hintLabel(absenceText(Freshness::NoDatabase), this);
+    m_absence->hide();
+    body().addWidget(m_absence);
     body().addWidget(m_view);
     body().addWidget(m_detail);
     showSelected();
@@ -125,9 +129,8 @@ void ProblemsCard::showList(const Result<ProblemList> &list)
     if (!list && lacksDatabase) { // the last list may be from long before, and contradict what the nodes say now
         m_list.problems.clear();
         showRows();
-        setFreshness(*this, Freshness::NoDatabase);
-        m_view->show();
     }
+    m_absence->setVisible(!list && lacksDatabase);
     if (!list)
         return;
     if (list->expectedNodes != m_list.expectedNodes)
@@ -203,6 +206,8 @@ void ProblemsCard::chooseContactPoint(const ClusterContactPoint &stored)
     save->setEnabled(!stored.isProvisioned);
     auto *column = new QVBoxLayout(dialog);
     column->addWidget(hintLabel(now + u' ' + next, dialog));
+    column->addWidget(
+        hintLabel(tr("A database outage has its own alert, DatabaseUnavailable, which follows the notification policies."), dialog));
     column->addWidget(choice);
     column->addLayout(buttonRow(save, cancel));
     connect(cancel, &QPushButton::clicked, dialog, &QDialog::reject);

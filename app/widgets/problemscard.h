@@ -50,6 +50,7 @@ private:
     RowsView *m_view;
     QCheckBox *m_showsGood;
     QWidget *m_detail;
+    QWidget *m_absence = nullptr;
     QLineEdit *m_note;
     QSpinBox *m_expected;
     QAction *m_handle = nullptr, *m_retire = nullptr, *m_setExpected = nullptr, *m_crashes = nullptr, *m_notify = nullptr;

@@ -153,7 +153,10 @@ void DashboardDraft::save()
     request->call.ticket = change.ticket;
     sendIdempotent(m_client, this, *request, [this, job = change.number, typed](const Result<void> &result) {
         if (!result) {
-            m_jobs.fail(job, result.error());
+            Error failure = result.error();
+            if (failure.messageId == "dashboards.versionMismatch"_L1)
+                failure.messageId = Jobs::shownByPage;
+            m_jobs.fail(job, failure);
             return onRejected(result.error());
         }
         m_jobs.finish(job);

@@ -98,6 +98,8 @@ void ConnectivityTab::refresh(const ClusterReport &cluster, const MemberReport &
         for (const MemberReport &node : m_matrix->nodes())
             m_matrix->addRow(nodeRowPrefix + node.id, {.text = node.name, .order = {}, .icon = u"server"_s});
         checkOutside();
+    } else if (m_outsideIsOld.hasExpired() && m_checking == 0) {
+        checkOutside();
     }
     if (std::exchange(m_isFetching, true))
         return;
@@ -129,6 +131,7 @@ void ConnectivityTab::showConnectivity(const ConnectivityAtNode &node)
 void ConnectivityTab::checkOutside()
 {
     using Servers = std::vector<ConnectivityTarget>;
+    m_outsideIsOld.setRemainingTime(std::chrono::minutes(2));
     const auto take = [this](const Result<Servers> &sources, const Result<Servers> &receivers) {
         std::vector<Check> checks;
         for (const ConnectivityTarget &one : sources.value_or(Servers()))

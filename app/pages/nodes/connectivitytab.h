@@ -5,6 +5,8 @@
 #include "models/keyedmodel.h"
 #include "pages/nodes/nodetab.h"
 
+#include <QDeadlineTimer>
+
 class QLabel;
 
 namespace mdash::console {
@@ -12,8 +14,7 @@ namespace mdash::console {
 class NodeMatrix;
 
 /// Connectivity from each node to the database, Redis, the other nodes, each data source and each receiver. Data sources and receivers are
-/// checked only when the tab first opens, when the nodes change and on request, because each check costs a query or a connection on every
-/// node.
+/// checked every two minutes, when the nodes change and on request, because each check costs a query or a connection on every node.
 class ConnectivityTab final : public NodeTab
 {
     Q_OBJECT
@@ -40,6 +41,7 @@ private:
     NodeMatrix *m_matrix;
     QLabel *m_checkedAt;
     QList<Check> m_unchecked;
+    QDeadlineTimer m_outsideIsOld;
     int m_checking = 0;
     bool m_isFetching = false;
 };

@@ -124,8 +124,6 @@ void NodesPage::createRestartActions(FilterBar &bar)
 void NodesPage::createTabs()
 {
     m_tabs->setDocumentMode(true);
-    m_tabs->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // a long tab must not push nodes out of their table
-    m_tabs->setMinimumHeight(14 * fontMetrics().height());
     m_tabs->setAccessibleName(tr("Selected node details"));
     for (QToolButton *arrow : m_tabs->tabBar()->findChildren<QToolButton *>())
         arrow->setAccessibleName(arrow->objectName() == "ScrollLeftButton"_L1 ? tr("Earlier tabs") : tr("Later tabs"));
@@ -162,6 +160,7 @@ void NodesPage::follow()
     refreshBadge();
     if (cluster && (isVisible() || !m_statusFeed.isCurrent())) // during an outage, nothing refreshes a page when it is opened
         m_nodes.setRows(nodeRows(*cluster));
+    m_view->setMinimumHeight(std::min(m_view->sizeHint().height(), 9 * fontMetrics().height())); // a long tab must not push nodes out
     if (!isVisible())
         return;
     if (const QString problems = cluster ? drainProblemsOf(*cluster) : QString(); problems.isEmpty())

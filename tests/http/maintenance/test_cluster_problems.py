@@ -48,6 +48,17 @@ def test_each_check_is_listed_once_and_the_worst_comes_first(make_cluster):
     assert (problems["backup"]["level"], problems["backup"]["notifies"]) == ("unknown", False)
 
 
+def test_the_list_warns_if_the_alert_of_a_database_outage_would_reach_nobody(make_cluster):
+    node = make_cluster(1, None).nodes[0]
+    api = node.api()
+    assert api("POST", "/api/v1/provisioning/contact-points", json=hook("http://127.0.0.1:9/", "pager") | {"name": "sre"}).ok
+    assert api("PUT", POINT, json={"name": "sre"}).ok
+    assert problems_of(node)["outage-unheard"]["level"] == "warning"
+    routes = [{"receiver": "sre", "object_matchers": [["severity", "=", "critical"]]}]
+    assert api("PUT", "/api/v1/provisioning/policies", json={"receiver": "grafana-default-email", "routes": routes}).ok
+    assert "outage-unheard" not in problems_of(node)
+
+
 def test_a_killed_node_is_notified_once_and_only_administrators_of_the_server_see_or_silence_it(make_cluster, tmp_path):
     cluster = make_cluster(2, None)
     node, other = cluster.nodes

@@ -3,6 +3,7 @@
 #include "base/try.h"
 #include "features/alerting/delivery/deliverytotals.h"
 #include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "features/alerting/rules/rulereceivers.h"
@@ -65,6 +66,9 @@ Result<std::vector<ChainReceiver>> readChainReceivers(Database &database, const 
             receivers.back().confirmed += confirmed.contains(each.uid) ? 1 : 0;
         }
     }
+    const auto ofCluster = TRY(ClusterReceiverStore(database).find());
+    if (ofCluster && ofCluster->orgId == orgId)
+        markAsUsed(receivers, ofCluster->name);
     for (const StoredContactPoint &point : document.contactPoints) {
         if (uses.receivers.contains(point.name) || usesContactPoint(document.policies, point.name))
             markAsUsed(receivers, point.name);

@@ -155,7 +155,9 @@ UserText describeMixedHaFigures(const HaFigures &total)
     add(total.late, userText("haStatus.partLate", u"%1 late"_s, total.late));
     add(total.undelivered, userText("haStatus.partFailed", u"%1 failed"_s, total.undelivered));
     add(total.pending, userText("haStatus.partPending", u"%1 still waiting"_s, total.pending));
-    const UserText listed = joinTexts(parts, u", "_s);
+    UserText listed = joinTexts(parts, u", "_s);
+    if (total.once + total.repeated + total.possiblyRepeated + total.late + total.undelivered + total.pending > total.due)
+        listed = userText("haStatus.overlapping", u"%1 (one can count in several ways)"_s, listed);
     return total.due == 1 ? userText("haStatus.oneDue", u"One notification was due: %1."_s, listed)
                           : userText("haStatus.severalDue", u"%1 notifications were due: %2."_s, total.due, listed);
 }

@@ -4,7 +4,9 @@
 #include "features/alerting/delivery/currentintegrations.h"
 #include "features/alerting/routing/clusterreceiverstore.h"
 #include "features/alerting/routing/integrationview.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/operations/nodes/nodesservice.h"
+#include "features/outage/journal/databasealert.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -31,15 +33,29 @@ Result<QMap<QString, qint64>> readNodeFailures(Database &database)
     return failedAt;
 }
 
+bool contactPointCanSend(NotificationDocument &document, const QString &name)
+{
+    const StoredContactPoint *point = document.contactPoint(name);
+    return point && whyNobodyIsNotified(*point).isEmpty() && !std::ranges::all_of(point->integrations, isPlaceholder);
+}
+
+Result<bool> readIsOutageUnheard(Database &database)
+{
+    const auto first = TRY(database.selectOne(u"SELECT MIN(id) FROM org"_s, {}, [](const Row &row) { return row.id<OrgId>(0); }));
+    NotificationConfig config{.orgId = first.value_or(OrgId())};
+    NotificationDocument document = TRY(readCurrentNotifications(database, config.orgId));
+    config.root = routeTreeOf(document.policies);
+    return std::ranges::none_of(groupsOf(config, DatabaseAlert::labels()),
+                                [&](const AlertGroupKey &group) { return contactPointCanSend(document, group.route->receiver); });
+}
+
 Result<UserText> readWhyNobodyIsTold(Database &database)
 {
     const auto receiver = TRY(ClusterReceiverStore(database).find());
     if (!receiver)
         return userText("problems.noContactPoint", u"Nobody would be told of the cluster's own problems."_s);
     NotificationDocument document = TRY(readCurrentNotifications(database, receiver->orgId));
-    const StoredContactPoint *point = document.contactPoint(receiver->name);
-    if (point && whyNobodyIsNotified(*point).isEmpty() && !point->integrations.empty() &&
-        !std::ranges::all_of(point->integrations, isPlaceholder))
+    if (contactPointCanSend(document, receiver->name))
         return UserText();
     return userText("problems.uselessContactPoint", u"The contact point for the cluster's own problems, %1, is missing or cannot send."_s,
                     receiver->name);
@@ -57,6 +73,7 @@ Result<ProblemFacts> readProblemFacts(Database &database, SurvivalFacts survival
     const auto task = TRY(TasksStore(database).running());
     facts.isRestarting = task && task->kind == ClusterTask::restart;
     facts.whyNobodyIsTold = TRY(readWhyNobodyIsTold(database));
+    facts.isOutageUnheard = TRY(facts.isShared && facts.whyNobodyIsTold.isEmpty() ? readIsOutageUnheard(database) : false);
     return facts;
 }
 

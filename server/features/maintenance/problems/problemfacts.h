@@ -14,6 +14,7 @@ struct ProblemFacts : SurvivalFacts
     QMap<QString, qint64> failedAt{}; // by name: the nodes that crashed or were killed in the last hour, and have started again
     bool isRestarting = false;
     UserText whyNobodyIsTold{}; // empty if a contact point that can send is chosen
+    bool isOutageUnheard = false; // although one is chosen: DatabaseUnavailable follows the policies, and they lead to none that can send
 };
 
 /// @p gate is that of this node, and may be null.

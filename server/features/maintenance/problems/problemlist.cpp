@@ -189,6 +189,11 @@ std::vector<JudgedProblem> problemsOf(const ProblemFacts &facts)
     if (!facts.whyNobodyIsTold.isEmpty())
         problems.push_back({{u"nobody-told"_s, ProblemLevel::Advice, facts.whyNobodyIsTold,
                              userText("problems.chooseContactPoint", u"Choose a contact point for them."_s)}});
+    if (facts.isOutageUnheard)
+        problems.push_back({{u"outage-unheard"_s, ProblemLevel::Warning,
+                             userText("problems.outageUnheard", u"A database outage would reach no contact point that can send."_s),
+                             userText("problems.outageUnheardAdvice",
+                                      u"Add a notification policy for the alert DatabaseUnavailable in the first organisation."_s)}});
     decideWhichNotify(problems, facts);
     std::ranges::stable_sort(problems, {}, &ClusterProblem::level);
     return problems;

@@ -49,12 +49,11 @@ Result<void> DatabaseAlert::fire(TimePoint unavailableSince, TimePoint now)
 {
     const auto orgId =
         TRY(m_database.selectOne(u"SELECT id FROM org ORDER BY id LIMIT 1"_s, {}, [](const Row &row) { return row.id<OrgId>(0); }));
-    const Labels labels{{"alertname", "DatabaseUnavailable"}, {"severity", "critical"}};
     const std::string since = formatTimestamp(std::chrono::floor<std::chrono::seconds>(unavailableSince));
     return write({.orgId = orgId.value_or(OrgId()),
                   .ruleUid = databaseRuleUid,
-                  .labelsHash = labelsHashOf(labels),
-                  .labels = labels,
+                  .labelsHash = labelsHashOf(labels()),
+                  .labels = labels(),
                   .annotations = {{"summary", "The database of Metrics Dashboard became unavailable at " + since}},
                   .state = AlertState::Alerting,
                   .startsAt = now,

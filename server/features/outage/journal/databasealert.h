@@ -11,6 +11,8 @@ class DatabaseAlert
 public:
     DatabaseAlert(Database &database, NotificationConfigStore &configs) : m_database(database), m_configs(configs) {}
 
+    [[nodiscard]] static Labels labels() { return {{"alertname", "DatabaseUnavailable"}, {"severity", "critical"}}; }
+
     /// On the working copy. Does nothing if it is firing.
     Result<void> fire(TimePoint unavailableSince, TimePoint now);
     /// On the working copy. Whether its receivers may not know yet that an earlier outage has ended.
