@@ -45,7 +45,8 @@ def test_writes_survive_the_loss_of_a_synchronous_standby_only_if_the_check_is_g
 def test_only_a_node_that_knows_the_standby_follows_its_promotion():
     with own_database_server("postgres") as primary, Cluster(primary, 3, None, start=False) as cluster, standby_of(primary) as standby:
         primary.sql(f"GRANT pg_monitor TO {cluster.database}")
-        cases = [([standby.port], "good", "One standby"), ([], "unknown", "address moves"), ([free_port()], "bad", "cannot reach the database server")]
+        cases = [([standby.port], "good", "One standby"), ([], "unknown", "address moves"),
+                 ([free_port()], "bad", "cannot reach the database server")]
         for node, (ports, state, evidence) in zip(cluster.nodes, cases, strict=True):
             hosts = ",".join(f"127.0.0.1:{port}" for port in [primary.port, *ports])
             node.settings["database.url"] = primary.url(cluster.database).replace(f"127.0.0.1:{primary.port}", hosts)
