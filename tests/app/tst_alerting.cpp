@@ -552,7 +552,7 @@ private Q_SLOTS:
     void aFigureOfTheHaStatusOpensItsNotifications()
     {
         const Opened console(u"alerting/status"_s);
-        WAIT_TO_SEE(console.page(u"status"_s), u"with 1 failed and 0 still waiting"_s);
+        WAIT_TO_SEE(console.page(u"status"_s), u"2 notifications were due: 1 sent once and on time, 1 failed."_s);
         saveScreenshots(console.window, u"alert-status"_s);
         press(console.page(u"status"_s), u"1\nFailed"_s);
         WAIT_TO_SEE(console.window, u"|<b>CPU</b> & more|ops|Webhook|Delivery unknown|"_s);

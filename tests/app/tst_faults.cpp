@@ -163,7 +163,7 @@ private Q_SLOTS:
                                                       .badges = {{u"Nodes"_s, State::Down}},
                                                       .withinMs = 45'000,
                                                       .failovers = {}};
-        QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"notifications: 1 (Tenant)."_s},
+        QTest::newRow("another-organisation-stuck") << Fault{.window = {u"3 of 3 up"_s, u"A notification of Tenant has"_s},
                                                              .texts = {{u"overview"_s, u"A notification of "_s}},
                                                              .precedesWindow = true};
         QTest::newRow("database-down") << Fault{

@@ -68,7 +68,7 @@ def test_another_organisations_stuck_notification_is_reported_only_to_server_adm
     assert tenant("POST", "/api/v1/provisioning/contact-points", json=point).ok
     assert tenant("PUT", "/api/v1/provisioning/policies", json={"receiver": "dead", "group_wait": "0s"}).ok
     assert tenant("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "Disk full"}}]).ok
-    wait_for_check(node, "notifications", "bad", "1 (Tenant)")
+    wait_for_check(node, "notifications", "bad", "A notification of Tenant")
     assert api("DELETE", "/api/cluster/checks/notifications/handled").ok  # the node then checks at once
     wait_until(lambda: "notifications-undelivered" in warnings_of(node), 30, "the warning", 0.3)
     calls = [("GET", "/api/cluster/checks"), ("GET", "/api/cluster/tasks"), ("POST", BACKUP), ("POST", "/api/cluster/restart")]

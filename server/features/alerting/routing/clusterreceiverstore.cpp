@@ -39,9 +39,9 @@ TemplateLibrary templateLibraryOf(const NotificationDocument &document)
 
 void addTemplatesCalledIn(std::set<std::string> &called, const QJsonValue &setting, TemplateLibrary &library)
 {
-    for (const QJsonValue &each : setting.toArray())
+    for (const auto &each : setting.toArray())
         addTemplatesCalledIn(called, each, library);
-    for (const QJsonValue &each : setting.toObject())
+    for (const auto &each : setting.toObject())
         addTemplatesCalledIn(called, each, library);
     if (const auto &source = library.read(setting.toString().toStdString())) {
         tmpl::addCalledTemplates(called, source->main.body);
