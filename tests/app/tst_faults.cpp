@@ -319,7 +319,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(window, u"|Down, was the primary|node-1, node-2, node-3|"_s);
         saveScreenshots(window, u"outage-during"_s);
         window.go(u"dashboards"_s);
-        WAIT_TO_SEE(*window.page(u"dashboards"_s), u"Ops|"_s);
+        WAIT_TO_SEE(*window.page(u"dashboards"_s), u"Ops (one alert rule)|"_s);
 
         const UserConsole latecomer(u"operator"_s, m_settings.path());
         MainWindow &lateWindow = latecomer.cluster.window();
@@ -334,7 +334,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(lateWindow, u" sends the notifications."_s);
         saveScreenshots(lateWindow, u"outage-signed-in"_s);
         lateWindow.go(u"dashboards"_s);
-        WAIT_TO_SEE(*lateWindow.page(u"dashboards"_s), u"Ops|"_s);
+        WAIT_TO_SEE(*lateWindow.page(u"dashboards"_s), u"Ops (one alert rule)|"_s);
 
         QVERIFY(request(u"heal after the outage"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(!visibleText(window).contains(u"Outage mode:"_s), qPrintable(visibleText(window)), 2 * timeoutMs);

@@ -14,7 +14,7 @@ export const freshCluster = () => ({
     node('id-c', 'node-c', { state: 'gone', age: 3 * HOUR, beat: 2 * MINUTE, clockOffsetMs: 3 }),
   ],
   findings: [
-    { id: 'f1', level: 'red', kind: 'config-mismatch', key: 'secret_key', nodes: ['node-c'], ago: 3 * HOUR, messageId: 'cluster.finding.secretKey', text: 'node-c has another secret_key', advice: 'Give it the secret_key of the other nodes and start it again; until then it may not write secrets.' },
+    { id: 'f1', level: 'red', kind: 'config-mismatch', key: 'secret_key', nodes: ['node-c'], ago: 3 * HOUR + 30 * SECOND, messageId: 'cluster.finding.secretKey', text: 'node-c has another secret_key', advice: 'Give it the secret_key of the other nodes and start it again; until then it may not write secrets.' },
     { id: 'f2', level: 'yellow', kind: 'clock', nodes: ['node-a'], ago: 40 * MINUTE, messageId: 'cluster.finding.clock', text: 'The clock of node-a is 612 ms ahead of the database', advice: 'Let the machine keep its time by NTP.' },
   ],
   jobs: [
