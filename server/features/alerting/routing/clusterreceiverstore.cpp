@@ -1,9 +1,8 @@
 #include "features/alerting/routing/clusterreceiverstore.h"
 
 #include "base/try.h"
-#include "features/alerting/routing/notificationdocument.h"
+#include "features/alerting/routing/templatefiles.h"
 #include "features/alerting/templates/builtintemplates.h"
-#include "features/alerting/templates/templatelibrary.h"
 #include "platform/storage/batchwrite.h"
 #include "platform/storage/tabledeclaration.h"
 
@@ -29,14 +28,6 @@ bool sendsAlike(const StoredIntegration &one, const StoredIntegration &other)
            comparableSettingsOf(one) == comparableSettingsOf(other);
 }
 
-TemplateLibrary templateLibraryOf(const NotificationDocument &document)
-{
-    TemplateLibrary::Files files;
-    for (const NotificationTemplate &each : document.templates)
-        files.emplace_back(each.name, each.text);
-    return TemplateLibrary(std::move(files));
-}
-
 void addTemplatesCalledIn(std::set<std::string> &called, const QJsonValue &setting, TemplateLibrary &library)
 {
     for (const auto &each : setting.toArray())
@@ -53,7 +44,7 @@ void addTemplatesCalledIn(std::set<std::string> &called, const QJsonValue &setti
 /// By name, the text of the file that defines each template that @p settings can reach. That includes all that replace a built-in one.
 std::map<std::string, std::string> templatesBehind(const QJsonArray &settings, const NotificationDocument &document)
 {
-    TemplateLibrary library = templateLibraryOf(document);
+    TemplateLibrary library(templateFilesOf(document));
     std::set<std::string> called;
     for (const auto &[name, definition] : tmpl::builtInDefinitions())
         called.insert(name);

@@ -33,14 +33,6 @@ UserText problemOfCall(const std::string &name, const tmpl::Definitions &definit
 
 } // namespace
 
-TemplateLibrary::Files templateFilesOf(const NotificationDocument &document)
-{
-    TemplateLibrary::Files files;
-    for (const NotificationTemplate &each : document.templates)
-        files.emplace_back(each.name, each.text);
-    return files;
-}
-
 UserTextList templateWarnings(const StoredIntegration &integration, TemplateLibrary &library)
 {
     constexpr qsizetype maxWarnings = 10;

@@ -1,11 +1,8 @@
 #pragma once
 
-#include "features/alerting/routing/notificationdocument.h"
-#include "features/alerting/templates/templatelibrary.h"
+#include "features/alerting/routing/templatefiles.h"
 
 namespace mdash {
-
-[[nodiscard]] TemplateLibrary::Files templateFilesOf(const NotificationDocument &document);
 
 /// One warning for each template call in the settings of @p integration that produces no text: a call of an undefined template, or of a
 /// template group by its own name instead of a name that it defines.
